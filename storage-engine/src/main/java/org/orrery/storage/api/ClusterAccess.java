@@ -1,0 +1,41 @@
+package org.orrery.storage.api;
+
+import java.util.List;
+
+/**
+ * The cluster's nodes, as SQL shows and changes them. Safe for all threads.
+ *
+ * <p>Changes are not transactional. Each returns when it is complete and calls {@code checkCancel}
+ * while it waits; a change that was cancelled may still complete.
+ */
+public interface ClusterAccess {
+
+  /** All nodes by name, as this node knows them. A server that is alone has one row: itself. */
+  List<NodeStatus> nodes();
+
+  /**
+   * Copies all data to nodes that were started with empty directories, and makes them members.
+   *
+   * @param peers each {@code name=host:port}
+   * @throws org.orrery.base.error.OrreryException {@code 22023} for a wrong name or address, {@code
+   *     55000} when a node cannot join, {@code 08001} when one does not answer
+   */
+  void addNodes(List<String> peers, Runnable checkCancel);
+
+  /**
+   * Takes a node out of the cluster for good.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code 42704} for an unknown name, {@code 55000}
+   *     when the node leads or too few would be left
+   */
+  void removeNode(String name, Runnable checkCancel);
+
+  /**
+   * Has another node lead if the named one does. All sessions then end, shortly after this returns.
+   *
+   * @return whether the node was leading
+   * @throws org.orrery.base.error.OrreryException {@code 42704} for an unknown name, {@code 55000}
+   *     when no other node can lead
+   */
+  boolean drain(String name);
+}
