@@ -270,3 +270,16 @@ SELECT count(*) FROM (SELECT state_agg(timestamptz '2026-01-01', 1::bigint) AS s
 SELECT count(*) FROM (SELECT state_agg(timestamptz '2026-01-01', 'on') AS s) AS a, state_timeline(s), interpolated_state_timeline(s, '2026-01-01', '1 day');
 --> (count int8)
 --> 1
+
+-- The cluster.
+SELECT orrery.add_nodes('b=127.0.0.1:1');
+--> ERROR | 42501 | must be superuser to call orrery.add_nodes()
+SELECT pg_orrery_add_nodes('b=127.0.0.1:1');
+--> ERROR | 42501 | must be superuser to call orrery.add_nodes()
+SELECT pg_orrery_remove_node('b');
+--> ERROR | 42501 | must be superuser to call orrery.remove_node()
+SELECT pg_orrery_drain('b');
+--> ERROR | 42501 | must be superuser to call orrery.drain()
+SELECT count(address), count(version) FROM orrery.cluster;
+--> (count int8, count int8)
+--> 0 | 0

@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
@@ -99,7 +100,8 @@ final class FunctionResolver {
         var named = new Call(name, call.types(), call.names(), call.isVariadic());
         return resolve(named, mayBeCast, position);
       }
-      TypeResolver.requireSchemaOf(call.name(), analysis.catalog, position);
+      TypeResolver.requireSchemaOf(
+          ClusterNames.function(analysis.functions, call.name()), analysis.catalog, position);
       throw undefined(call, position);
     }
     List<Match> distinct = distinct(possible, count, call, position);
@@ -155,12 +157,13 @@ final class FunctionResolver {
       Match match = match(stored, call);
       return match == null ? matches : List.of(match);
     }
-    String schema = call.name().size() > 1 ? call.name().get(call.name().size() - 2) : null;
+    List<String> name = ClusterNames.function(analysis.functions, call.name());
+    String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
     if (schema != null && schema.equals(TemporaryObjects.ALIAS)) {
       SchemaEntry own = analysis.searchPath().schema(analysis.catalog, schema);
       schema = own == null ? schema : own.name();
     }
-    for (FunctionDef function : analysis.functions.functions(call.name().getLast())) {
+    for (FunctionDef function : analysis.functions.functions(name.getLast())) {
       if (schema == null ? isVisible(function) : isIn(function, schema)) {
         Match match = match(function, call);
         if (match != null) {

@@ -15,6 +15,7 @@ import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowSecurityEntry.Command;
@@ -205,6 +206,10 @@ final class RelationBinder {
         analysis.namesInText.note(name.position(), schema);
       }
       return found;
+    }
+    Relation ofCluster = ClusterNames.relation(analysis.catalog, schemaName, name.name());
+    if (ofCluster != null) {
+      return ofCluster;
     }
     SchemaEntry schema = analysis.searchPath().schema(analysis.catalog, schemaName);
     if (schema == null) {

@@ -11,6 +11,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.Relation;
@@ -153,6 +154,10 @@ public final class StoredNames implements NamesInQuery {
     if (relation instanceof SystemRelation
         && AvailableExtension.ofBuiltIn(relation.oid()) == null) {
       var name = new QualifiedName(List.of(schema.name(), relation.name()), position);
+      if (alias == null && !relation.name().equals(written.name().name())) {
+        // Columns are qualified by the name that was written, as for orrery.cluster.
+        alias = new TableRef.Alias(written.name().name(), List.of(), position);
+      }
       return new TableRef.Relation(name, written.only(), alias, written.sample(), position);
     }
     var stored =
@@ -196,9 +201,16 @@ public final class StoredNames implements NamesInQuery {
     if (converted != null) {
       return List.of(StoredConstants.typeName(converted));
     }
-    return function == null || function.schema().equals("pg_catalog")
+    return function == null || (function.schema().equals("pg_catalog") && !hasShortName(written))
         ? written.name()
         : List.of(function.schema(), function.name());
+  }
+
+  /** Whether a call names a built-in function as {@code orrery.x}, which a user may take later. */
+  private boolean hasShortName(Expression.FunctionCall written) {
+    FunctionDef function = functions.get(written);
+    return function != null
+        && function.name().equals(ClusterNames.PREFIX + written.name().getLast());
   }
 
   /** Users' types are named by OID. */
@@ -259,7 +271,7 @@ public final class StoredNames implements NamesInQuery {
     boolean isRenamable =
         written.alias() == null
             && written.expression() instanceof Expression.FunctionCall call
-            && StoredFunction.oid(function(call)) != 0;
+            && (StoredFunction.oid(function(call)) != 0 || hasShortName(call));
     if (isRenamable) {
       return List.of(
           new TargetItem(written.expression(), ColumnNames.of(written), written.position()));

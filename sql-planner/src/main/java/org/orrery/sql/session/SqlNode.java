@@ -21,6 +21,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.TableAccess;
 
 /**
@@ -37,6 +38,7 @@ import org.orrery.storage.api.TableAccess;
  * @param sessions those that clients have open
  * @param statistics what has happened since the start
  * @param jobs runs background jobs
+ * @param cluster the nodes
  */
 public record SqlNode(
     TableAccess tables,
@@ -50,7 +52,8 @@ public record SqlNode(
     OpenSessions sessions,
     ServerStatistics statistics,
     JobScheduler jobs,
-    MachineFiles machineFiles) {
+    MachineFiles machineFiles,
+    ClusterAccess cluster) {
 
   /** Whether a superuser has a password, so that everyone must prove who they are. */
   public boolean hasPasswords() {

@@ -28,6 +28,7 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.routine.trigger.FiringTriggers;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.SessionLocks;
 import org.orrery.storage.api.TableAccess;
 
@@ -77,6 +78,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(RangeListener.class, access.changedRanges()),
             Map.entry(MachineFiles.class, session.node().machineFiles()),
             Map.entry(ServerStatistics.class, session.node().statistics()),
+            Map.entry(ClusterAccess.class, session.node().cluster()),
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(JobScheduler.class, session.node().jobs()),
             Map.entry(CursorPositions.class, session.cursorPlaces()));

@@ -25,10 +25,12 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.role.Acting;
+import org.orrery.sql.session.FakeCluster;
 import org.orrery.sql.session.FakeTables;
 import org.orrery.sql.session.OpenSessions;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -203,6 +205,9 @@ final class SampleSession implements EvaluationContext, SessionInfo {
     }
     if (type == LargeObjectSource.class) {
       return type.cast(new NoLargeObjects());
+    }
+    if (type == ClusterAccess.class) {
+      return type.cast(new FakeCluster());
     }
     if (type == SessionDirectory.class) {
       return type.cast(new OpenSessions());

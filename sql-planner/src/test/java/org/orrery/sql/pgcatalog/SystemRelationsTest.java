@@ -87,7 +87,7 @@ class SystemRelationsTest {
 
     assertThat(byName.get("pg_class"))
         .satisfies(relation -> assertThat(relation.oid()).isEqualTo(1259));
-    assertThat(byName).hasSize(140);
+    assertThat(byName).hasSize(141);
     assertThat(byName.get("pg_attribute"))
         .satisfies(relation -> assertThat(relation.oid()).isEqualTo(1249));
   }

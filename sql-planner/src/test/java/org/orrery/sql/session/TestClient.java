@@ -61,7 +61,8 @@ public final class TestClient implements ResultReceiver, SessionClient {
         new OpenSessions(),
         new ServerStatistics(new SystemClock().wallMicros()),
         new JobScheduler(),
-        new SystemMachineFiles());
+        new SystemMachineFiles(),
+        new FakeCluster());
   }
 
   /** A client with a session of its own. */

@@ -22,6 +22,7 @@ public final class CatalogFunctions {
     SequenceFunctions.addTo(to);
     LockFunctions.addTo(to);
     SignalFunctions.addTo(to);
+    ClusterFunctions.addTo(to);
     NotifyFunctions.addTo(to);
     LargeObjectFunctions.addTo(to);
     IndexProperties.addTo(to);

@@ -103,7 +103,7 @@ final class SequenceFunctions {
     return value.getAsLong();
   }
 
-  private static void checkWritable(EvaluationContext context, String function) {
+  static void checkWritable(EvaluationContext context, String function) {
     if (SessionInfo.of(context).settings().text("transaction_read_only").equals("on")) {
       throw OrreryException.of(
           SqlState.READ_ONLY_SQL_TRANSACTION,

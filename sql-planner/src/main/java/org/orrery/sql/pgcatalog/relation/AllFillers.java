@@ -27,6 +27,7 @@ public final class AllFillers {
     DependencyRows.addTo(to);
     LockRows.addTo(to);
     ActivityRows.addTo(to);
+    ClusterRows.addTo(to);
     StatementRows.addTo(to);
     PreparedRows.addTo(to);
     DamageRows.addTo(to);

@@ -1,0 +1,139 @@
+package org.orrery.server;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.system.SystemClock;
+import org.orrery.base.seam.system.SystemFileStore;
+import org.orrery.base.seam.system.SystemMachineFiles;
+import org.orrery.base.seam.system.SystemRng;
+import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.base.setting.ServerFacts;
+import org.orrery.base.setting.ServerSettings;
+import org.orrery.base.setting.SettingsRegistry;
+import org.orrery.cluster.LocalNode;
+import org.orrery.cluster.NodeOptions;
+import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
+import org.orrery.data.type.FormatSettings;
+import org.orrery.sql.catalog.SharedCatalog;
+import org.orrery.sql.exec.MemoryPool;
+import org.orrery.sql.exec.spill.SpillFiles;
+import org.orrery.sql.function.BuiltinFunctions;
+import org.orrery.sql.job.JobScheduler;
+import org.orrery.sql.pgcatalog.SystemRelations;
+import org.orrery.sql.pgcatalog.function.CatalogFunctions;
+import org.orrery.sql.plan.SqlPlanner;
+import org.orrery.sql.session.NoRows;
+import org.orrery.sql.session.OpenSessions;
+import org.orrery.sql.session.ResultColumn;
+import org.orrery.sql.session.SilentClient;
+import org.orrery.sql.session.SqlNode;
+import org.orrery.sql.session.SqlSession;
+import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
+import org.orrery.storage.api.ClusterAccess;
+
+/** Storage and SQL in the test's process, without a port. */
+public final class TestEngine implements AutoCloseable {
+
+  private final SystemScheduler scheduler = new SystemScheduler();
+  private final LocalNode storage;
+  private final SqlNode sql;
+
+  /** Starts on a directory. */
+  public TestEngine(Path directory, ClusterAccess cluster) throws IOException {
+    var files = SystemFileStore.at(directory);
+    var clock = new SystemClock();
+    storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, _ -> {});
+    var contributions = new ArrayList<>(CatalogFunctions.all());
+    contributions.addAll(HypertableFunctions.all());
+    BuiltinFunctions functions = BuiltinFunctions.with(contributions);
+    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC"), List.of());
+    sql =
+        new SqlNode(
+            storage.tables(),
+            SharedCatalog.open(storage.tables(), functions, SystemRelations::create),
+            new SqlPlanner(new StoredRowCounts(storage.tables())),
+            ServerSettings.at(registry, Map.of()),
+            clock,
+            new SystemRng(),
+            scheduler,
+            MemoryPool.ofHeap(SpillFiles.open(files, Path.of("tmp"))),
+            new OpenSessions(),
+            new ServerStatistics(clock.wallMicros()),
+            new JobScheduler(),
+            new SystemMachineFiles(),
+            cluster);
+  }
+
+  /** Its storage. */
+  public LocalNode storage() {
+    return storage;
+  }
+
+  /** What its sessions share. */
+  public SqlNode sql() {
+    return sql;
+  }
+
+  /** Runs statements in a new session of the superuser: a line for each row, or the error. */
+  public List<String> run(String statements) {
+    var rows = new Lines();
+    try (SqlSession session = sql.open(Map.of("user", "postgres"), new Client())) {
+      try {
+        session.simpleQuery(statements, rows);
+      } catch (OrreryException e) {
+        session.failed(e);
+        rows.lines.add(e.state().code() + " " + e.message());
+      }
+    }
+    return rows.lines;
+  }
+
+  @Override
+  public void close() {
+    storage.close();
+    scheduler.close();
+  }
+
+  private static final class Client extends SilentClient {
+    @Override
+    public boolean isBackground() {
+      return false;
+    }
+  }
+
+  private static final class Lines extends NoRows {
+    private final List<String> lines = new ArrayList<>();
+    private List<ResultColumn> columns = List.of();
+
+    @Override
+    public void beginRows(List<ResultColumn> newColumns) {
+      columns = newColumns;
+    }
+
+    @Override
+    public void rows(Batch batch, FormatSettings settings) {
+      for (int i = 0; i < batch.size(); i++) {
+        var values = new ArrayList<String>();
+        for (int column = 0; column < columns.size(); column++) {
+          var text = new ByteSink(64);
+          int row = batch.position(i);
+          if (!batch.column(column).isNull(row)) {
+            columns
+                .get(column)
+                .type()
+                .codec()
+                .formatText(batch.column(column), row, settings, text);
+          }
+          values.add(batch.column(column).isNull(row) ? "NULL" : text.toString());
+        }
+        lines.add(String.join("|", values));
+      }
+    }
+  }
+}
