@@ -44,6 +44,7 @@ import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.internal.FormerNames;
 import org.orrery.sql.timeseries.internal.InternalFunctions;
+import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.codec.NativeCompression;
 import org.slf4j.Logger;
@@ -88,7 +89,9 @@ final class NodeAssembly implements NodeLauncher {
         LocalNode.open(config.tables(), scheduler, clock, nodeOptions(config, keys), node::fail);
     parts.add(storage);
     MemoryPool memory = MemoryPool.ofHeap(spillFiles);
-    SqlNode sql = sqlNode(config.settings(), storage.tables(), clock, rng, scheduler, memory);
+    var cluster = new NoCluster(config.build().version());
+    SqlNode sql =
+        sqlNode(config.settings(), storage.tables(), cluster, clock, rng, scheduler, memory);
     keys.setCatalog(sql.catalog());
     setInitialPassword(sql, config.initialPassword());
     scheduler.spawn("warmup", new Warmup(sql));
@@ -163,6 +166,7 @@ final class NodeAssembly implements NodeLauncher {
   private static SqlNode sqlNode(
       ServerSettings settings,
       TableAccess tables,
+      ClusterAccess cluster,
       Clock clock,
       Rng rng,
       SystemScheduler scheduler,
@@ -189,7 +193,8 @@ final class NodeAssembly implements NodeLauncher {
         new OpenSessions(),
         new ServerStatistics(clock.wallMicros()),
         new JobScheduler(),
-        new SystemMachineFiles());
+        new SystemMachineFiles(),
+        cluster);
   }
 
   /** The superuser's password is taken at the first start only; later ones keep what is set. */
