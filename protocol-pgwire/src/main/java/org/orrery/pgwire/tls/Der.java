@@ -15,12 +15,12 @@ import java.util.Locale;
  */
 final class Der {
 
-  static final int BOOLEAN = 0x01;
   static final int BIT_STRING = 0x03;
   static final int OCTET_STRING = 0x04;
   static final int SEQUENCE = 0x30;
   static final int SET = 0x31;
 
+  private static final int BOOLEAN = 0x01;
   private static final int INTEGER = 0x02;
   private static final int OBJECT_IDENTIFIER = 0x06;
   private static final int UTF8_STRING = 0x0c;
@@ -63,6 +63,11 @@ final class Der {
     return Arrays.copyOfRange(sequence, start, end(sequence, start));
   }
 
+  /** A well-formed value without its tag and length. */
+  static byte[] contentOf(byte[] value) {
+    return Arrays.copyOfRange(value, contentAt(value, 0), end(value, 0));
+  }
+
   private static int contentAt(byte[] data, int at) {
     int length = data[at + 1] & 0xff;
     return at + 2 + (length < 0x80 ? 0 : length & 0x7f);
@@ -84,6 +89,11 @@ final class Der {
   /** A tag that the context gives a meaning. */
   static byte[] explicit(int number, byte[] content) {
     return value(0xa0 | number, content);
+  }
+
+  /** The boolean true. */
+  static byte[] yes() {
+    return value(BOOLEAN, new byte[] {-1});
   }
 
   static byte[] integer(BigInteger number) {
