@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "cluster",
     description = "Runs the nodes of a cluster on this machine, to try it.",
+    subcommands = CertificatesCommand.class,
     sortOptions = false)
 final class ClusterCommand implements Callable<Integer> {
 
