@@ -275,6 +275,31 @@ public final class OrreryServer implements AutoCloseable {
     }
   }
 
+  /** The id of the process that was started last. */
+  public long pid() {
+    Process current = process;
+    if (current == null) {
+      throw new CommandFailed("the server was never started");
+    }
+    return current.pid();
+  }
+
+  /** Stops the process where it is (SIGSTOP); its sockets stay open. */
+  public void freeze() {
+    signal("STOP");
+  }
+
+  /** Lets a frozen process go on. */
+  public void thaw() {
+    signal("CONT");
+  }
+
+  /** Kills it and removes its data directory, as when a disk is lost. */
+  public void wipe() {
+    kill();
+    Commands.deleteTree(data);
+  }
+
   /** JDBC address. */
   public String url() {
     return url("postgres");
