@@ -79,7 +79,7 @@ public final class LocalNode implements AutoCloseable {
   private final Maintenance maintenance;
   private final Compaction compaction;
   private final Scrubbing scrubbing;
-  private final TableAccess tables;
+  private final LocalTables tables;
   private final AtomicBoolean hasFailed;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -91,7 +91,7 @@ public final class LocalNode implements AutoCloseable {
       Maintenance maintenance,
       Compaction compaction,
       Scrubbing scrubbing,
-      TableAccess tables,
+      LocalTables tables,
       AtomicBoolean hasFailed) {
     this.log = log;
     this.oracle = oracle;
@@ -373,6 +373,11 @@ public final class LocalNode implements AutoCloseable {
   /** The tables; usable until {@link #close}. */
   public TableAccess tables() {
     return tables;
+  }
+
+  /** What the node holds now. Costs time by the number of chunks and segments. */
+  public StorageUsage usage() {
+    return StorageUsage.of(log, tables.context());
   }
 
   /** Seals all hot rows; for tests, measurements and backups. */

@@ -349,6 +349,10 @@ final class LocalTables implements TableAccess {
     return chunk == null ? 0 : SegmentIndexes.bytes(chunk, columnIds);
   }
 
+  ClusterContext context() {
+    return context;
+  }
+
   /** A chunk by its number; null when nothing was written to it yet. */
   private @Nullable Chunk written(long chunkId) {
     ChunkPlace place = context.meta().place(chunkId);

@@ -59,6 +59,7 @@ public final class SqlSession implements AutoCloseable {
   private final ActivityReport activity;
   private final DatabaseCounters counters;
   private final StatementMeter meter;
+  private final StatementTimer timer;
   private final SessionLog log;
   private long statementMicros;
 
@@ -93,6 +94,7 @@ public final class SqlSession implements AutoCloseable {
     this.portals = new Portals(access);
     this.cursorPlaces = new CursorPlaces(portals, transaction);
     this.router = new StatementRouter(this, statements, portals, transaction);
+    this.timer = new StatementTimer(node, client);
     this.meter = new StatementMeter(this, statements);
     this.statementMicros = node.clock().wallMicros();
     this.activity = new ActivityReport(client, database, role, settings, node.clock());
@@ -165,6 +167,7 @@ public final class SqlSession implements AutoCloseable {
 
   /** The request is served. */
   private void rest() {
+    timer.end();
     log.rest();
     report();
     activity.resting(status(), transaction.startMicros());
@@ -174,6 +177,7 @@ public final class SqlSession implements AutoCloseable {
       ParsedStatement parsed, String text, boolean isLast, ResultReceiver receiver) {
     Statement statement = parsed.statement();
     beginStatement(statement);
+    timer.begin();
     meter.begin();
     String tag;
     try (Execution execution = router.start(statement, text, parsed.start(), receiver)) {
@@ -321,6 +325,7 @@ public final class SqlSession implements AutoCloseable {
     }
     arrived(portal.sql());
     beginStatement(statement);
+    timer.begin();
     meter.begin();
     try {
       Execution execution = portal.execution();
@@ -399,6 +404,7 @@ public final class SqlSession implements AutoCloseable {
 
   /** An error was sent to the client: an open transaction fails, an implicit one rolls back. */
   public void failed(OrreryException error) {
+    timer.failed();
     log.failed(error, false);
     if (error.state() == SqlState.DEADLOCK_DETECTED) {
       counters.deadlocked();

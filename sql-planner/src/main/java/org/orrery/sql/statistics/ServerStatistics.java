@@ -1,5 +1,6 @@
 package org.orrery.sql.statistics;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,6 +14,7 @@ public final class ServerStatistics {
   private final long startMicros;
   private final Map<Integer, DatabaseCounters> databases = new ConcurrentHashMap<>();
   private final StatementStatistics statements;
+  private final StatementLatencies latencies = new StatementLatencies();
   private final LongAdder checkpoints = new LongAdder();
 
   /** Counts from now on, as wall µs since 1970. */
@@ -29,6 +31,16 @@ public final class ServerStatistics {
   /** Those of statements. */
   public StatementStatistics statements() {
     return statements;
+  }
+
+  /** How long clients' statements took. */
+  public StatementLatencies latencies() {
+    return latencies;
+  }
+
+  /** The counts of all databases that had a session. */
+  public List<DatabaseCounters> databases() {
+    return List.copyOf(databases.values());
   }
 
   /** Counts a checkpoint that somebody asked for. */
