@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
       RestartCommand.class,
       ChunksCommand.class,
       AggregatesCommand.class,
-      SharingCommand.class
+      SharingCommand.class,
+      SurvivalCommand.class
     })
 public final class Main {
 

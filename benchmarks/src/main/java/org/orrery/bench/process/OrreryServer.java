@@ -119,6 +119,15 @@ public final class OrreryServer implements AutoCloseable {
     return server;
   }
 
+  /** As {@link #launch}, with more of the command line. */
+  public static OrreryServer launchWith(String heap, String... options) {
+    Commands.run(List.of(launcher(), "--version"));
+    OrreryServer server = create(heap, List.of(options));
+    server.isLaunched = true;
+    server.start();
+    return server;
+  }
+
   private static OrreryServer create(String heap, List<String> options) {
     try {
       Path home = Files.createTempDirectory("orrery-server");

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,18 +49,40 @@ public final class PostgresServer implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      Path home = Files.createTempDirectory("orrery-postgres");
-      if (isRoot()) {
-        Files.setOwner(
-            home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
-      }
-      var server = new PostgresServer(programs, home, Commands.freePort());
-      Runtime.getRuntime().addShutdownHook(server.stopAtExit);
+      PostgresServer server = inNewHome(programs);
       server.create(settings);
       return Optional.of(server);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Makes and starts a standby of this server, which knows it by {@code name}. */
+  public PostgresServer startStandby(String name) {
+    try {
+      PostgresServer standby = inNewHome(programs);
+      String primary =
+          "host=127.0.0.1 port=%d user=%s application_name=%s".formatted(port, USER, name);
+      String data = standby.home.resolve("data").toString();
+      // The path may have links to only some of the server's programs.
+      Path backup = programs.resolve("initdb").toRealPath().resolveSibling("pg_basebackup");
+      run(List.of(backup.toString(), "-d", primary, "-D", data, "-R", "-c", "fast"));
+      standby.startWith(List.of());
+      return standby;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static PostgresServer inNewHome(Path programs) throws IOException {
+    Path home = Files.createTempDirectory("orrery-postgres");
+    if (isRoot()) {
+      Files.setOwner(
+          home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
+    }
+    var server = new PostgresServer(programs, home, Commands.freePort());
+    Runtime.getRuntime().addShutdownHook(server.stopAtExit);
+    return server;
   }
 
   private void create(List<String> settings) throws IOException {
@@ -76,6 +99,11 @@ public final class PostgresServer implements AutoCloseable {
             "-E",
             "UTF8",
             "--locale=C.UTF-8"));
+    startWith(settings);
+  }
+
+  private void startWith(List<String> settings) throws IOException {
+    Path data = home.resolve("data");
     List<String> lines = new ArrayList<>(settings);
     lines.add("port = " + port);
     lines.add("listen_addresses = '127.0.0.1'");
@@ -97,6 +125,16 @@ public final class PostgresServer implements AutoCloseable {
   /** Where it listens. */
   public int port() {
     return port;
+  }
+
+  /** Processor time of all its processes so far, ended ones too; zero where there is no /proc. */
+  public Duration processorTime() {
+    try {
+      long pid = Long.parseLong(Files.readAllLines(home.resolve("data/postmaster.pid")).getFirst());
+      return ProcessFacts.processorTimeWithChildren(pid);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** JDBC address of a database. */

@@ -1,0 +1,76 @@
+package org.orrery.bench.process;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The nodes {@code a}, {@code b} and {@code c} of a cluster, each a process on this machine. */
+public final class NodeProcesses implements AutoCloseable {
+
+  /** The names of the nodes. */
+  public static final List<String> NAMES = List.of("a", "b", "c");
+
+  private final Options options;
+  private final Map<String, OrreryServer> nodes = new LinkedHashMap<>();
+
+  /**
+   * How nodes are started.
+   *
+   * @param heap of each, as {@code -Xmx} takes it
+   * @param firstPort the first node's port for other nodes; the others' follow
+   * @param usesLauncher whether nodes start as people start them, with the launcher's cache
+   */
+  public record Options(String heap, int firstPort, boolean usesLauncher) {}
+
+  /** No node runs yet. */
+  public NodeProcesses(Options options) {
+    this.options = options;
+  }
+
+  /** Starts a node on an empty directory. It listens when this returns, and may not serve yet. */
+  public void startMember(String name) {
+    String peers = NAMES.stream().map(this::peer).collect(Collectors.joining(","));
+    start(name, "--node", name, "--peers", peers);
+  }
+
+  /** Starts a node on an empty directory as a server that knows of no others. */
+  public void startAlone(String name) {
+    start(name);
+  }
+
+  private void start(String name, String... arguments) {
+    nodes.put(
+        name,
+        options.usesLauncher()
+            ? OrreryServer.launchWith(options.heap(), arguments)
+            : OrreryServer.start(options.heap(), arguments));
+  }
+
+  /** A node as {@code name=host:port}. */
+  public String peer(String name) {
+    return name + "=127.0.0.1:" + (options.firstPort() + NAMES.indexOf(name));
+  }
+
+  /** A node that was started. Its port for clients changes when it starts again. */
+  public OrreryServer node(String name) {
+    OrreryServer node = nodes.get(name);
+    if (node == null) {
+      throw new CommandFailed("there is no node \"" + name + "\"");
+    }
+    return node;
+  }
+
+  /** Processor time of the processes that run, together. */
+  public Duration processorTime() {
+    return nodes.values().stream()
+        .map(OrreryServer::processorTime)
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  @Override
+  public void close() {
+    nodes.values().forEach(OrreryServer::close);
+  }
+}
