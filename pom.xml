@@ -33,7 +33,7 @@
     <version.nullaway>0.14.3</version.nullaway>
     <version.duckdb>2.0.0.1</version.duckdb>
     <version.jmh>1.37</version.jmh>
-    <version.ratis>3.3.0</version.ratis>
+    <version.grpc>1.85.1</version.grpc>
     <version.questdb>9.3.4</version.questdb>
     <version.google-java-format>1.36.1</version.google-java-format>
     <!-- What google-java-format does and when: checks in verify; -Pformat repairs at once. -->
@@ -112,24 +112,15 @@
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
+        <artifactId>netty-bom</artifactId>
         <version>4.2.20.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-server</artifactId>
-        <version>${version.ratis}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-grpc</artifactId>
-        <version>${version.ratis}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
-        <version>${version.ratis}</version>
-        <scope>runtime</scope>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-netty</artifactId>
+        <version>${version.grpc}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.calcite</groupId>
@@ -195,6 +186,12 @@
         <artifactId>value-annotations</artifactId>
         <version>2.8.8</version>
         <scope>provided</scope>
+      </dependency>
+      <!-- Pinned for convergence: Calcite and gRPC ask for different versions. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.6.0-jre</version>
       </dependency>
       <!-- Pinned for convergence: Calcite's modules ask for different versions. -->
       <dependency>
@@ -647,7 +644,7 @@
         <fault.points>10000</fault.points>
         <it.queries>20000</it.queries>
         <it.flights.step>1</it.flights.step>
-        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000</model.flags>
+        <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000</model.flags>
       </properties>
     </profile>
     <!-- `./mvnw -N -Pformat validate` formats every Java file in place. -->

@@ -158,10 +158,23 @@ public final class LocalNode implements AutoCloseable {
           error -> {
             oracle.fail(error);
             if (hasFailed.compareAndSet(false, true)) {
-              LOG.error("node.failed state={}", error.state(), error);
-              scheduler.spawn("node-failure", () -> fatal.accept(error));
+              OrreryException reason = reasonOf(error);
+              if (reason.state() != SqlState.ADMIN_SHUTDOWN) {
+                LOG.error("node.failed state={}", error.state(), error);
+              }
+              scheduler.spawn("node-failure", () -> fatal.accept(reason));
             }
           };
+    }
+
+    /** A write that fails because the files are another node's now is nobody's fault. */
+    private static OrreryException reasonOf(OrreryException error) {
+      for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+        if (cause instanceof OrreryException known && known.state() == SqlState.ADMIN_SHUTDOWN) {
+          return known;
+        }
+      }
+      return error;
     }
 
     LocalNode run() {
@@ -366,6 +379,15 @@ public final class LocalNode implements AutoCloseable {
     return SEGMENTS.resolve("shard-" + shard);
   }
 
+  /** The directories that a node's files are in. */
+  public static List<Path> directories() {
+    List<Path> all = new ArrayList<>(List.of(MANIFESTS, LOG_DIRECTORY));
+    for (int shard = 1; shard <= NodeOptions.SHARDS; shard++) {
+      all.add(segmentsOf(shard));
+    }
+    return List.copyOf(all);
+  }
+
   static Path manifestOf(int shard) {
     return MANIFESTS.resolve("shard-" + shard + ".manifest");
   }
@@ -385,9 +407,14 @@ public final class LocalNode implements AutoCloseable {
     maintenance.sealAll();
   }
 
+  /** Has {@link #close} seal nothing, and no later failure told. */
+  public void giveUp() {
+    hasFailed.set(true);
+  }
+
   /** Stops as a crash would: the next start replays the log. Idempotent. */
   public void abandon() {
-    hasFailed.set(true);
+    giveUp();
     close();
   }
 

@@ -112,7 +112,8 @@ final class Scrubbing implements AutoCloseable {
     } catch (OrreryException e) {
       // One that was merged or dropped meanwhile may be gone.
       if (e.state() == SqlState.DATA_CORRUPTED
-          && maintenance.exclusively(() -> manifest.names(candidate.chunkId(), candidate.file()))) {
+          && maintenance.exclusively(() -> manifest.names(candidate.chunkId(), candidate.file()))
+          && !manifest.segments().repair(candidate.file())) {
         manifest.segments().quarantine().add(candidate.chunkId(), candidate.file().fileName(), e);
       }
     }

@@ -1,33 +1,24 @@
 package org.orrery.pgwire;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.UnixDomainSocketAddress;
-import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
-import java.util.ArrayList;
-import java.util.List;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
@@ -38,12 +29,13 @@ import org.orrery.pgwire.session.ClientConnection;
 import org.orrery.pgwire.session.ConnectionCounts;
 import org.orrery.pgwire.session.RefusedLogins;
 import org.orrery.pgwire.session.ServerContext;
+import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.SessionBackend;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The PostgreSQL port: accepts clients and gives each a session of the backend. Thread-safe.
+ * Speaks PostgreSQL's protocol: gives each client a session of the backend. Thread-safe.
  *
  * <p>Each client has a thread, which reads and writes the client's socket by itself. A few event
  * loops let clients in, encrypt, and move the bytes of sessions that are busy for long.
@@ -51,7 +43,6 @@ import org.slf4j.LoggerFactory;
 public final class PgServer implements AutoCloseable {
 
   private static final int EVENT_LOOPS_MAX = 8;
-  private static final int BACKLOG = 1024;
 
   /** How often sessions are looked at that read by themselves. */
   private static final int WATCH_MILLIS = 100;
@@ -68,13 +59,10 @@ public final class PgServer implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
 
   @GuardedBy("lock")
-  private final List<Channel> listeners = new ArrayList<>();
-
-  @GuardedBy("lock")
   private boolean isClosed;
 
   /**
-   * A server that listens nowhere yet.
+   * A server without clients.
    *
    * @param mockSecret what the salts of unknown users come from
    */
@@ -105,54 +93,20 @@ public final class PgServer implements AutoCloseable {
     this.eventLoops = new MultiThreadIoEventLoopGroup(loops, NioIoHandler.newFactory());
   }
 
-  /**
-   * Begins to listen. May be called for several addresses.
-   *
-   * @param port 0 for any free port
-   * @return the port
-   * @throws IOException when the address cannot be had, such as one in use
-   */
-  public int bind(String host, int port) throws IOException {
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(eventLoops)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(new ConnectionInitializer(null))
-            .bind(host, port)
-            .awaitUninterruptibly();
-    add(bound, host + ":" + port);
-    return ((InetSocketAddress) bound.channel().localAddress()).getPort();
-  }
-
-  /**
-   * Begins to listen on a Unix-domain socket, which the caller removes.
-   *
-   * @param account the account that this process runs as
-   * @throws IOException when the socket cannot be made
-   */
-  public void bind(Path socket, UserPrincipal account) throws IOException {
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(eventLoops)
-            .channel(NioServerDomainSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .childHandler(new ConnectionInitializer(account))
-            .bind(UnixDomainSocketAddress.of(socket))
-            .awaitUninterruptibly();
-    add(bound, socket.toString());
-  }
-
-  private void add(ChannelFuture bound, String address) throws IOException {
-    if (!bound.isSuccess()) {
-      throw new IOException("cannot listen on " + address, bound.cause());
-    }
+  /** Gives a client that has connected its session. Does not wait; closes the socket in the end. */
+  public void accept(SocketChannel socket, Arrival arrival) {
+    Channel channel =
+        socket.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)
+            ? new NioSocketChannel(socket)
+            : new NioDomainSocketChannel(socket);
+    channel.pipeline().addLast(new ConnectionInitializer(arrival));
     lock.lock();
     try {
-      listeners.add(bound.channel());
+      if (isClosed) {
+        channel.unsafe().closeForcibly();
+      } else {
+        var _ = eventLoops.register(channel);
+      }
     } finally {
       lock.unlock();
     }
@@ -174,8 +128,8 @@ public final class PgServer implements AutoCloseable {
   }
 
   /**
-   * Stops listening, ends every session with {@code 57P01}, waits for them up to the configured
-   * time, and frees everything. Idempotent.
+   * Takes no more clients, ends every session with {@code 57P01}, waits for them up to the
+   * configured time, and frees everything. Idempotent.
    */
   @Override
   public void close() {
@@ -185,7 +139,6 @@ public final class PgServer implements AutoCloseable {
         return;
       }
       isClosed = true;
-      listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     } finally {
       lock.unlock();
     }
@@ -223,11 +176,10 @@ public final class PgServer implements AutoCloseable {
 
   private final class ConnectionInitializer extends ChannelInitializer<Channel> {
 
-    /** As {@link ClientConnection} takes it. */
-    private final @Nullable UserPrincipal serverAccount;
+    private final Arrival arrival;
 
-    private ConnectionInitializer(@Nullable UserPrincipal serverAccount) {
-      this.serverAccount = serverAccount;
+    private ConnectionInitializer(Arrival arrival) {
+      this.arrival = arrival;
     }
 
     @Override
@@ -236,7 +188,7 @@ public final class PgServer implements AutoCloseable {
       startWatching();
       var connection =
           new ClientConnection(
-              context, channel, WireLimits.INBOUND_UNAUTHENTICATED_BYTES_MAX, serverAccount);
+              context, channel, WireLimits.INBOUND_UNAUTHENTICATED_BYTES_MAX, arrival);
       channel.pipeline().addLast(new ConnectionHandler(connection));
     }
   }

@@ -1,6 +1,8 @@
 package org.orrery.pgwire;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.pgwire.port.ClientPort;
 
 /** A server over a {@link FakeBackend} on a free port. */
 final class TestServer implements AutoCloseable {
@@ -19,6 +22,7 @@ final class TestServer implements AutoCloseable {
   final int port;
   private final SystemScheduler scheduler = new SystemScheduler();
   private final PgServer server;
+  private final ClientPort listener;
 
   TestServer() throws IOException {
     this(CONFIG);
@@ -28,7 +32,8 @@ final class TestServer implements AutoCloseable {
     var rng = new SystemRng();
     backend = new FakeBackend(rng);
     server = new PgServer(config, backend, scheduler, new SystemClock(), rng, new byte[32]);
-    port = server.bind("127.0.0.1", 0);
+    listener = new ClientPort(server::accept, scheduler, new SystemClock());
+    port = listener.bind(InetAddress.ofLiteral("127.0.0.1"), 0);
   }
 
   PgServer server() {
@@ -46,6 +51,11 @@ final class TestServer implements AutoCloseable {
 
   @Override
   public void close() {
+    try {
+      listener.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     server.close();
     scheduler.close();
   }

@@ -48,10 +48,10 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class CertificatesCommand implements Callable<Integer> {
 
-  private static final String AUTHORITY_CERTIFICATE = "authority.crt";
+  static final String AUTHORITY_CERTIFICATE = "authority.crt";
   private static final String AUTHORITY_KEY = "authority.key";
-  private static final String NODE_CERTIFICATE = "node.crt";
-  private static final String NODE_KEY = "node.key";
+  static final String NODE_CERTIFICATE = "node.crt";
+  static final String NODE_KEY = "node.key";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,40}");
   private static final Path HERE = Path.of("");

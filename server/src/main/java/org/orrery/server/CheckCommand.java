@@ -1,12 +1,15 @@
 package org.orrery.server;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.system.SystemRng;
 import org.orrery.cluster.NodeVerifier;
+import org.orrery.cluster.replica.ClusterDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,11 +55,25 @@ final class CheckCommand implements Callable<Integer> {
     }
     AutoCloseable lock = DataDirectory.lock(files, directory);
     try {
+      requireComplete(files);
       int damaged = verifier.verify();
       out.println(damaged == 0 ? "sound" : damaged + " damaged");
       return damaged == 0 ? 0 : DAMAGED;
     } finally {
       DataDirectory.release(lock);
+    }
+  }
+
+  private void requireComplete(FileStore files) {
+    var cluster = new ClusterDirectory(files, new SystemRng());
+    try {
+      if (cluster.ballot() != null && cluster.isIncomplete()) {
+        throw OrreryException.of(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "this node is still copying its files");
+      }
+    } catch (IOException e) {
+      throw OrreryException.of(SqlState.IO_ERROR, "could not read directory \"%s\"", directory)
+          .causedBy(e);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.server.cluster.Peers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,7 +23,7 @@ final class ClusterCommand implements Callable<Integer> {
   /** From a node's port for clients to its port for other nodes. */
   private static final int NODE_PORT_OFFSET = 2000;
 
-  private static final int NODES_MAX = 26;
+  private static final int HTTP_PORT_OFFSET = 3000;
 
   @Option(
       names = "-n",
@@ -55,9 +56,10 @@ final class ClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (count > NODES_MAX) {
+    Peers.requireEnough(count, SqlState.CONFIG_FILE_ERROR);
+    if (count > Peers.MEMBERS_MAX) {
       throw OrreryException.of(
-          SqlState.CONFIG_FILE_ERROR, "at most %d nodes can be started so", NODES_MAX);
+          SqlState.CONFIG_FILE_ERROR, "a cluster has at most %d nodes", Peers.MEMBERS_MAX);
     }
     List<String> peers = new ArrayList<>();
     for (int node = 0; node < count; node++) {
@@ -89,6 +91,7 @@ final class ClusterCommand implements Callable<Integer> {
     line.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     line.addAll(List.of("-D", Path.of(directory, name(node)).toString()));
     line.addAll(List.of("-p", Integer.toString(port + node)));
+    line.addAll(List.of("-c", "orrery.http_port=" + (port + HTTP_PORT_OFFSET + node)));
     line.addAll(List.of("--node", name(node), "--peers", peers));
     try {
       return new ProcessBuilder(line).inheritIO().start();

@@ -21,6 +21,9 @@ final class ConfigFiles implements SettingFiles {
   /** The file that ALTER SYSTEM writes. */
   static final String BY_SYSTEM = "orrery.auto.conf";
 
+  /** That file while it is written. */
+  static final Path PREPARED = Path.of(BY_SYSTEM + ".new");
+
   private final FileStore files;
   private final String directory;
 
@@ -50,15 +53,14 @@ final class ConfigFiles implements SettingFiles {
 
   @Override
   public synchronized void writeSystem(Map<String, String> values) {
-    Path written = Path.of(BY_SYSTEM + ".new");
     byte[] text = ConfFile.render(values).getBytes(StandardCharsets.UTF_8);
     try {
-      files.delete(written);
-      try (StoredFile file = files.open(written, FileStore.Mode.CREATE)) {
+      files.delete(PREPARED);
+      try (StoredFile file = files.open(PREPARED, FileStore.Mode.CREATE)) {
         file.write(0, ByteBuffer.wrap(text));
         file.sync();
       }
-      files.rename(written, Path.of(BY_SYSTEM));
+      files.rename(PREPARED, Path.of(BY_SYSTEM));
       files.syncDirectory(Path.of(""));
     } catch (IOException e) {
       throw OrreryException.of(SqlState.IO_ERROR, "could not write file \"%s\"", BY_SYSTEM)

@@ -14,7 +14,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.system.SystemFileStore;
-import org.orrery.cluster.replica.RaftMember;
+import org.orrery.cluster.replica.ClusterDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +32,7 @@ final class DataDirectory {
           LOCK,
           MANIFEST,
           Path.of("log"),
-          RaftMember.LOG,
-          RaftMember.MARK,
+          ClusterDirectory.PATH,
           Path.of("segments"),
           Path.of("reserve"),
           Path.of("tmp"),

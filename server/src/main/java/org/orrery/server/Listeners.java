@@ -17,10 +17,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.system.SocketFile;
 import org.orrery.base.setting.IdentifierList;
 import org.orrery.base.setting.ServerSettings;
-import org.orrery.pgwire.PgServer;
+import org.orrery.base.setting.SettingSource;
+import org.orrery.pgwire.port.ClientPort;
+import org.orrery.server.http.HttpPort;
+import org.orrery.server.http.NodeProbe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,24 +33,26 @@ final class Listeners {
 
   private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
+  private static final String HTTP_PORT = "orrery.http_port";
   private static final String LOCALHOST = "localhost";
   private static final String IPV4_LOOPBACK = "127.0.0.1";
   private static final String IPV6_LOOPBACK = "::1";
 
-  private final PgServer server;
+  private final ClientPort server;
   private final ServerConfig config;
   private final boolean hasPasswords;
+  private final List<InetAddress> bound = new ArrayList<>();
 
   /** The port, from the first address on the real one. */
   private int port;
 
   private @Nullable String first;
 
-  Listeners(PgServer server, ServerConfig config, boolean hasPasswords) {
+  Listeners(ClientPort server, ServerConfig config, boolean hasPasswords) {
     this.server = server;
     this.config = config;
     this.hasPasswords = hasPasswords;
-    port = config.port();
+    port = (int) config.settings().number("port");
   }
 
   /**
@@ -76,6 +82,29 @@ final class Listeners {
     return first;
   }
 
+  /**
+   * Opens the HTTP port on the addresses that clients have. Its default is nobody's wish: a second
+   * server on a machine starts without it, and one on any free port takes any free port here too.
+   */
+  void openHttp(NodeProbe probe, Scheduler scheduler, List<AutoCloseable> parts) {
+    ServerSettings settings = config.settings();
+    boolean isDefault = settings.value(HTTP_PORT).source() == SettingSource.DEFAULT;
+    int wanted = isDefault && settings.number("port") == 0 ? 0 : (int) settings.number(HTTP_PORT);
+    if (wanted < 0 || bound.isEmpty()) {
+      return;
+    }
+    try {
+      HttpPort http = HttpPort.open(bound, wanted, probe, scheduler);
+      parts.add(http);
+      LOG.info("http.listening port={}", http.port());
+    } catch (OrreryException e) {
+      if (!isDefault) {
+        throw e;
+      }
+      LOG.warn("http.no_port: {}; set {}", e.message(), HTTP_PORT);
+    }
+  }
+
   private static List<String> names(@Nullable List<String> list) {
     return Objects.requireNonNullElse(list, List.of());
   }
@@ -92,7 +121,8 @@ final class Listeners {
     }
     for (InetAddress address : addresses) {
       try {
-        port = server.bind(address.getHostAddress(), port);
+        port = server.bind(address, port);
+        bound.add(address);
         first = first == null ? shown(host) + ":" + port : first;
       } catch (IOException e) {
         if (address.equals(addresses.getFirst())) {

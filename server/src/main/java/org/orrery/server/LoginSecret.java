@@ -18,7 +18,7 @@ final class LoginSecret {
 
   static final Path FILE = Path.of("login.secret");
 
-  private static final Path PREPARED = Path.of("login.secret.new");
+  static final Path PREPARED = Path.of("login.secret.new");
   private static final int BYTES = 32;
 
   private LoginSecret() {}

@@ -22,9 +22,7 @@ public final class Main {
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     var out = new PrintWriter(System.out, true, UTF_8);
     var error = new PrintWriter(System.err, true, UTF_8);
-    int exitCode =
-        commandLine(new ClusterLauncher(new NodeAssembly()), System.getenv(), out, error)
-            .execute(arguments);
+    int exitCode = commandLine(NodeAssembly::start, System.getenv(), out, error).execute(arguments);
     ServerLog.flush();
     System.exit(exitCode);
   }
@@ -57,6 +55,7 @@ public final class Main {
     commands.addSubcommand("rehearse", rehearsal);
     commands.addSubcommand("cluster", new CommandLine(new ClusterCommand()));
     commands.addSubcommand("check", new CommandLine(new CheckCommand()));
+    commands.addSubcommand("recover", new CommandLine(new RecoverCommand()));
     commands.addSubcommand("help", new CommandLine(new CommandLine.HelpCommand()));
     commands.setOut(out);
     commands.setErr(error);

@@ -27,6 +27,7 @@ import org.orrery.base.setting.Setting;
 import org.orrery.base.setting.SettingSource;
 import org.orrery.base.setting.SettingsRegistry;
 import org.orrery.base.zone.TimeZones;
+import org.orrery.server.cluster.Peers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -65,6 +66,8 @@ final class ServerCommand implements Callable<Integer> {
   private final NodeLauncher launcher;
   private final Map<String, String> environment;
   private final FirstTask task;
+
+  private long recoveredNanos = clock.nanos() - RETRY_NANOS;
 
   /** What the process ends with when it is told to stop. */
   private volatile int exitCode;
@@ -217,6 +220,9 @@ final class ServerCommand implements Callable<Integer> {
    */
   private NodeLauncher.RunningNode recover() throws InterruptedException {
     long deadline = clock.nanos() + RECOVERY_NANOS_MAX;
+    // A node that fails as soon as it has started must not take a processor for itself.
+    clock.sleepUntil(recoveredNanos + RETRY_NANOS);
+    recoveredNanos = clock.nanos();
     while (true) {
       try {
         return start(null);
@@ -278,16 +284,7 @@ final class ServerCommand implements Callable<Integer> {
       layers.put(SettingSource.COMMAND_LINE, commandLine);
       ServerSettings settings = ServerSettings.at(registry, layers);
       settings.setFiles(configuration);
-      return new ServerConfig(
-          directory,
-          files,
-          files,
-          (int) settings.number("port"),
-          () -> {},
-          settings,
-          initialPassword,
-          build,
-          lock);
+      return new ServerConfig(directory, files, settings, initialPassword, build, lock);
     } catch (OrreryException e) {
       DataDirectory.release(lock);
       throw e;
@@ -318,10 +315,10 @@ final class ServerCommand implements Callable<Integer> {
       settings.put("listen_addresses", addresses);
     }
     if (node != null) {
-      settings.put(ClusterPeers.NODE, node);
+      settings.put(Peers.NODE, node);
     }
     if (peers != null) {
-      settings.put(ClusterPeers.PEERS, peers);
+      settings.put(Peers.PEERS, peers);
     }
     for (String parameter : parameters) {
       int equals = parameter.indexOf('=');

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.system.LineWriter;
 import org.orrery.base.seam.system.SystemClock;
+import org.orrery.base.setting.ServerSettings;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,14 +17,10 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/**
- * The server's log, on standard error. Libraries write warnings and errors only, and what keeps
- * nodes together errors only: it tells of each try. Thread-safe.
- */
+/** The server's log, on standard error. Libraries write warnings and errors only. Thread-safe. */
 final class ServerLog implements ILoggerFactory {
 
   private static final String OWN = "org.orrery.";
-  private static final String RATIS = "org.apache.ratis.";
 
   private final Clock clock = new SystemClock();
   private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
@@ -42,6 +39,11 @@ final class ServerLog implements ILoggerFactory {
     }
   }
 
+  /** Writes as much as the settings ask for. */
+  static void follow(ServerSettings settings) {
+    setLevel(settings.text("log_min_messages").startsWith("debug") ? Level.DEBUG : Level.INFO);
+  }
+
   /** Waits until everything is written: the process is about to end. */
   static void flush() {
     if (LoggerFactory.getILoggerFactory() instanceof ServerLog log) {
@@ -53,18 +55,16 @@ final class ServerLog implements ILoggerFactory {
   private final class Source extends LegacyAbstractLogger {
 
     private final boolean isOwn;
-    private final Level leastOfLibrary;
     private final String shortName;
 
     Source(String name) {
       this.name = name;
       this.isOwn = name.startsWith(OWN);
-      this.leastOfLibrary = name.startsWith(RATIS) ? Level.ERROR : Level.WARN;
       this.shortName = name.substring(name.lastIndexOf('.') + 1);
     }
 
     private boolean isOn(Level level) {
-      return level.toInt() >= (isOwn ? least : leastOfLibrary).toInt();
+      return level.toInt() >= (isOwn ? least : Level.WARN).toInt();
     }
 
     @Override

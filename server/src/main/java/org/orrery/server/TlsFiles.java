@@ -17,6 +17,7 @@ import org.orrery.base.seam.system.SystemFileStore;
 import org.orrery.base.setting.ServerSettings;
 import org.orrery.base.setting.SettingSource;
 import org.orrery.base.setting.SettingValue;
+import org.orrery.cluster.rpc.NodeTls;
 import org.orrery.pgwire.tls.PemPair;
 import org.orrery.pgwire.tls.SelfSigned;
 import org.orrery.pgwire.tls.ServerTls;
@@ -132,6 +133,30 @@ final class TlsFiles implements Supplier<@Nullable ServerTls> {
             settings.text("ssl_ciphers"),
             settings.isOn("ssl_prefer_server_ciphers"),
             curve.source() == SettingSource.DEFAULT ? null : curve.text()));
+  }
+
+  /**
+   * What this node proves itself with to other nodes; null when the data directory has none of the
+   * three files.
+   *
+   * @throws OrreryException {@code F0000} when some are missing or wrong
+   */
+  @Nullable NodeTls forNodes() {
+    String certificate = text(CertificatesCommand.NODE_CERTIFICATE);
+    String key = secret(CertificatesCommand.NODE_KEY);
+    String authority = text(CertificatesCommand.AUTHORITY_CERTIFICATE);
+    if (certificate.isEmpty() && key.isEmpty() && authority.isEmpty()) {
+      return null;
+    }
+    if (certificate.isEmpty() || key.isEmpty() || authority.isEmpty()) {
+      throw OrreryException.of(
+          SqlState.CONFIG_FILE_ERROR,
+          "the data directory needs all of \"%s\", \"%s\" and \"%s\", or none",
+          CertificatesCommand.NODE_CERTIFICATE,
+          CertificatesCommand.NODE_KEY,
+          CertificatesCommand.AUTHORITY_CERTIFICATE);
+    }
+    return NodeTls.of(certificate, key, authority);
   }
 
   /** Whoever sets one of these would believe that it protects something. */

@@ -1,15 +1,16 @@
 package org.orrery.cluster.replica;
 
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** The replicas' agreement on changes, as the engine that leads sees it. */
+/** The other replicas, as the engine that leads sees them. */
 interface Agreement {
 
   /**
    * Proposes a change. Changes are made in the order of the calls.
    *
    * @return done when most replicas have the change for good and the files here are changed; fails
-   *     when another replica leads, after which every further one fails, or is never made
+   *     when another replica leads, after which every further one fails
    */
   CompletableFuture<?> propose(Change change);
 
@@ -19,4 +20,10 @@ interface Agreement {
    * @throws org.orrery.base.error.OrreryException {@code 57P01} when one may
    */
   void requireLeading();
+
+  /** How much more the others can take. */
+  DiskRoom room();
+
+  /** As {@link org.orrery.base.seam.FileStore#restore}. */
+  boolean restore(Path file, long bytes, int crc);
 }

@@ -9,17 +9,20 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
-import org.orrery.cluster.replica.ReplicaMark.Position;
-import org.orrery.cluster.replica.ReplicaMark.Serving;
+import org.orrery.cluster.raft.EntryId;
+import org.orrery.cluster.raft.JournalEntry;
+import org.orrery.cluster.raft.Members;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.TwoPlaceFile;
 
 /**
- * The files of one replica: makes the changes that were agreed on. The replicas' log has them for
- * good, so files are synced now and then only. After a crash the changes since the last mark are
- * made again. That does no harm, because names never change among them: a rename stands between two
+ * The files of one replica: makes the changes that were agreed on. The journal has them for good,
+ * so files are synced now and then only. After a crash the changes since the last mark are made
+ * again. That does no harm, because names never change among them: a rename stands between two
  * marks. One thread.
  */
 final class Replica implements AutoCloseable {
@@ -27,10 +30,10 @@ final class Replica implements AutoCloseable {
   private static final int OPEN_MAX = 32;
 
   private final FileStore files;
-  private final ReplicaMark mark;
+  private final TwoPlaceFile markFile;
 
-  /** Up to here changes may have been made before the start. */
-  private final long repeatedEnd;
+  /** Told of a name before its file loses it. */
+  private final Consumer<Path> leaving;
 
   /** Files that were written, those written last at the end. */
   private final Map<Path, Written> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -38,7 +41,13 @@ final class Replica implements AutoCloseable {
   /** Where files have come or gone since the last mark. */
   private final Set<Path> directories = new HashSet<>();
 
-  private @Nullable Position last;
+  /** Up to here changes may have been made before the start. */
+  private long repeatedEnd;
+
+  private volatile ReplicaMark mark;
+  private EntryId last;
+  private Members members;
+  private long unmarkedBytes;
 
   private static final class Written {
     private final StoredFile file;
@@ -50,7 +59,12 @@ final class Replica implements AutoCloseable {
 
     void sync() throws IOException {
       if (!isSynced) {
-        file.sync();
+        try {
+          file.sync();
+        } catch (IOException e) {
+          // Not to be taken for a full disk and tried again: a second sync would pass, and lie.
+          throw new IOException("could not sync a replicated file", e);
+        }
         isSynced = true;
       }
     }
@@ -61,98 +75,108 @@ final class Replica implements AutoCloseable {
    *
    * @param repeatedEnd changes after it cannot have been made before
    */
-  Replica(FileStore files, ReplicaMark mark, long repeatedEnd) {
+  Replica(FileStore files, ReplicaMark mark, long repeatedEnd, Consumer<Path> leaving)
+      throws IOException {
     this.files = files;
+    this.markFile = TwoPlaceFile.open(files, ReplicaMark.FILE, mark.encode());
+    this.leaving = leaving;
     this.mark = mark;
-    this.last = mark.position();
+    this.last = mark.id();
+    this.members = mark.members();
     this.repeatedEnd = repeatedEnd;
   }
 
+  /** What is durable. Any thread. */
+  ReplicaMark mark() {
+    return mark;
+  }
+
+  /** How far the files are. */
+  RaftNode.Applied applied() {
+    return new RaftNode.Applied(last, members);
+  }
+
+  /** Bytes of the changes since the mark. */
+  long unmarkedBytes() {
+    return unmarkedBytes;
+  }
+
   /**
-   * Makes a change, unless it is of an engine that led in another term.
+   * Makes the next change.
    *
-   * @throws IOException after which the replica must be opened anew
+   * @throws IOException after which the same change may be tried again if the disk was full; else
+   *     the files must be read anew, or copied
    */
-  void make(Position at, ByteBuffer encoded) throws IOException {
-    if (Change.term(encoded) == at.term()) {
-      change(at, encoded);
+  void make(JournalEntry entry) throws IOException {
+    if (entry.isMembers()) {
+      members = entry.members();
+    } else if (entry.body().length > 0) {
+      change(Change.decode(entry.body()), entry.id());
     }
-    last = at;
+    last = entry.id();
+    unmarkedBytes += entry.body().length;
   }
 
-  /** Passes an entry of the replicas' log that changes no files. */
-  void pass(Position at) {
-    last = at;
-  }
-
-  private void change(Position at, ByteBuffer encoded) throws IOException {
-    switch (Change.decode(encoded)) {
+  private void change(Change change, EntryId at) throws IOException {
+    switch (change) {
       case Change.Directories(Path path) -> files.createDirectories(path);
-      case Change.Create(Path path) -> create(path, at);
+      case Change.Create(Path path) -> {
+        delete(path);
+        var _ = keep(path, files.open(path, FileStore.Mode.CREATE));
+      }
       case Change.Write(Path path, long offset, ByteBuffer bytes) -> {
         Written target = written(path, at);
         if (target != null) {
-          target.isSynced = false;
           target.file.write(offset, bytes);
         }
       }
       case Change.Preallocate(Path path, long length) -> {
         Written target = written(path, at);
         if (target != null) {
-          target.isSynced = false;
           target.file.preallocate(length);
         }
       }
       case Change.Rename(Path path, Path to) -> rename(path, to, at);
-      case Change.Serve(String address) -> mark.serves(new Serving(at.term(), address));
-      case Change.Delete(Path path) -> {
-        close(path);
-        boolean wasThere = files.delete(path);
-        directories.add(parent(path));
-        Invariant.check(wasThere || isRepeated(at), "a replica lacks a file that was removed");
-      }
+      case Change.Delete(Path path) -> delete(path);
     }
   }
 
-  private boolean isRepeated(Position at) {
+  private boolean isRepeated(EntryId at) {
     return at.index() <= repeatedEnd;
   }
 
-  private void create(Path path, Position at) throws IOException {
-    if (isRepeated(at)) {
-      close(path);
-      boolean _ = files.delete(path);
-    }
-    var _ = keep(path, files.open(path, FileStore.Mode.CREATE));
-    directories.add(parent(path));
+  private void delete(Path path) throws IOException {
+    leaving.accept(path);
+    close(path);
+    boolean _ = files.delete(path);
+    directories.add(SharedFiles.parent(path));
   }
 
   /** A file to write to; null when a repeated change is about one that has gone since. */
-  private @Nullable Written written(Path path, Position at) throws IOException {
+  private @Nullable Written written(Path path, EntryId at) throws IOException {
     Written known = open.get(path);
-    if (known != null) {
-      return known;
-    }
     try {
-      return keep(path, files.open(path, FileStore.Mode.WRITE));
+      known = known != null ? known : keep(path, files.open(path, FileStore.Mode.WRITE));
     } catch (NoSuchFileException e) {
       if (isRepeated(at)) {
         return null;
       }
       throw e;
     }
+    known.isSynced = false;
+    return known;
   }
 
   private Written keep(Path path, StoredFile file) throws IOException {
-    if (open.size() >= OPEN_MAX) {
-      Iterator<Written> oldest = open.values().iterator();
-      Written closed = oldest.next();
-      oldest.remove();
-      closed.sync();
-      closed.file.close();
-    }
     var written = new Written(file);
     open.put(path, written);
+    if (open.size() > OPEN_MAX) {
+      Iterator<Written> oldest = open.values().iterator();
+      Written closed = oldest.next();
+      closed.sync();
+      oldest.remove();
+      closed.file.close();
+    }
     return written;
   }
 
@@ -163,10 +187,12 @@ final class Replica implements AutoCloseable {
     }
   }
 
-  private void rename(Path path, Path to, Position at) throws IOException {
+  private void rename(Path path, Path to, EntryId at) throws IOException {
     sync();
+    leaving.accept(path);
+    leaving.accept(to);
     close(to);
-    Written moved = open.remove(path);
+    close(path);
     try {
       files.rename(path, to);
     } catch (NoSuchFileException e) {
@@ -174,24 +200,12 @@ final class Replica implements AutoCloseable {
         throw e;
       }
     }
-    if (moved != null) {
-      open.put(to, moved);
-    }
-    files.syncDirectory(parent(to));
-    mark.set(at);
+    files.syncDirectory(SharedFiles.parent(to));
+    set(new ReplicaMark(mark.use(), at, members, mark.wholeIndex()));
   }
 
-  private static Path parent(Path path) {
-    Path parent = path.getParent();
-    return parent == null ? Path.of("") : parent;
-  }
-
-  /**
-   * Makes all changes until now durable, so that nobody needs to keep them for this replica.
-   *
-   * @return the last of them; null when there was none
-   */
-  @Nullable Position sync() throws IOException {
+  /** Makes all changes until now durable, so that nobody needs to keep them for this replica. */
+  void sync() throws IOException {
     for (Written each : open.values()) {
       each.sync();
     }
@@ -199,18 +213,45 @@ final class Replica implements AutoCloseable {
       files.syncDirectory(each);
     }
     directories.clear();
-    if (last != null && !last.equals(mark.position())) {
-      mark.set(last);
+    if (!last.equals(mark.id())) {
+      set(new ReplicaMark(mark.use(), last, members, mark.wholeIndex()));
     }
-    return last;
+  }
+
+  private void set(ReplicaMark next) throws IOException {
+    markFile.set(next.encode());
+    mark = next;
+    unmarkedBytes = 0;
+  }
+
+  /** Notes that the files are about to be overwritten with another replica's. */
+  void beginCopy() throws IOException {
+    closeFiles();
+    directories.clear();
+    last = mark.id();
+    if (mark.use() != ReplicaMark.Use.COPY) {
+      set(mark.as(ReplicaMark.Use.COPY));
+    }
+  }
+
+  /** Goes on from a copy, which is durable. */
+  void endCopy(ReplicaMark copied) throws IOException {
+    set(copied);
+    last = copied.id();
+    members = copied.members();
+    repeatedEnd = 0;
+  }
+
+  private void closeFiles() throws IOException {
+    for (Path each : Set.copyOf(open.keySet())) {
+      close(each);
+    }
   }
 
   @Override
   public void close() throws IOException {
-    for (Written each : open.values()) {
-      each.file.close();
+    try (markFile) {
+      closeFiles();
     }
-    open.clear();
-    mark.close();
   }
 }

@@ -15,7 +15,7 @@ import org.orrery.base.seam.StoredFile;
 final class ReplicatedFile implements StoredFile {
 
   /** A change is at most that long: what waits behind it waits for the network. */
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int PIECE_BYTES = 256 << 10;
 
   private static final int FIRST_BYTES = 4 << 10;
 
@@ -28,6 +28,10 @@ final class ReplicatedFile implements StoredFile {
 
   @GuardedBy("lock")
   private Path path;
+
+  /** False once the file was removed or replaced: what is written to it then is for nobody. */
+  @GuardedBy("lock")
+  private boolean isNamed = true;
 
   /** Bytes that nobody has been told of. */
   @GuardedBy("lock")
@@ -102,9 +106,11 @@ final class ReplicatedFile implements StoredFile {
     if (count == 0) {
       return;
     }
-    ByteBuffer bytes = ByteBuffer.wrap(gathered, 0, count);
-    CompletableFuture<?> next = files.propose(new Change.Write(path, offset, bytes));
-    proposed = proposed.isDone() ? both(next) : CompletableFuture.allOf(proposed, next);
+    if (isNamed) {
+      ByteBuffer bytes = ByteBuffer.wrap(gathered, 0, count);
+      CompletableFuture<?> next = files.propose(new Change.Write(path, offset, bytes));
+      proposed = proposed.isDone() ? both(next) : CompletableFuture.allOf(proposed, next);
+    }
     offset += count;
     count = 0;
   }
@@ -145,6 +151,17 @@ final class ReplicatedFile implements StoredFile {
     }
   }
 
+  /** The file is about to be removed or replaced. */
+  void unname() {
+    lock.lock();
+    try {
+      propose();
+      isNamed = false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   @Override
   public long length() throws IOException {
     settle();
@@ -155,7 +172,7 @@ final class ReplicatedFile implements StoredFile {
   public void preallocate(long bytes) throws IOException {
     lock.lock();
     try {
-      if (bytes > length) {
+      if (bytes > length && isNamed) {
         files.requireRoom((int) Math.min(Integer.MAX_VALUE, bytes - length));
         propose();
         files.agree(new Change.Preallocate(path, bytes));

@@ -89,6 +89,7 @@ final class ReplicatedFiles implements FileStore {
     if (!exists(from)) {
       throw new NoSuchFileException(from.toString());
     }
+    unname(to);
     ReplicatedFile open = written.remove(from);
     var change = new Change.Rename(from, to);
     if (open == null) {
@@ -104,8 +105,17 @@ final class ReplicatedFiles implements FileStore {
     if (!exists(file)) {
       return false;
     }
+    unname(file);
     agree(new Change.Delete(file));
     return true;
+  }
+
+  /** A file is about to lose its name, by which alone replicas know it. */
+  private void unname(Path file) {
+    ReplicatedFile writer = written.remove(file);
+    if (writer != null) {
+      writer.unname();
+    }
   }
 
   /** Names are agreed on when they change. */
@@ -123,8 +133,13 @@ final class ReplicatedFiles implements FileStore {
   }
 
   @Override
+  public boolean restore(Path file, long bytes, int crc) {
+    return agreement.restore(file, bytes, crc);
+  }
+
+  @Override
   public long freeBytes() throws IOException {
-    return local.freeBytes();
+    return Math.min(local.freeBytes(), agreement.room().scaledBytes());
   }
 
   @Override
@@ -132,9 +147,9 @@ final class ReplicatedFiles implements FileStore {
     return local.volumeBytes();
   }
 
-  /** Checks that a write which makes a file longer has room here, where it can still be refused. */
+  /** Checks that a write which makes a file longer has room, while it can still be refused. */
   void requireRoom(int bytes) throws IOException {
-    if (local.freeBytes() < FREE_BYTES_MIN + bytes) {
+    if (Math.min(local.freeBytes(), agreement.room().freeBytes()) < FREE_BYTES_MIN + bytes) {
       throw new IOException(DiskErrors.DISK_FULL);
     }
   }

@@ -3,11 +3,13 @@
  * org.orrery.cluster.replica.ReplicatedFiles}: what it makes durable becomes a {@link
  * org.orrery.cluster.replica.Change}, which all replicas agree on before {@link
  * org.orrery.cluster.replica.Replica} makes it, the leader's own too. So every replica's files are
- * at any time what a crash of the leader could have left, and another engine recovers from them.
+ * at any time what a crash of the leader could have left, and another engine recovers from them. A
+ * replica that is new, or lacks changes that nobody keeps, copies the leader's files first.
  *
- * <p>Invariants: files are changed by agreed changes alone, in their order; a change counts in the
- * term in which it was proposed only, so that an engine which no longer leads changes nothing.
- * {@link org.orrery.cluster.replica.RaftMember} is the only class that knows how the nodes agree.
+ * <p>Invariants: files are changed by agreed changes alone, in their order, or to become equal to
+ * another replica's. An engine belongs to one term, and changes nothing once that is over.
+ *
+ * <p>Start with {@link org.orrery.cluster.replica.ClusterMember}, which has the threads.
  */
 @NullMarked
 package org.orrery.cluster.replica;

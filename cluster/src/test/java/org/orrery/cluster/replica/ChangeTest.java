@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -22,16 +23,12 @@ class ChangeTest {
           new Change.Write(Path.of("a/b"), 1L << 40, ByteBuffer.wrap(new byte[] {1, 2, 3})),
           new Change.Preallocate(Path.of("log/1.tmp"), 64 << 20),
           new Change.Rename(Path.of("log/1.tmp"), Path.of("log/1.free")),
-          new Change.Delete(Path.of("log/1.free")),
-          new Change.Serve("127.0.0.1:5432"));
+          new Change.Delete(Path.of("log/1.free")));
 
   @Test
   void aChangeArrivesAsItWasSent() {
     for (Change change : CHANGES) {
-      ByteBuffer encoded = change.encode(7);
-
-      assertThat(Change.term(encoded)).isEqualTo(7);
-      assertThat(Change.decode(encoded)).isEqualTo(change);
+      assertThat(Change.decode(change.encode())).isEqualTo(change);
     }
   }
 
@@ -39,9 +36,9 @@ class ChangeTest {
   void damageIsToldFromAnyOtherError() {
     var random = new SplittableRandom(SEED);
     for (int round = 0; round < 2000; round++) {
-      byte[] bytes = CHANGES.get(random.nextInt(CHANGES.size())).encode(7).array().clone();
+      byte[] bytes = CHANGES.get(random.nextInt(CHANGES.size())).encode();
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-      ByteBuffer damaged = ByteBuffer.wrap(bytes, 0, random.nextInt(bytes.length + 1));
+      byte[] damaged = Arrays.copyOf(bytes, random.nextInt(bytes.length + 1));
       try {
         assertThat(Change.decode(damaged)).isNotNull();
       } catch (OrreryException e) {
@@ -52,8 +49,8 @@ class ChangeTest {
 
   @Test
   void aKindThatIsNotKnownIsRefused() {
-    ByteBuffer encoded = CHANGES.getFirst().encode(1);
-    encoded.put(0, (byte) 99);
+    byte[] encoded = CHANGES.getFirst().encode();
+    encoded[0] = 99;
 
     assertThatThrownBy(() -> Change.decode(encoded)).hasMessageContaining("unknown kind 99");
   }

@@ -2,14 +2,16 @@ package org.orrery.cluster.replica;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.sim.SimFileStore;
-import org.orrery.cluster.replica.ReplicaMark.Position;
+import org.orrery.cluster.raft.EntryId;
+import org.orrery.cluster.raft.JournalEntry;
+import org.orrery.cluster.raft.Members;
 
 /**
  * Replicas in memory that agree at once. Any of them can be looked at as it was after any change.
@@ -18,7 +20,7 @@ public final class SimReplicas {
 
   private static final long TERM = 1;
 
-  private final List<ByteBuffer> log = new ArrayList<>();
+  private final List<byte[]> log = new ArrayList<>();
   private final FileStore files;
 
   /**
@@ -35,7 +37,7 @@ public final class SimReplicas {
             new Agreement() {
               @Override
               public CompletableFuture<?> propose(Change change) {
-                log.add(change.encode(TERM));
+                log.add(change.encode());
                 make(own, log.size());
                 watcher.accept(log.size());
                 return CompletableFuture.completedFuture(null);
@@ -43,6 +45,16 @@ public final class SimReplicas {
 
               @Override
               public void requireLeading() {}
+
+              @Override
+              public DiskRoom room() {
+                return DiskRoom.UNLIMITED;
+              }
+
+              @Override
+              public boolean restore(Path file, long bytes, int crc) {
+                return false;
+              }
             });
   }
 
@@ -53,7 +65,13 @@ public final class SimReplicas {
 
   private static Replica open(FileStore store, long repeatedEnd) {
     try {
-      return new Replica(store, ReplicaMark.open(store), repeatedEnd);
+      ReplicaMark mark = ReplicaMark.find(store);
+      if (mark == null) {
+        mark = new ReplicaMark(ReplicaMark.Use.REPLICA, EntryId.START, Members.NONE, 0);
+        store.createDirectories(ClusterDirectory.PATH);
+        mark.create(store);
+      }
+      return new Replica(store, mark, repeatedEnd, _ -> {});
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -61,7 +79,7 @@ public final class SimReplicas {
 
   private void make(Replica replica, int number) {
     try {
-      replica.make(new Position(TERM, number), log.get(number - 1).duplicate());
+      replica.make(new JournalEntry(new EntryId(TERM, number), false, log.get(number - 1)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -83,15 +101,10 @@ public final class SimReplicas {
    */
   public SimFileStore replicaAfterPowerCut(int cut, int last, long seed) {
     SimFileStore left = replica(cut).crash(seed);
-    try {
-      Position mark = ReplicaMark.open(left).position();
-      Replica replica = open(left, cut);
-      for (long number = mark == null ? 1 : mark.index() + 1; number <= last; number++) {
-        make(replica, (int) number);
-      }
-      return left;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Replica replica = open(left, cut);
+    for (long number = replica.mark().id().index() + 1; number <= last; number++) {
+      make(replica, (int) number);
     }
+    return left;
   }
 }

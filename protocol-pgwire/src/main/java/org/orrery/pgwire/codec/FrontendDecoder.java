@@ -20,8 +20,8 @@ public final class FrontendDecoder {
   /** Request codes that stand where a version would, in packets without type byte. */
   static final int CANCEL_CODE = 80877102;
 
-  static final int SSL_CODE = 80877103;
-  static final int GSSENC_CODE = 80877104;
+  public static final int SSL_CODE = 80877103;
+  public static final int GSSENC_CODE = 80877104;
 
   private FrontendDecoder() {}
 

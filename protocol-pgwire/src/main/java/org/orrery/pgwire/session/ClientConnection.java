@@ -3,18 +3,12 @@ package org.orrery.pgwire.session;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
-import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import javax.net.ssl.SSLSession;
-import jdk.net.ExtendedSocketOptions;
-import jdk.net.UnixDomainPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -23,6 +17,7 @@ import org.orrery.base.setting.ClientEncoding;
 import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.ClientText;
 import org.orrery.pgwire.codec.FrameReader;
+import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
 import org.orrery.pgwire.spi.Origin;
@@ -42,15 +37,11 @@ public final class ClientConnection implements Runnable {
   /** How long a client that was sent a fatal error may take to read it. */
   private static final Duration LINGER = Duration.ofSeconds(2);
 
-  /** Who has connected to a Unix-domain socket, as the operating system knows it. */
-  private static final ChannelOption<UnixDomainPrincipal> CLIENT_ACCOUNT =
-      NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED);
-
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
   private final ServerContext server;
   private final Channel channel;
-  private final @Nullable UserPrincipal serverAccount;
+  private final Arrival arrival;
   private final InboundBytes inbound;
   private final OutboundBytes outbound;
   private final FrameReader frames;
@@ -62,20 +53,12 @@ public final class ClientConnection implements Runnable {
   /** What the session's thread reads and writes by itself; null when the event loop does. */
   private @Nullable OwnSocket socket;
 
-  /**
-   * A client that has connected.
-   *
-   * @param serverAccount of a client on a Unix-domain socket the account that the server runs as;
-   *     null for others
-   */
+  /** A client that has connected. */
   public ClientConnection(
-      ServerContext server,
-      Channel channel,
-      int inboundBytesMax,
-      @Nullable UserPrincipal serverAccount) {
+      ServerContext server, Channel channel, int inboundBytesMax, Arrival arrival) {
     this.server = server;
     this.channel = channel;
-    this.serverAccount = serverAccount;
+    this.arrival = arrival;
     this.inbound = new InboundBytes(channel, server.inbound(), inboundBytesMax);
     this.outbound = new OutboundBytes(channel, server.outbound());
     this.frames = new FrameReader(inbound);
@@ -90,7 +73,7 @@ public final class ClientConnection implements Runnable {
       return;
     }
     try {
-      var _ = server.scheduler().spawn("pgwire " + channel.remoteAddress(), this);
+      var _ = server.scheduler().spawn("pgwire " + client(), this);
     } catch (OutOfMemoryError e) {
       // The machine gives no further thread; those who are connected go on.
       LOG.error("connection.refused", e);
@@ -330,48 +313,29 @@ public final class ClientConnection implements Runnable {
     return outbound;
   }
 
-  /** Who is at the other end; null when it has hung up. */
+  /** Who is at the other end; null on a Unix-domain socket. */
   @Nullable InetSocketAddress peer() {
-    return address(channel.remoteAddress());
+    return arrival.peer();
   }
 
-  /** At which address the client has reached the server; null when it has hung up. */
+  /** At which address the client has reached the server; null on a Unix-domain socket. */
   @Nullable InetSocketAddress own() {
-    return address(channel.localAddress());
-  }
-
-  private static @Nullable InetSocketAddress address(@Nullable SocketAddress end) {
-    return end instanceof InetSocketAddress address && address.getAddress() != null
-        ? address
-        : null;
+    return arrival.own();
   }
 
   /** Whether the client has come by a Unix-domain socket. */
   boolean isLocal() {
-    return serverAccount != null;
+    return arrival.peer() == null;
   }
 
   /** The client's address for the log. */
   String client() {
     InetSocketAddress peer = peer();
-    return peer != null
-        ? peer.getAddress().getHostAddress() + ":" + peer.getPort()
-        : isLocal() ? "[local]" : "none";
+    return peer != null ? peer.getAddress().getHostAddress() + ":" + peer.getPort() : "[local]";
   }
 
   /** Where the client is. */
   Origin origin() {
-    InetSocketAddress peer = peer();
-    if (!isLocal()) {
-      return new Origin(peer != null && peer.getAddress().isLoopbackAddress(), null, false);
-    }
-    UnixDomainPrincipal client = channel.config().getOption(CLIENT_ACCOUNT);
-    if (client == null) {
-      return new Origin(true, null, false);
-    }
-    String name = client.user().getName();
-    // An account without a name is shown by its number, which is no name to log in with.
-    boolean isNamed = !name.chars().allMatch(Character::isDigit);
-    return new Origin(true, isNamed ? name : null, client.user().equals(serverAccount));
+    return arrival.origin();
   }
 }

@@ -50,6 +50,18 @@ public interface FileStore {
    */
   default void requireOwned() {}
 
+  /**
+   * Repairs a file that never changes, where the store has another copy of it. Open handles see the
+   * repair, unless the file was missing or too long.
+   *
+   * @param bytes the length, and
+   * @param crc the CRC-32C of the sound file
+   * @return false when no sound copy is at hand
+   */
+  default boolean restore(Path file, long bytes, int crc) {
+    return false;
+  }
+
   /** Bytes that may still be written to the volume. */
   long freeBytes() throws IOException;
 

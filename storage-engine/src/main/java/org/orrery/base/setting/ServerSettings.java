@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -26,6 +27,10 @@ public final class ServerSettings implements SettingView {
   public static final String ENVIRONMENT_PREFIX = "ORRERY_";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerSettings.class);
+
+  /** Not for {@code ALTER SYSTEM}, whose file all nodes of a cluster have. */
+  private static final Set<String> OF_ONE_NODE =
+      Set.of("data_directory", "orrery.node", "orrery.peers");
 
   private final SettingsRegistry registry;
   private volatile Snapshot snapshot;
@@ -75,6 +80,13 @@ public final class ServerSettings implements SettingView {
     }
     afterReload.run();
     return pending;
+  }
+
+  /** As {@link #reload()}, if the file of {@code ALTER SYSTEM} is not what was last read. */
+  public void reloadSystem() {
+    if (!files().bySystem().equals(snapshot.layers.get(SettingSource.SYSTEM_FILE))) {
+      var _ = reload();
+    }
   }
 
   /**
@@ -143,7 +155,7 @@ public final class ServerSettings implements SettingView {
       throw SettingsRegistry.unrecognized(name);
     }
     if (setting.context() == SettingContext.INTERNAL
-        || SettingsRegistry.key(setting.name()).equals("data_directory")) {
+        || OF_ONE_NODE.contains(SettingsRegistry.key(setting.name()))) {
       throw OrreryException.of(
           SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"%s\" cannot be changed", setting.name());
     }

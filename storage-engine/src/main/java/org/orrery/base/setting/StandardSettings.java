@@ -72,6 +72,26 @@ final class StandardSettings {
             "Replication",
             "The cluster's nodes, name=host:port with commas between; empty for a lone server."));
     builder.declare(
+        Setting.integer(
+            "orrery.max_clock_offset",
+            SettingUnit.SECONDS,
+            SettingContext.SIGHUP,
+            0,
+            Integer.MAX_VALUE,
+            60,
+            "Replication",
+            "A node whose clock is further from the others' does not join them; 0 lets any."));
+    builder.declare(
+        Setting.integer(
+            "orrery.http_port",
+            null,
+            SettingContext.POSTMASTER,
+            -1,
+            65_535,
+            8432,
+            "Connections and Authentication / Connection Settings",
+            "The port for health checks and metrics; 0 picks a free one, -1 opens none."));
+    builder.declare(
         new Setting(
             "orrery.serializable_as",
             SettingType.ENUM,

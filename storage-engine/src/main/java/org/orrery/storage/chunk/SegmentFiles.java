@@ -11,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +45,9 @@ public final class SegmentFiles implements SegmentOpener {
   private final Quarantine quarantine;
   private final SharedSync sync;
   private final DecoderPool decoders = new DecoderPool();
+
+  /** Held while a file is repaired: the readers of one query meet its damage side by side. */
+  private final ReentrantLock repairing = new ReentrantLock();
 
   /** The names of all files while many are removed. */
   private volatile @Nullable NavigableSet<String> listed;
@@ -119,13 +123,35 @@ public final class SegmentFiles implements SegmentOpener {
   /** Opens a segment; one that is missing or damaged fails whoever reads it. */
   SealedRows openOrDamaged(long chunkId, SegmentFile file) {
     try {
-      return openFile(chunkId, file);
+      return openRepaired(chunkId, file);
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
       quarantine.add(chunkId, file.fileName(), e);
       return new DamagedRows(file, this, e);
+    }
+  }
+
+  private SegmentRows openRepaired(long chunkId, SegmentFile file) {
+    try {
+      return openFile(chunkId, file);
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED || !repair(file)) {
+        throw e;
+      }
+      return openFile(chunkId, file);
+    }
+  }
+
+  /** Repairs a damaged segment from another replica; false when none has a sound copy. */
+  public boolean repair(SegmentFile file) {
+    repairing.lock();
+    try {
+      return quarantine.of(file.fileName()) == null
+          && files.restore(path(file.fileName()), file.bytes(), file.crc());
+    } finally {
+      repairing.unlock();
     }
   }
 

@@ -2,8 +2,10 @@ package org.orrery.storage.chunk;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -24,7 +26,7 @@ import org.orrery.storage.segment.SegmentReader;
 import org.orrery.storage.segment.SegmentVersions;
 
 /**
- * {@link SealedRows} of a segment file. Once damage was met anywhere in it, the file is
+ * {@link SealedRows} of a segment file. A file with damage that no other replica can repair is
  * quarantined: nothing of it is read any more, it is not merged, and not removed before its chunk.
  */
 final class SegmentRows implements SealedRows {
@@ -64,15 +66,18 @@ final class SegmentRows implements SealedRows {
 
   @Override
   public @Nullable BlockStatistics statistics(int columnId, int block) {
-    ColumnStatistics page;
-    try {
-      page = segment.pageOf(segment.columnIndex(columnId), block);
-    } catch (OrreryException e) {
-      throw quarantined(e);
-    }
+    ColumnStatistics page = pageOf(columnId, block);
     int entry = block % SegmentFormat.PAGE_BLOCKS_MAX;
     return new BlockStatistics(
         page.nullCount(entry), page.minima().get(entry), page.maxima().get(entry));
+  }
+
+  private ColumnStatistics pageOf(int columnId, int block) {
+    try {
+      return segment.pageOf(segment.columnIndex(columnId), block);
+    } catch (OrreryException e) {
+      return afterRepair(e, () -> segment.pageOf(segment.columnIndex(columnId), block));
+    }
   }
 
   @Override
@@ -80,7 +85,13 @@ final class SegmentRows implements SealedRows {
     try {
       segment.prune(segment.columnIndex(columnId), page, pruner, candidates);
     } catch (OrreryException e) {
-      throw quarantined(e);
+      boolean _ =
+          afterRepair(
+              e,
+              () -> {
+                segment.prune(segment.columnIndex(columnId), page, pruner, candidates);
+                return true;
+              });
     }
   }
 
@@ -90,7 +101,7 @@ final class SegmentRows implements SealedRows {
     try {
       runs = segment.readVersions();
     } catch (OrreryException e) {
-      throw quarantined(e);
+      runs = afterRepair(e, () -> Optional.ofNullable(segment.readVersions())).orElse(null);
     }
     int[] indexes = new int[file.rowCount()];
     if (runs == null) {
@@ -110,6 +121,19 @@ final class SegmentRows implements SealedRows {
   @Override
   public boolean isDamaged() {
     return files.quarantine().of(file.fileName()) != null;
+  }
+
+  /** Reads once more after damage, if another replica has a sound copy of the file. */
+  private <T> T afterRepair(OrreryException error, Supplier<T> read) {
+    if (error.state() != SqlState.DATA_CORRUPTED || !files.repair(file)) {
+      throw quarantined(error);
+    }
+    handle.reread();
+    try {
+      return read.get();
+    } catch (OrreryException e) {
+      throw quarantined(e);
+    }
   }
 
   /** What to throw for an error; damage quarantines the file. */
@@ -218,17 +242,19 @@ final class SegmentRows implements SealedRows {
         segment.decode(segment.columnIndex(columnId), block, wanted, target, decoder);
       } catch (OrreryException e) {
         decoder = null;
-        throw quarantined(e);
+        decoder =
+            afterRepair(
+                e,
+                () -> {
+                  BlockDecoder fresh = files.decoders().take();
+                  segment.decode(segment.columnIndex(columnId), block, wanted, target, fresh);
+                  return fresh;
+                });
       }
     }
 
     private boolean hasNulls(int columnId, int block) {
-      try {
-        ColumnStatistics page = segment.pageOf(segment.columnIndex(columnId), block);
-        return page.nullCount(block % SegmentFormat.PAGE_BLOCKS_MAX) > 0;
-      } catch (OrreryException e) {
-        throw quarantined(e);
-      }
+      return pageOf(columnId, block).nullCount(block % SegmentFormat.PAGE_BLOCKS_MAX) > 0;
     }
 
     @Override

@@ -60,6 +60,13 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
     return new SegmentBytes(file, size, MemorySegment.ofArray(bytes));
   }
 
+  /** Takes the bytes that are held anew from a file that was repaired. */
+  void reread(StoredFile repaired) throws IOException {
+    if (isHeld()) {
+      int _ = repaired.read(0, held.asByteBuffer());
+    }
+  }
+
   long size() {
     return size;
   }

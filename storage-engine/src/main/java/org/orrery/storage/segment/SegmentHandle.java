@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,15 @@ public final class SegmentHandle {
   /** The reader; valid while the caller holds a reference. */
   public SegmentReader reader() {
     return reader;
+  }
+
+  /** Has the reader forget all bytes of the file, which was repaired. */
+  public void reread() {
+    try (StoredFile repaired = files.open(path, FileStore.Mode.READ)) {
+      reader.reread(repaired);
+    } catch (IOException e) {
+      throw SegmentErrors.ioError("open", e);
+    }
   }
 
   /** Takes a reference; false when the last one is gone. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -258,6 +259,12 @@ public final class SegmentReader implements AutoCloseable {
     for (int word = 0; word < verifiedBlocks.length(); word++) {
       verifiedBlocks.set(word, 0);
     }
+  }
+
+  /** Forgets all bytes of the file, which was repaired. */
+  void reread(StoredFile repaired) throws IOException {
+    source.reread(repaired);
+    distrust();
   }
 
   /** Whether a block's bytes were checked, padding included, since {@link #distrust}. */

@@ -101,23 +101,6 @@ class SimSchedulerTest {
   }
 
   @Test
-  void messagesCrossTheNetworkUnlessItIsCut() {
-    var scheduler = new SimScheduler(new SimRng(1), new SimClock());
-    var network = new SimNetwork(scheduler, new SimRng(2));
-    List<String> received = new ArrayList<>();
-    network.node("b").listen("b", (peer, message) -> received.add(peer + message[0]));
-
-    network.node("a").send("b", new byte[] {1});
-    scheduler.run();
-    network.cut("a", "b");
-    network.node("a").send("b", new byte[] {2});
-    network.node("c").send("b", new byte[] {3});
-    scheduler.run();
-
-    assertThat(received).containsExactly("a1", "c3");
-  }
-
-  @Test
   void aThreadThatWaitsForAMonitorOutsideIsWaitedFor() throws InterruptedException {
     var scheduler = new SimScheduler(new SimRng(1), new SimClock());
     var monitor = new Object();

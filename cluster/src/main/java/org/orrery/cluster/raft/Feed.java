@@ -1,0 +1,192 @@
+package org.orrery.cluster.raft;
+
+import java.io.IOException;
+import java.util.List;
+import org.orrery.cluster.raft.RaftMessage.Appended;
+import org.orrery.cluster.raft.RaftMessage.Outcome;
+import org.orrery.cluster.raft.RaftMessage.Stamp;
+import org.orrery.storage.api.NodeStatus;
+
+/**
+ * What a leader sends one other node, and what it knows of that node. Entries are sent without
+ * waiting for answers. After a refusal or a silence only empty messages are, until the node takes
+ * one.
+ */
+final class Feed {
+
+  /** Unanswered entries wait in the leader's memory, and heartbeats wait behind them. */
+  private static final long WINDOW_BYTES = 4 << 20;
+
+  private static final long WINDOW_ENTRIES = 2048;
+  private static final int MESSAGE_BYTES = 128 << 10;
+
+  /** Makes the messages; only the leadership knows all of their fields. */
+  interface Appends {
+    RaftMessage of(Stamp stamp, EntryId previous, List<JournalEntry> entries);
+  }
+
+  private final Peer peer;
+  private final Seat seat;
+  private final Appends appends;
+  private long incarnation;
+  private long sentIndex;
+  private long durableIndex;
+  private long round;
+  private boolean isProbing;
+  private Outcome outcome = Outcome.BEHIND;
+  private Fitness fitness = Fitness.UNKNOWN;
+  private long sentNanos;
+  private long heardNanos;
+  private boolean hasHungUp;
+
+  /** When the latest message was sent that the node has answered. */
+  private long confirmedNanos;
+
+  Feed(Peer peer, Seat seat, Appends appends) {
+    this.peer = peer;
+    this.seat = seat;
+    this.appends = appends;
+    this.sentIndex = seat.journal().last().index();
+    this.isProbing = true;
+  }
+
+  Peer peer() {
+    return peer;
+  }
+
+  /** Of the node that answers; 0 until it has. */
+  long incarnation() {
+    return incarnation;
+  }
+
+  long durableIndex() {
+    return durableIndex;
+  }
+
+  long confirmedNanos() {
+    return confirmedNanos;
+  }
+
+  Fitness fitness() {
+    return fitness;
+  }
+
+  /** Whether the node gets entries as they are made. */
+  boolean keepsUp() {
+    return !isProbing && seat.journal().bytesAfter(durableIndex) <= 2 * WINDOW_BYTES;
+  }
+
+  /** Whether all entries are on their way. */
+  boolean isSentAll() {
+    return !isProbing && sentIndex == seat.journal().last().index();
+  }
+
+  /** Sends the entries that the node has not been sent, as far as it may have them. */
+  void sendEntries() throws IOException {
+    Journal journal = seat.journal();
+    isProbing |= sentIndex < journal.base().index();
+    while (!isProbing
+        && sentIndex < journal.last().index()
+        && (sentIndex == durableIndex
+            || (sentIndex - durableIndex < WINDOW_ENTRIES
+                && journal.bytesAfter(durableIndex) - journal.bytesAfter(sentIndex)
+                    < WINDOW_BYTES))) {
+      List<JournalEntry> entries = journal.read(sentIndex, journal.last().index(), MESSAGE_BYTES);
+      send(entries);
+      sentIndex += entries.size();
+    }
+  }
+
+  void sendHeartbeat() {
+    if (sentIndex < seat.journal().base().index()) {
+      goBack(0);
+    }
+    send(List.of());
+  }
+
+  private void send(List<JournalEntry> entries) {
+    sentNanos = seat.now();
+    var stamp = new Stamp(round, sentNanos);
+    seat.send(peer.name(), appends.of(stamp, seat.journal().id(sentIndex), entries));
+  }
+
+  void tick() {
+    isProbing |= isSilent();
+    if (seat.now() - sentNanos >= Timing.HEARTBEAT_NANOS) {
+      sendHeartbeat();
+    }
+  }
+
+  /** The node counts as silent until it answers again. */
+  void hungUp() {
+    hasHungUp = true;
+  }
+
+  private boolean isSilent() {
+    return hasHungUp || seat.now() - heardNanos > Timing.UNREACHABLE_NANOS;
+  }
+
+  void answered(long senderIncarnation, Appended answer) throws IOException {
+    if (senderIncarnation != incarnation) {
+      incarnation = senderIncarnation;
+      durableIndex = 0;
+      confirmedNanos = 0;
+    }
+    heardNanos = seat.now();
+    hasHungUp = false;
+    confirmedNanos = Math.max(confirmedNanos, answer.stamp().sentNanos());
+    fitness = answer.fitness();
+    if (answer.outcome() == Outcome.TAKEN) {
+      durableIndex = Math.max(durableIndex, answer.index());
+      sentIndex = Math.max(sentIndex, durableIndex);
+    }
+    if (answer.stamp().round() != round) {
+      return;
+    }
+    outcome = answer.outcome();
+    switch (outcome) {
+      case TAKEN -> {
+        isProbing = false;
+        sendEntries();
+      }
+      case BEHIND -> {
+        goBack(answer.index());
+        sendHeartbeat();
+      }
+      case FULL, COPYING -> goBack(answer.index());
+    }
+  }
+
+  private void goBack(long index) {
+    Journal journal = seat.journal();
+    sentIndex = Math.clamp(index, journal.base().index(), journal.last().index());
+    isProbing = true;
+    round++;
+  }
+
+  NodeStatus.State state() {
+    if (isSilent()) {
+      return NodeStatus.State.UNREACHABLE;
+    }
+    return switch (outcome) {
+      case COPYING -> NodeStatus.State.COPYING;
+      case FULL -> NodeStatus.State.FULL;
+      case TAKEN, BEHIND ->
+          fitness.isStalled()
+              ? NodeStatus.State.FULL
+              : keepsUp() ? NodeStatus.State.STREAMING : NodeStatus.State.CATCHUP;
+    };
+  }
+
+  NodeStatus.Progress progress() {
+    return heardNanos == 0
+        ? NodeStatus.Progress.UNKNOWN
+        : new NodeStatus.Progress(
+            seat.term(),
+            sentIndex,
+            durableIndex,
+            fitness.appliedIndex(),
+            seat.journal().bytesAfter(durableIndex),
+            (seat.now() - heardNanos) / 1_000);
+  }
+}

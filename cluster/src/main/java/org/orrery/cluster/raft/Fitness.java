@@ -1,0 +1,40 @@
+package org.orrery.cluster.raft;
+
+import java.nio.ByteBuffer;
+import org.orrery.data.ByteSink;
+
+/**
+ * What a node tells the leader of itself.
+ *
+ * @param appliedIndex the last entry that the node has acted on
+ * @param isStalled whether it cannot act on the next entry
+ * @param freeBytes on its volume; -1 when not known
+ * @param version of its program
+ */
+public record Fitness(
+    long appliedIndex, boolean isStalled, long freeBytes, long volumeBytes, String version) {
+
+  /** Of a node that has not answered yet. */
+  static final Fitness UNKNOWN = new Fitness(-1, false, -1, -1, "");
+
+  Fitness applied(long index) {
+    return new Fitness(index, isStalled, freeBytes, volumeBytes, version);
+  }
+
+  void write(ByteSink sink) {
+    sink.writeLong(appliedIndex);
+    Wire.writeFlag(isStalled, sink);
+    sink.writeLong(freeBytes);
+    sink.writeLong(volumeBytes);
+    Wire.writeText(version, sink);
+  }
+
+  static Fitness read(ByteBuffer source) {
+    return new Fitness(
+        source.getLong(),
+        Wire.readFlag(source),
+        source.getLong(),
+        source.getLong(),
+        Wire.readText(source));
+  }
+}

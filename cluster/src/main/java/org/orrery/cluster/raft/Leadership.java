@@ -1,0 +1,276 @@
+package org.orrery.cluster.raft;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.orrery.cluster.raft.RaftMessage.Appended;
+import org.orrery.cluster.raft.RaftMessage.Stamp;
+import org.orrery.storage.api.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node while it leads one term: makes entries, commits them, and looks after the members. */
+final class Leadership {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
+
+  private final Seat seat;
+  private final Journal journal;
+  private final Map<String, Feed> feeds = new TreeMap<>();
+
+  /** What the log said last of each node. */
+  private final Map<String, NodeStatus.State> announced = new TreeMap<>();
+
+  /** The term's first entry. Once it is committed, all before it are. */
+  private final long firstIndex;
+
+  /** Until then an earlier leader may answer queries. */
+  private final long predecessorNanos;
+
+  /** Silence before this moment is not the others' fault. */
+  private long awakeNanos;
+
+  private long progressNanos;
+  private long membersChangedNanos;
+  private long sharedIndex;
+  private boolean isServing;
+  private @Nullable Feed successor;
+  private long successionEndNanos;
+
+  /** Begins a term. */
+  Leadership(Seat seat, long predecessorNanos) throws IOException {
+    this.seat = seat;
+    this.journal = seat.journal();
+    this.predecessorNanos = predecessorNanos;
+    this.awakeNanos = seat.now();
+    this.firstIndex = journal.last().index() + 1;
+    addFeeds();
+    long _ = append(false, new byte[0]);
+  }
+
+  private void addFeeds() {
+    for (Member member : journal.members().all()) {
+      Feed known = feeds.get(member.name());
+      if (!seat.isSelf(member) && (known == null || !known.peer().equals(member.peer()))) {
+        var feed = new Feed(member.peer(), seat, this::message);
+        feeds.put(member.name(), feed);
+        feed.sendHeartbeat();
+      }
+    }
+  }
+
+  private RaftMessage message(Stamp stamp, EntryId previous, List<JournalEntry> entries) {
+    boolean isOldest = previous.index() == journal.base().index();
+    return new RaftMessage.Append(
+        stamp, previous, isOldest, seat.commitIndex(), sharedIndex, isServing, entries);
+  }
+
+  long firstIndex() {
+    return firstIndex;
+  }
+
+  long sharedIndex() {
+    return sharedIndex;
+  }
+
+  boolean isServing() {
+    return isServing;
+  }
+
+  void setServing(boolean serves) {
+    isServing = serves;
+    sendHeartbeats();
+  }
+
+  /** Those who are sent entries: the members, and for a moment those who were removed. */
+  List<Peer> peers() {
+    return feeds.values().stream().map(Feed::peer).toList();
+  }
+
+  @Nullable Feed feed(String node) {
+    return feeds.get(node);
+  }
+
+  /** Makes the next entry and sends it; its index. */
+  long append(boolean isMembers, byte[] body) throws IOException {
+    if (seat.commitIndex() == journal.last().index() || journal.last().index() < firstIndex) {
+      progressNanos = seat.now();
+    }
+    var id = new EntryId(seat.term(), journal.last().index() + 1);
+    journal.append(new JournalEntry(id, isMembers, body));
+    for (Feed feed : feeds.values()) {
+      feed.sendEntries();
+    }
+    return id.index();
+  }
+
+  void sendHeartbeats() {
+    feeds.values().forEach(Feed::sendHeartbeat);
+  }
+
+  void answered(String node, long incarnation, Appended answer) throws IOException {
+    Feed feed = feeds.get(node);
+    if (feed != null) {
+      feed.answered(incarnation, answer);
+      commit();
+    }
+  }
+
+  /** Commits what most voters have. Entries of earlier terms count only with one of this term. */
+  void commit() {
+    long index = ofMajority(journal.durableIndex(), Feed::durableIndex);
+    if (index >= firstIndex && index > seat.commitIndex()) {
+      seat.commit(index);
+      progressNanos = seat.now();
+    }
+  }
+
+  /** What most voters have reached. A node that has lost its files counts as 0. */
+  private long ofMajority(long own, ToLongFunction<Feed> others) {
+    return journal
+        .members()
+        .ofMajority(
+            member -> {
+              if (seat.isSelf(member)) {
+                return own;
+              }
+              Feed feed = feedOf(member);
+              return feed.incarnation() == member.incarnation() ? others.applyAsLong(feed) : 0;
+            });
+  }
+
+  private Feed feedOf(Member member) {
+    return Objects.requireNonNull(feeds.get(member.name()));
+  }
+
+  /** The latest moment at which no other node led; 0 while the predecessor's lease may last. */
+  long confirmedNanos() {
+    long now = seat.now();
+    return now < predecessorNanos ? 0 : ofMajority(now, Feed::confirmedNanos);
+  }
+
+  /** This process has stood still. */
+  void wake() {
+    awakeNanos = seat.now();
+    progressNanos = awakeNanos;
+  }
+
+  /** Does what is due. */
+  void tick() throws IOException {
+    if (seat.now() - membersChangedNanos > Timing.FAREWELL_NANOS) {
+      feeds.keySet().removeIf(name -> journal.members().find(name) == null);
+      announced.keySet().retainAll(feeds.keySet());
+    }
+    long shared = seat.commitIndex();
+    for (Feed feed : feeds.values()) {
+      feed.tick();
+      shared = Math.min(shared, feed.durableIndex());
+      announce(feed);
+    }
+    sharedIndex = shared;
+    if (successor != null && seat.now() > successionEndNanos) {
+      successor = null;
+    }
+    if (canChangeMembers()) {
+      reviewMembers();
+    }
+  }
+
+  private void announce(Feed feed) {
+    NodeStatus.State state = feed.state();
+    boolean isSettled =
+        seat.now() - Math.max(awakeNanos, membersChangedNanos) > Timing.SILENCE_NANOS;
+    if (isSettled
+        && state != NodeStatus.State.CATCHUP
+        && announced.put(feed.peer().name(), state) != state) {
+      if (state == NodeStatus.State.UNREACHABLE || state == NodeStatus.State.FULL) {
+        LOG.warn("cluster.node name={} state={}", feed.peer().name(), state);
+      } else {
+        LOG.info("cluster.node name={} state={}", feed.peer().name(), state);
+      }
+    }
+  }
+
+  /** Why this node cannot lead any longer; null while it can. */
+  @Nullable String reasonToEnd() {
+    long now = seat.now();
+    if (now - Math.max(awakeNanos, ofMajority(now, Feed::confirmedNanos)) > Timing.ALONE_NANOS) {
+      return "most nodes do not answer";
+    }
+    boolean isStuck =
+        seat.commitIndex() < journal.last().index() && now - progressNanos > Timing.STUCK_NANOS;
+    return isStuck ? "most nodes take no changes" : null;
+  }
+
+  /** One change at a time, and none before an entry of this term is committed. */
+  boolean canChangeMembers() {
+    return seat.commitIndex() >= Math.max(firstIndex, journal.membersIndex()) && successor == null;
+  }
+
+  /** Names other members, of whose voters at most one comes or goes. */
+  void changeMembers(Members next) throws IOException {
+    membersChangedNanos = seat.now();
+    long _ = append(true, Wire.encode(next::write));
+    addFeeds();
+    commit();
+  }
+
+  /** Takes the vote from a node that has lost its files, and gives it to one that has caught up. */
+  private void reviewMembers() throws IOException {
+    Members members = journal.members();
+    List<Member> others = members.all().stream().filter(each -> !seat.isSelf(each)).toList();
+    for (Member member : others) {
+      long incarnation = feedOf(member).incarnation();
+      if (incarnation != 0 && incarnation != member.incarnation()) {
+        if (member.votes()) {
+          LOG.warn("cluster.node_emptied name={}: it gets all files anew", member.name());
+        }
+        changeMembers(members.with(new Member(member.peer(), incarnation, false)));
+        return;
+      }
+    }
+    List<Member> learners = others.stream().filter(each -> !each.votes()).toList();
+    List<Member> ready = learners.stream().filter(this::isReady).toList();
+    // Two voters stop when either does, so a second one comes only together with a third.
+    if (ready.size() >= (members.voterCount() == 1 ? 2 : 1)) {
+      Member next = ready.getFirst();
+      LOG.info("cluster.node_votes name={}", next.name());
+      changeMembers(members.with(new Member(next.peer(), next.incarnation(), true)));
+    }
+  }
+
+  private boolean isReady(Member member) {
+    Feed feed = feedOf(member);
+    return feed.state() == NodeStatus.State.STREAMING
+        && feed.incarnation() == member.incarnation()
+        && feed.durableIndex() >= firstIndex;
+  }
+
+  /** The voter that is fittest to lead next; null when none is. */
+  @Nullable Feed fittest() {
+    return journal.members().all().stream()
+        .filter(member -> member.votes() && !seat.isSelf(member) && isReady(member))
+        .map(this::feedOf)
+        .max(Comparator.comparingLong(feed -> feed.fitness().freeBytes()))
+        .orElse(null);
+  }
+
+  /** Prepares to hand over to a node, unless it fails to get all entries soon. */
+  void chooseSuccessor(Feed next, String why) {
+    if (successor == null) {
+      LOG.info("cluster.hands_over term={} to={}: {}", seat.term(), next.peer().name(), why);
+    }
+    successor = next;
+    successionEndNanos = seat.now() + Timing.FAREWELL_NANOS;
+  }
+
+  /** The chosen successor, once it has been sent all entries. */
+  @Nullable String readySuccessor() {
+    return successor != null && successor.isSentAll() ? successor.peer().name() : null;
+  }
+}

@@ -1,0 +1,30 @@
+package org.orrery.cluster.raft;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who leads, as one node sees it.
+ *
+ * @param leader null while no leader is heard
+ * @param isElected whether this node is the leader
+ * @param isLeading whether it also has acted on all entries of earlier terms, and may make more
+ * @param isServed whether the leader answers clients
+ * @param members as the newest entries name them
+ */
+public record RaftView(
+    long term,
+    @Nullable String leader,
+    boolean isElected,
+    boolean isLeading,
+    boolean isServed,
+    Members members) {
+
+  /** Before a node has started, and after it has ended. */
+  public static final RaftView NONE = new RaftView(0, null, false, false, false, Members.NONE);
+
+  /** The leader with its address; null while that is not known. */
+  public @Nullable Peer leaderPeer() {
+    Member member = leader == null ? null : members.find(leader);
+    return member == null ? null : member.peer();
+  }
+}

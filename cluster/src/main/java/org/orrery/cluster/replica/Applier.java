@@ -1,0 +1,226 @@
+package org.orrery.cluster.replica;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
+import org.orrery.cluster.raft.JournalEntry;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.replica.CopyMessages.Listing;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that changes a replica's files: by committed changes, or by copying the leader's.
+ *
+ * <p>A change that meets a full disk is tried again. After any other error nobody knows what the
+ * files hold: the replica stalls until another node serves, and then copies that node's files.
+ */
+final class Applier implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+
+  /** The files are synced after so many bytes of changes; a commit may wait for it. */
+  private static final long UNMARKED_BYTES_MAX = 16 << 20;
+
+  /** And after a pause, or when there was none for this long. */
+  private static final long UNMARKED_NANOS_MAX = 10_000_000_000L;
+
+  private static final long RETRY_NANOS = 500_000_000L;
+
+  private final RaftNode raft;
+  private final Replica replica;
+  private final FileSource source;
+  private final SharedFiles shared;
+  private final Function<Peer, FileCopy> copies;
+  private final Clock clock;
+
+  /** Held while the files change. */
+  private final ReentrantLock changing = new ReentrantLock(true);
+
+  private long markedNanos;
+
+  /** What the log has said last of an attempt that is repeated. */
+  private @Nullable String complaint;
+
+  private volatile boolean isFull;
+  private volatile boolean isDistrusted;
+  private volatile boolean isBroken;
+
+  Applier(
+      RaftNode raft,
+      Replica replica,
+      FileSource source,
+      SharedFiles shared,
+      Function<Peer, FileCopy> copies,
+      Clock clock) {
+    this.raft = raft;
+    this.replica = replica;
+    this.source = source;
+    this.shared = shared;
+    this.copies = copies;
+    this.clock = clock;
+    this.markedNanos = clock.nanos();
+  }
+
+  /** Whether the next change cannot be made. */
+  boolean isStalled() {
+    return isFull || isBroken;
+  }
+
+  /** Has the files compared with the leader's, as soon as another node serves. */
+  void distrust() {
+    isDistrusted = true;
+  }
+
+  /** Begins a copy for another replica. Any thread. */
+  Listing list() throws IOException {
+    if (!raft.view().isLeading()) {
+      throw new IOException("this node does not lead");
+    }
+    changing.lock();
+    try {
+      if (isBroken || replica.mark().use() != ReplicaMark.Use.REPLICA) {
+        throw new IOException("this node's files are of no use");
+      }
+      return source.list(replica.applied());
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (!raft.isStopped()) {
+        if (!step()) {
+          clock.sleepUntil(clock.nanos() + RETRY_NANOS / 10);
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    if (!isStalled() && replica.mark().use() == ReplicaMark.Use.REPLICA) {
+      boolean _ = apply(List.of(), true);
+    }
+  }
+
+  /** False when there is nothing to do for now. */
+  private boolean step() throws InterruptedException {
+    RaftView view = raft.view();
+    if ((isBroken || isDistrusted) && view.isServed() && !view.isElected() && raft.uninstall()) {
+      isDistrusted = false;
+    }
+    boolean isDone;
+    if (raft.needsInstall()) {
+      Peer leader = view.leaderPeer();
+      if (leader == null) {
+        return false;
+      }
+      isDone = copyFrom(leader);
+    } else if (isBroken) {
+      return false;
+    } else {
+      List<JournalEntry> entries = raft.awaitCommitted();
+      boolean isDue = clock.nanos() - markedNanos > UNMARKED_NANOS_MAX;
+      isDone = apply(entries, isDue || replica.unmarkedBytes() > UNMARKED_BYTES_MAX);
+    }
+    if (!isDone) {
+      clock.sleepUntil(clock.nanos() + RETRY_NANOS);
+    }
+    return true;
+  }
+
+  private boolean apply(List<JournalEntry> entries, boolean isMarked) {
+    changing.lock();
+    try {
+      make(entries);
+      isFull = false;
+      complaint = null;
+      if (isMarked) {
+        mark();
+      }
+      return true;
+    } catch (IOException | OrreryException e) {
+      isFull = e instanceof IOException disk && DiskErrors.isDiskFull(disk);
+      isBroken |= !isFull;
+      complain("cluster.change_not_made", e);
+      return false;
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private void make(List<JournalEntry> entries) throws IOException {
+    try {
+      for (JournalEntry entry : entries) {
+        source.reaching(entry.index());
+        replica.make(entry);
+      }
+    } finally {
+      if (!entries.isEmpty()) {
+        raft.applied(replica.applied().id().index());
+      }
+    }
+  }
+
+  private void mark() throws IOException {
+    replica.sync();
+    markedNanos = clock.nanos();
+  }
+
+  private boolean copyFrom(Peer leader) {
+    long begin = clock.nanos();
+    FileCopy copy = copies.apply(leader);
+    try {
+      Listing listing = copy.list();
+      beginCopy();
+      LOG.info("cluster.copying from={} files={}", leader.name(), listing.files().size());
+      ReplicaMark copied = copy.copy(listing, shared);
+      if (!raft.install(copied.applied(), () -> replica.endCopy(copied))) {
+        return false;
+      }
+      LOG.info(
+          "cluster.copied from={} bytes={} micros={}",
+          leader.name(),
+          copy.sentBytes(),
+          (clock.nanos() - begin) / 1_000);
+      isBroken = false;
+      isFull = false;
+      complaint = null;
+      return true;
+    } catch (IOException | OrreryException e) {
+      complain("cluster.copy_failed", e);
+      return false;
+    }
+  }
+
+  private void beginCopy() throws IOException {
+    changing.lock();
+    try {
+      source.endAll();
+      replica.beginCopy();
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /** Says once what goes wrong again and again. */
+  private void complain(String event, Exception error) {
+    String text = String.valueOf(error.getMessage());
+    if (!text.equals(complaint) && !raft.isStopped()) {
+      complaint = text;
+      if (isBroken) {
+        LOG.error("{}", event, error);
+      } else {
+        LOG.warn("{}: {}", event, text);
+      }
+    }
+  }
+}

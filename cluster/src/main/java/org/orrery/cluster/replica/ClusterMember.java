@@ -1,0 +1,277 @@
+package org.orrery.cluster.replica;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.raft.Ballot;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.raft.Wire;
+import org.orrery.cluster.replica.CopyMessages.Wanted;
+import org.orrery.storage.api.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node among the replicas: its part in the agreement, its files, and the threads that look
+ * after both. Safe for all threads.
+ */
+public final class ClusterMember implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
+
+  private static final long UPKEEP_NANOS = 100_000_000;
+
+  /** The journal keeps no more than this share of the volume for nodes that are away. */
+  private static final int TAIL_VOLUME_SHARE = 16;
+
+  /**
+   * How a member is set up.
+   *
+   * @param version of the program, for people
+   * @param journalFileBytes size of a file of the journal
+   * @param tailBytesMax changes kept for a node that is away; one that lacks more copies files
+   */
+  public record Options(
+      SharedFiles shared, String version, int journalFileBytes, long tailBytesMax) {
+
+    private static final int JOURNAL_FILE_BYTES = 16 << 20;
+    private static final long TAIL_BYTES_MAX = 1L << 30;
+
+    /** What a server uses. */
+    public static Options standard(SharedFiles shared, String version) {
+      return new Options(shared, version, JOURNAL_FILE_BYTES, TAIL_BYTES_MAX);
+    }
+  }
+
+  private final Ballot identity;
+  private final FileStore files;
+  private final NodeCalls calls;
+  private final Clock clock;
+  private final Options options;
+  private final RaftNode raft;
+  private final RaftNode.Listener listener;
+  private final FileSource source;
+  private final Replica replica;
+  private final Applier applier;
+  private final List<Scheduler.Task> threads = new ArrayList<>();
+  private volatile DiskRoom room = DiskRoom.UNLIMITED;
+
+  private ClusterMember(
+      RaftNode.Surroundings outside,
+      NodeCalls calls,
+      Options options,
+      RaftNode raft,
+      RaftNode.Listener listener)
+      throws IOException {
+    var directory = new ClusterDirectory(outside.files(), outside.rng());
+    this.identity = Objects.requireNonNull(directory.ballot());
+    this.files = outside.files();
+    this.calls = calls;
+    this.clock = outside.clock();
+    this.options = options;
+    this.raft = raft;
+    this.listener = listener;
+    this.source = new FileSource(files, options.shared(), clock, outside.rng());
+    this.replica = new Replica(files, directory.mark(), raft.lastIndex(), source::leaving);
+    this.applier = new Applier(raft, replica, source, options.shared(), this::copyFrom, clock);
+  }
+
+  /**
+   * Starts the member whose {@link ClusterDirectory} is among the files.
+   *
+   * @throws OrreryException {@code XX001} when its journal or mark is damaged
+   */
+  public static ClusterMember start(
+      RaftNode.Surroundings outside, NodeCalls calls, Options options, RaftNode.Listener listener)
+      throws IOException {
+    ReplicaMark mark = new ClusterDirectory(outside.files(), outside.rng()).mark();
+    if (mark.use() == ReplicaMark.Use.ALONE) {
+      throw OrreryException.of(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "this node has begun to leave its cluster")
+          .withHint("Run \"orrery recover --alone\" again.");
+    }
+    RaftNode raft =
+        RaftNode.open(
+            outside,
+            ClusterDirectory.PATH,
+            options.journalFileBytes(),
+            mark.applied(),
+            mark.use() == ReplicaMark.Use.REPLICA,
+            listener);
+    try {
+      var member = new ClusterMember(outside, calls, options, raft, listener);
+      raft.start(outside.scheduler(), outside.clock());
+      member.threads.add(outside.scheduler().spawn("replica-apply", member::apply));
+      member.threads.add(outside.scheduler().spawn("replica-upkeep", member::keepUp));
+      return member;
+    } catch (IOException | RuntimeException e) {
+      raft.close();
+      throw e;
+    }
+  }
+
+  private FileCopy copyFrom(Peer peer) {
+    return new FileCopy(files, calls, identity.cluster(), peer);
+  }
+
+  private void apply() {
+    try {
+      applier.run();
+    } catch (RuntimeException e) {
+      fail(e);
+    }
+  }
+
+  private void keepUp() {
+    try {
+      long volumeBytes = files.volumeBytes();
+      while (!raft.isStopped()) {
+        keepUp(files.freeBytes(), volumeBytes);
+        clock.sleepUntil(clock.nanos() + UPKEEP_NANOS);
+      }
+    } catch (IOException | RuntimeException e) {
+      fail(e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void fail(Exception cause) {
+    raft.stop();
+    listener.failed(cause);
+  }
+
+  private void keepUp(long freeBytes, long volumeBytes) {
+    raft.report(applier.isStalled(), freeBytes, volumeBytes, options.version());
+    RaftView view = raft.view();
+    if (view.isElected()) {
+      List<NodeStatus> nodes = raft.statuses();
+      room = DiskRoom.of(nodes, volumeBytes);
+      if (applier.isStalled()) {
+        boolean _ = raft.handOver(view.term(), "its files take no changes");
+      } else if (DiskRoom.isBetterElsewhere(nodes, freeBytes, volumeBytes)) {
+        boolean _ = raft.handOver(view.term(), "its volume is nearly full");
+      }
+    }
+    source.expire();
+    long tailBytes = Math.min(options.tailBytesMax(), volumeBytes / TAIL_VOLUME_SHARE);
+    // Without the changes since its listing, a copy would have to begin again.
+    tailBytes = Math.min(freeBytes, source.isCopied() ? Long.MAX_VALUE : tailBytes);
+    raft.tidy(replica.mark().id().index(), tailBytes, freeBytes > 4L * options.journalFileBytes());
+  }
+
+  /** Who this node is. */
+  public Ballot identity() {
+    return identity;
+  }
+
+  /** Who leads, and who belongs. */
+  public RaftNode raft() {
+    return raft;
+  }
+
+  /** An engine could not start on these files: they are compared with the next leader's. */
+  public void distrustFiles() {
+    applier.distrust();
+  }
+
+  /** Answers another member's request for files. */
+  public byte[] answer(NodeCalls.Service service, byte[] request) throws IOException {
+    if (Wire.decode(request, "request for files", ByteBuffer::getLong) != identity.cluster()) {
+      throw new IOException("this node belongs to another cluster");
+    }
+    return service == NodeCalls.Service.LIST_FILES
+        ? applier.list().encode()
+        : source.read(Wanted.decode(request)).encode();
+  }
+
+  /** The files for the engine of a term in which this node leads. */
+  public FileStore files(long term) {
+    return new ReplicatedFiles(files, new Term(term));
+  }
+
+  /** The agreement, for one term. */
+  private final class Term implements Agreement {
+
+    private final long term;
+
+    Term(long term) {
+      this.term = term;
+    }
+
+    @Override
+    public CompletableFuture<?> propose(Change change) {
+      return raft.propose(term, change.encode())
+          .thenAccept(
+              isMade -> {
+                if (!isMade) {
+                  throw new CompletionException(over());
+                }
+              });
+    }
+
+    @Override
+    public void requireLeading() {
+      if (!raft.confirm(term)) {
+        throw over();
+      }
+    }
+
+    private static OrreryException over() {
+      return OrreryException.of(
+          SqlState.ADMIN_SHUTDOWN,
+          "terminating connection because this node no longer leads the cluster");
+    }
+
+    @Override
+    public DiskRoom room() {
+      return room;
+    }
+
+    @Override
+    public boolean restore(Path file, long bytes, int crc) {
+      for (NodeStatus node : raft.statuses()) {
+        boolean isOther = !node.name().equals(identity.self().name());
+        try {
+          if (isOther
+              && node.state() != NodeStatus.State.UNREACHABLE
+              && raft.confirm(term)
+              && copyFrom(new Peer(node.name(), node.address())).restore(file, bytes, crc)) {
+            LOG.warn("cluster.file_restored file={} from={}", file, node.name());
+            return true;
+          }
+        } catch (IOException | OrreryException e) {
+          LOG.warn("cluster.file_not_restored file={} from={}", file, node.name(), e);
+        }
+      }
+      return false;
+    }
+  }
+
+  /** Stops; the files are durable afterwards as far as they have come. */
+  @Override
+  public void close() throws IOException {
+    raft.stop();
+    try (raft;
+        replica) {
+      for (Scheduler.Task thread : threads) {
+        thread.join();
+      }
+      source.endAll();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package org.orrery.cluster.replica;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import org.orrery.cluster.raft.EntryId;
+import org.orrery.cluster.raft.Members;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.Wire;
+
+/**
+ * What replicas say to copy files. Each is encoded as its components in their order.
+ *
+ * <pre>
+ * copier ── cluster i64 ──► source ── Listing ──► copier
+ * copier ── Wanted ───────► source ── Piece ────► copier      for each piece of each file
+ * </pre>
+ */
+final class CopyMessages {
+
+  /** Files are compared and sent in pieces of this size. */
+  static final int PIECE_BYTES = 1 << 20;
+
+  /** In place of a copy's number: the file as it is now. */
+  static final long PRESENT = 0;
+
+  private CopyMessages() {}
+
+  /**
+   * The files that a source had after one change.
+   *
+   * @param copy names this listing in requests, which go through the files in its order
+   */
+  record Listing(long copy, RaftNode.Applied applied, List<Path> files) {
+
+    byte[] encode() {
+      return Wire.encode(
+          sink -> {
+            sink.writeLong(copy);
+            applied.id().write(sink);
+            applied.members().write(sink);
+            Wire.writeList(files, (file, into) -> Wire.writeText(file.toString(), into), sink);
+          });
+    }
+
+    static Listing decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "list of files",
+          source ->
+              new Listing(
+                  source.getLong(),
+                  new RaftNode.Applied(EntryId.read(source), Members.read(source)),
+                  Wire.readList(source, from -> Path.of(Wire.readText(from)))));
+    }
+  }
+
+  /**
+   * Asks for a piece.
+   *
+   * @param digest of what the copier has there; empty for nothing
+   */
+  record Wanted(long cluster, long copy, Path file, long offset, byte[] digest) {
+
+    byte[] encode() {
+      return Wire.encode(
+          sink -> {
+            sink.writeLong(cluster);
+            sink.writeLong(copy);
+            Wire.writeText(file.toString(), sink);
+            sink.writeLong(offset);
+            Wire.writeBytes(digest, sink);
+          });
+    }
+
+    static Wanted decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "request for a file",
+          source ->
+              new Wanted(
+                  source.getLong(),
+                  source.getLong(),
+                  Path.of(Wire.readText(source)),
+                  source.getLong(),
+                  Wire.readBytes(source)));
+    }
+  }
+
+  /**
+   * A piece of a file.
+   *
+   * @param length of the whole file; -1 when the source lacks it
+   * @param reachedIndex the piece holds no later change
+   * @param bytes empty when the copier has them
+   */
+  record Piece(long length, long reachedIndex, byte[] bytes) {
+
+    byte[] encode() {
+      ByteBuffer target = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + bytes.length);
+      return target.putLong(length).putLong(reachedIndex).putInt(bytes.length).put(bytes).array();
+    }
+
+    static Piece decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "piece of a file",
+          source -> new Piece(source.getLong(), source.getLong(), Wire.readBytes(source)));
+    }
+  }
+
+  /** Not a CRC: files that end in their own CRC all have the same one. */
+  static byte[] digest(byte[] bytes) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(bytes);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package org.orrery.cluster.replica;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.Wire;
+import org.orrery.cluster.replica.CopyMessages.Listing;
+import org.orrery.cluster.replica.CopyMessages.Piece;
+import org.orrery.cluster.replica.CopyMessages.Wanted;
+import org.orrery.cluster.replica.NodeCalls.Service;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes files here equal to those of another replica's {@link FileSource}. Only pieces that differ
+ * are sent, so a copy that broke off loses little. One thread.
+ */
+final class FileCopy {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FileCopy.class);
+
+  private static final byte[] NOTHING = {};
+
+  /** Synced after so many bytes, so that no sync takes longer than a source waits. */
+  private static final long UNSYNCED_BYTES_MAX = 64 << 20;
+
+  private final FileStore files;
+  private final NodeCalls calls;
+  private final long cluster;
+  private final Peer source;
+  private long reachedIndex;
+  private long sentBytes;
+
+  FileCopy(FileStore files, NodeCalls calls, long cluster, Peer source) {
+    this.files = files;
+    this.calls = calls;
+    this.cluster = cluster;
+    this.source = source;
+  }
+
+  long sentBytes() {
+    return sentBytes;
+  }
+
+  /** What the source has now. */
+  Listing list() throws IOException {
+    byte[] request = Wire.encode(sink -> sink.writeLong(cluster));
+    return Listing.decode(calls.call(source, Service.LIST_FILES, request));
+  }
+
+  /** Copies all files, durably, and removes the others; the mark that fits them. */
+  ReplicaMark copy(Listing listing, SharedFiles shared) throws IOException {
+    Set<Path> wanted = new HashSet<>(listing.files());
+    for (Path file : shared.list(files)) {
+      if (!wanted.contains(file)) {
+        boolean _ = files.delete(file);
+      }
+    }
+    shared.syncNames(files);
+    for (Path file : listing.files()) {
+      if (!shared.contains(file)) {
+        throw new IOException("the source lists a file that is not shared");
+      }
+      copy(listing.copy(), file);
+    }
+    shared.syncNames(files);
+    return new ReplicaMark(
+        ReplicaMark.Use.REPLICA, listing.applied().id(), listing.applied().members(), reachedIndex);
+  }
+
+  /** Copies one file that never changes, if the source's has that length and CRC-32C. */
+  boolean restore(Path file, long bytes, int crc) throws IOException {
+    var checksum = new CRC32C();
+    for (long offset = 0; offset < bytes; offset += CopyMessages.PIECE_BYTES) {
+      Piece piece = ask(CopyMessages.PRESENT, file, offset, NOTHING);
+      if (piece.length() != bytes) {
+        return false;
+      }
+      checksum.update(piece.bytes());
+    }
+    if ((int) checksum.getValue() != crc) {
+      return false;
+    }
+    copy(CopyMessages.PRESENT, file);
+    files.syncDirectory(SharedFiles.parent(file));
+    return true;
+  }
+
+  private void copy(long copy, Path path) throws IOException {
+    // Files never get shorter, so one that is longer here has to be made anew.
+    while (!overwrite(copy, path)) {
+      boolean _ = files.delete(path);
+    }
+  }
+
+  /** False when the file here is too long, and nothing was written. */
+  private boolean overwrite(long copy, Path path) throws IOException {
+    boolean isMissing = false;
+    try (StoredFile file = openOrCreate(path)) {
+      long ownLength = file.length();
+      long length = 1;
+      for (long offset = 0; offset < length; offset += CopyMessages.PIECE_BYTES) {
+        byte[] own = ownPiece(file, path, offset, ownLength);
+        Piece piece = ask(copy, path, offset, own.length == 0 ? NOTHING : CopyMessages.digest(own));
+        if (offset == 0) {
+          length = piece.length();
+          isMissing = length < 0 && ownLength == 0;
+          if (length >= 0 && length < ownLength) {
+            return false;
+          }
+        }
+        if (piece.bytes().length > 0) {
+          file.write(offset, ByteBuffer.wrap(piece.bytes()));
+        }
+        if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
+          file.sync();
+        }
+      }
+      file.sync();
+    }
+    if (isMissing) {
+      boolean _ = files.delete(path);
+    }
+    return true;
+  }
+
+  private StoredFile openOrCreate(Path path) throws IOException {
+    try {
+      return files.open(path, FileStore.Mode.WRITE);
+    } catch (NoSuchFileException _) {
+      return files.open(path, FileStore.Mode.CREATE);
+    }
+  }
+
+  /** What cannot be read is written anew, which is how a disk replaces a bad sector. */
+  private static byte[] ownPiece(StoredFile file, Path path, long offset, long length) {
+    try {
+      return FileSource.piece(file, offset, length);
+    } catch (IOException e) {
+      LOG.warn("cluster.piece_unreadable file={} offset={}", path, offset, e);
+      return NOTHING;
+    }
+  }
+
+  private Piece ask(long copy, Path file, long offset, byte[] digest) throws IOException {
+    byte[] request = new Wanted(cluster, copy, file, offset, digest).encode();
+    Piece piece = Piece.decode(calls.call(source, Service.READ_FILE, request));
+    reachedIndex = Math.max(reachedIndex, piece.reachedIndex());
+    sentBytes += piece.bytes().length;
+    return piece;
+  }
+}

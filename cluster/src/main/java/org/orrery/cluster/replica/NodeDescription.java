@@ -1,0 +1,92 @@
+package org.orrery.cluster.replica;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.Wire;
+import org.orrery.data.ByteSink;
+
+/**
+ * What a node says of itself to any other. Encoded as its components in their order; later versions
+ * only add to the end.
+ *
+ * @param cluster 0 while the node belongs to none
+ * @param peers its cluster's members, or those that it was started with
+ * @param wallMicros its clock, since 1970
+ */
+public record NodeDescription(
+    Version version,
+    Peer self,
+    long cluster,
+    Standing standing,
+    List<Peer> peers,
+    long wallMicros) {
+
+  /** How far a node has come. */
+  public enum Standing {
+    /** Belongs to no cluster, and has no data. */
+    EMPTY,
+    /** Belongs to no cluster, and has the data of a server that was alone. */
+    ALONE,
+    /** Belongs to a cluster. */
+    MEMBER,
+    /** Leads a cluster, and answers clients. */
+    SERVING
+  }
+
+  /**
+   * What a node runs, and whom it understands.
+   *
+   * @param name for people
+   * @param protocol grows when nodes send or store something that earlier ones cannot read
+   * @param protocolMin the oldest that the node can work with
+   */
+  public record Version(String name, int protocol, int protocolMin) {
+
+    private static final int PROTOCOL = 1;
+
+    /** Of this program. */
+    public static Version current(String name) {
+      return new Version(name, PROTOCOL, PROTOCOL);
+    }
+
+    /** Whether nodes of the two versions can be in one cluster. */
+    public boolean fits(Version other) {
+      return protocol >= other.protocolMin && other.protocol >= protocolMin;
+    }
+  }
+
+  public byte[] encode() {
+    return Wire.encode(this::write);
+  }
+
+  private void write(ByteSink sink) {
+    Wire.writeText(version.name(), sink);
+    sink.writeInt(version.protocol());
+    sink.writeInt(version.protocolMin());
+    self.write(sink);
+    sink.writeLong(cluster);
+    Wire.writeConstant(standing, sink);
+    Wire.writeList(peers, Peer::write, sink);
+    sink.writeLong(wallMicros);
+  }
+
+  /**
+   * Reads what {@link #encode} made.
+   *
+   * @throws org.orrery.base.error.OrreryException {@code XX001} when the bytes are something else
+   */
+  public static NodeDescription decode(byte[] bytes) {
+    return Wire.decode(bytes, "description of a node", NodeDescription::read);
+  }
+
+  private static NodeDescription read(ByteBuffer source) {
+    return new NodeDescription(
+        new Version(Wire.readText(source), source.getInt(), source.getInt()),
+        Peer.read(source),
+        source.getLong(),
+        Wire.readConstant(source, Standing.class),
+        Wire.readList(source, Peer::read),
+        source.getLong());
+  }
+}

@@ -1,0 +1,72 @@
+package org.orrery.cluster.rpc;
+
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.security.cert.CertificateException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.cluster.replica.NodeDescription.Version;
+
+/** Lets a call in when its node speaks this one's protocol, and is who it says. */
+final class Callers implements ServerInterceptor {
+
+  private static final Pattern PROTOCOL = Pattern.compile("([0-9]{1,9}),([0-9]{1,9})");
+
+  private final Version version;
+
+  Callers(Version version) {
+    this.version = version;
+  }
+
+  /** The headers of a call. */
+  static Metadata headers(String node, Version version) {
+    var headers = new Metadata();
+    headers.put(NodeMethods.NODE, node);
+    headers.put(NodeMethods.PROTOCOL, version.protocol() + "," + version.protocolMin());
+    return headers;
+  }
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    String describe = NodeMethods.of(NodeCalls.Service.DESCRIBE).getFullMethodName();
+    Status refusal =
+        call.getMethodDescriptor().getFullMethodName().equals(describe)
+            ? null
+            : refusal(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION), headers);
+    if (refusal == null) {
+      return next.startCall(call, headers);
+    }
+    call.close(refusal, new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+
+  private @Nullable Status refusal(@Nullable SSLSession tls, Metadata headers) {
+    Matcher protocol = PROTOCOL.matcher(String.valueOf(headers.get(NodeMethods.PROTOCOL)));
+    if (!protocol.matches()
+        || !version.fits(
+            new Version(
+                "", Integer.parseInt(protocol.group(1)), Integer.parseInt(protocol.group(2))))) {
+      return Status.FAILED_PRECONDITION.withDescription(
+          "version " + version.name() + " does not speak the caller's protocol");
+    }
+    String node = headers.get(NodeMethods.NODE);
+    try {
+      if (node == null
+          || (tls != null && !NodeTls.nameOf(tls.getPeerCertificates()[0]).equals(node))) {
+        return Status.UNAUTHENTICATED.withDescription("the caller is not the node that it names");
+      }
+      return null;
+    } catch (CertificateException | SSLPeerUnverifiedException e) {
+      return Status.UNAUTHENTICATED.withDescription(e.getMessage());
+    }
+  }
+}

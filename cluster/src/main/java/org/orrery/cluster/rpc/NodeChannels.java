@@ -1,0 +1,104 @@
+package org.orrery.cluster.rpc;
+
+import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.orrery.cluster.raft.Peer;
+
+/** This node's connections to others, one for each, made when first used. Any thread. */
+final class NodeChannels implements AutoCloseable {
+
+  /** Bytes of one call that may be under way. */
+  static final int WINDOW_BYTES = 2 << 20;
+
+  /** gRPC's least. A connection that answers no ping is made anew. */
+  static final int PING_SECONDS = 10;
+
+  static final int PING_ANSWER_SECONDS = 20;
+
+  private static final int CONNECT_MILLIS = 2_000;
+
+  /** A list of millions of files. */
+  private static final int ANSWER_BYTES_MAX = 256 << 20;
+
+  private final EventLoopGroup loops;
+  private final @Nullable NodeTls tls;
+  private final Map<Peer, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
+
+  NodeChannels(EventLoopGroup loops, @Nullable NodeTls tls) {
+    this.loops = loops;
+    this.tls = tls;
+  }
+
+  /** A call that has not started. After a failed connection the next is tried without a pause. */
+  ClientCall<ByteBuffer, ByteBuffer> call(
+      Peer peer, MethodDescriptor<ByteBuffer, ByteBuffer> method, CallOptions options) {
+    ManagedChannel channel = channels.computeIfAbsent(peer, this::open);
+    if (isClosed) {
+      var _ = channel.shutdownNow();
+    } else if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.resetConnectBackoff();
+    }
+    return channel.newCall(method, options);
+  }
+
+  private ManagedChannel open(Peer peer) {
+    return NettyChannelBuilder.forAddress(peer.host(), peer.port(), credentials(peer))
+        .overrideAuthority("orrery")
+        .eventLoopGroup(loops)
+        .channelType(NioSocketChannel.class)
+        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+        .directExecutor()
+        .disableRetry()
+        .disableServiceConfigLookUp()
+        .proxyDetector(_ -> null)
+        .flowControlWindow(WINDOW_BYTES)
+        .maxInboundMessageSize(ANSWER_BYTES_MAX)
+        .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .build();
+  }
+
+  private ChannelCredentials credentials(Peer peer) {
+    try {
+      return tls == null ? InsecureChannelCredentials.create() : tls.forCallsTo(peer.name());
+    } catch (IOException e) {
+      throw new UncheckedIOException("texts in memory can be read", e);
+    }
+  }
+
+  /** Why a call has ended, for people. */
+  static String reason(Status status) {
+    Throwable cause = status.getCause();
+    while (cause != null && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    String text = cause != null ? cause.getMessage() : status.getDescription();
+    return status.getCode() == Status.Code.DEADLINE_EXCEEDED || text == null
+        ? "no answer"
+        : text.lines().findFirst().orElse("").replaceAll("(: [0-9a-f]{40,})", "");
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    channels.values().forEach(ManagedChannel::shutdownNow);
+  }
+}

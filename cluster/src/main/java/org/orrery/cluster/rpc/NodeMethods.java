@@ -1,0 +1,106 @@
+package org.orrery.cluster.rpc;
+
+import io.grpc.Drainable;
+import io.grpc.KnownLength;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import org.orrery.cluster.replica.NodeCalls;
+
+/** The calls between nodes, and their headers. A received body is the whole of its array. */
+final class NodeMethods {
+
+  /** The caller's name. */
+  static final Metadata.Key<String> NODE = text("orrery-node");
+
+  /** The caller's protocol and the oldest that it understands, with a comma between. */
+  static final Metadata.Key<String> PROTOCOL = text("orrery-protocol");
+
+  /** Who a relayed client is. */
+  static final Metadata.Key<byte[]> CLIENT =
+      Metadata.Key.of("orrery-client-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+  static final MethodDescriptor<ByteBuffer, ByteBuffer> AGREE =
+      method(MethodType.BIDI_STREAMING, "orrery.Nodes/Agree");
+
+  static final MethodDescriptor<ByteBuffer, ByteBuffer> RELAY =
+      method(MethodType.BIDI_STREAMING, "orrery.Nodes/Relay");
+
+  private static final MethodDescriptor<ByteBuffer, ByteBuffer> DESCRIBE =
+      method(MethodType.UNARY, "orrery.Nodes/Describe");
+
+  private static final MethodDescriptor<ByteBuffer, ByteBuffer> LIST =
+      method(MethodType.UNARY, "orrery.Files/List");
+
+  private static final MethodDescriptor<ByteBuffer, ByteBuffer> READ =
+      method(MethodType.UNARY, "orrery.Files/Read");
+
+  private NodeMethods() {}
+
+  static MethodDescriptor<ByteBuffer, ByteBuffer> of(NodeCalls.Service service) {
+    return switch (service) {
+      case DESCRIBE -> DESCRIBE;
+      case LIST_FILES -> LIST;
+      case READ_FILE -> READ;
+    };
+  }
+
+  /** The bytes of a body that was received. */
+  @SuppressWarnings("ByteBufferBackingArray") // see Bytes.parse
+  static byte[] bytes(ByteBuffer received) {
+    return received.array();
+  }
+
+  private static Metadata.Key<String> text(String name) {
+    return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+  }
+
+  private static MethodDescriptor<ByteBuffer, ByteBuffer> method(MethodType type, String name) {
+    var bytes = new Bytes();
+    return MethodDescriptor.newBuilder(bytes, bytes).setType(type).setFullMethodName(name).build();
+  }
+
+  private static final class Bytes implements MethodDescriptor.Marshaller<ByteBuffer> {
+
+    @Override
+    public InputStream stream(ByteBuffer value) {
+      return new Body(value.array(), value.arrayOffset() + value.position(), value.remaining());
+    }
+
+    @Override
+    public ByteBuffer parse(InputStream stream) {
+      try {
+        if (!(stream instanceof KnownLength)) {
+          return ByteBuffer.wrap(stream.readAllBytes());
+        }
+        var bytes = new byte[stream.available()];
+        int _ = stream.readNBytes(bytes, 0, bytes.length);
+        return ByteBuffer.wrap(bytes);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Lets gRPC copy a body once, into a buffer of the right size. */
+  private static final class Body extends ByteArrayInputStream implements KnownLength, Drainable {
+
+    Body(byte[] bytes, int offset, int length) {
+      super(bytes, offset, length);
+    }
+
+    @Override
+    public int drainTo(OutputStream target) throws IOException {
+      int length = count - pos;
+      target.write(buf, pos, length);
+      pos = count;
+      return length;
+    }
+  }
+}

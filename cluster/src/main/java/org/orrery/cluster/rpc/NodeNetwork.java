@@ -1,0 +1,232 @@
+package org.orrery.cluster.rpc;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.Transport;
+import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.cluster.replica.NodeDescription.Version;
+
+/** This node's port for other nodes, and its connections to theirs. Safe for all threads. */
+public final class NodeNetwork implements NodeCalls, AutoCloseable {
+
+  /** Failures are told by who meets them. Kept, because an unused logger forgets its level. */
+  private static final Logger GRPC = Logger.getLogger("io.grpc");
+
+  private static final int EVENT_LOOPS_MAX = 4;
+  private static final long DESCRIBE_MILLIS = 2_000;
+  private static final long FILE_MILLIS = 15_000;
+
+  /** What answers other nodes. Called on a thread for each call, and may wait. */
+  public interface Host extends NodeCalls.Responder {
+
+    /**
+     * Begins a session for another node's client.
+     *
+     * @param client as that node gave it to {@link #tunnel}
+     * @return the client's end of a socket to the session; null when this node does not serve
+     */
+    @Nullable SocketChannel admit(byte[] client) throws IOException;
+  }
+
+  private final @Nullable NodeTls tls;
+  private final Version version;
+  private final Scheduler scheduler;
+  private final EventLoopGroup loops;
+  private final NodeChannels channels;
+  private final RaftLinks links;
+  private volatile String name = "";
+  private volatile @Nullable Server server;
+
+  /**
+   * A node that can call others; {@link #listen} lets them call it.
+   *
+   * @param tls null for connections without proof or encryption
+   */
+  public NodeNetwork(@Nullable NodeTls tls, Version version, Scheduler scheduler, Clock clock) {
+    GRPC.setLevel(Level.OFF);
+    this.tls = tls;
+    this.version = version;
+    this.scheduler = scheduler;
+    this.loops =
+        new MultiThreadIoEventLoopGroup(
+            Math.min(EVENT_LOOPS_MAX, scheduler.computeThreads()), NioIoHandler.newFactory());
+    this.channels = new NodeChannels(loops, tls);
+    this.links = new RaftLinks(channels, this::headers, clock);
+  }
+
+  private Metadata headers() {
+    return Callers.headers(name, version);
+  }
+
+  /** Opens the port, as the node of that name. */
+  public void listen(String node, InetSocketAddress address, Host host) throws IOException {
+    name = node;
+    ServerServiceDefinition nodes =
+        ServerServiceDefinition.builder("orrery.Nodes")
+            .addMethod(NodeMethods.of(Service.DESCRIBE), responder(Service.DESCRIBE, host))
+            .addMethod(NodeMethods.AGREE, links)
+            .addMethod(NodeMethods.RELAY, (call, headers) -> admit(call, headers, host))
+            .build();
+    ServerServiceDefinition files =
+        ServerServiceDefinition.builder("orrery.Files")
+            .addMethod(NodeMethods.of(Service.LIST_FILES), responder(Service.LIST_FILES, host))
+            .addMethod(NodeMethods.of(Service.READ_FILE), responder(Service.READ_FILE, host))
+            .build();
+    try {
+      server =
+          NettyServerBuilder.forAddress(
+                  address, tls == null ? InsecureServerCredentials.create() : tls.forServer())
+              .bossEventLoopGroup(loops)
+              .workerEventLoopGroup(loops)
+              .channelType(NioServerSocketChannel.class)
+              .withOption(ChannelOption.SO_REUSEADDR, true)
+              .directExecutor()
+              .flowControlWindow(NodeChannels.WINDOW_BYTES)
+              .keepAliveTime(NodeChannels.PING_SECONDS, TimeUnit.SECONDS)
+              .keepAliveTimeout(NodeChannels.PING_ANSWER_SECONDS, TimeUnit.SECONDS)
+              .permitKeepAliveTime(1, TimeUnit.SECONDS)
+              .permitKeepAliveWithoutCalls(true)
+              .intercept(new Callers(version))
+              .addService(nodes)
+              .addService(files)
+              .build()
+              .start();
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the node's key cannot be read", e);
+    }
+  }
+
+  private ServerCall.Listener<ByteBuffer> admit(
+      ServerCall<ByteBuffer, ByteBuffer> call, Metadata headers, Host host) {
+    byte[] client = Objects.requireNonNullElse(headers.get(NodeMethods.CLIENT), new byte[0]);
+    var end = new TunnelEnd(call, client, host);
+    var _ = scheduler.spawn("relay-end", end);
+    return end;
+  }
+
+  private ServerCallHandler<ByteBuffer, ByteBuffer> responder(Service service, Host host) {
+    return (call, _) -> {
+      call.request(1);
+      return new ServerCall.Listener<>() {
+        @Override
+        public void onMessage(ByteBuffer request) {
+          var _ = scheduler.spawn("node-call", () -> respond(call, service, request, host));
+        }
+      };
+    };
+  }
+
+  private static void respond(
+      ServerCall<ByteBuffer, ByteBuffer> call, Service service, ByteBuffer request, Host host) {
+    Status end = Status.INTERNAL;
+    try {
+      byte[] answer = host.answer(service, NodeMethods.bytes(request));
+      call.sendHeaders(new Metadata());
+      call.sendMessage(ByteBuffer.wrap(answer));
+      end = Status.OK;
+    } catch (IOException | OrreryException e) {
+      end = Status.FAILED_PRECONDITION.withDescription(e.getMessage());
+    } finally {
+      call.close(end, new Metadata());
+    }
+  }
+
+  /** For the messages of Raft. */
+  public Transport transport() {
+    return links;
+  }
+
+  /** Says who gets the messages of Raft. */
+  public void deliverTo(Transport.Receiver receiver) {
+    links.deliverTo(receiver);
+  }
+
+  @Override
+  public byte[] call(Peer peer, Service service, byte[] request) throws IOException {
+    long millis = service == Service.DESCRIBE ? DESCRIBE_MILLIS : FILE_MILLIS;
+    MethodDescriptor<ByteBuffer, ByteBuffer> method = NodeMethods.of(service);
+    ClientCall<ByteBuffer, ByteBuffer> call =
+        channels.call(
+            peer, method, CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS));
+    var answer = new CompletableFuture<byte[]>();
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(ByteBuffer message) {
+            answer.complete(NodeMethods.bytes(message));
+          }
+
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            if (!answer.isDone()) {
+              answer.completeExceptionally(new IOException(NodeChannels.reason(status)));
+            }
+          }
+        },
+        headers());
+    call.request(2);
+    call.sendMessage(ByteBuffer.wrap(request));
+    call.halfClose();
+    try {
+      return answer.join();
+    } catch (CompletionException e) {
+      throw new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e);
+    }
+  }
+
+  /**
+   * A way for one client to another node.
+   *
+   * @param client who it is, for {@link Host#admit}
+   */
+  public Tunnel tunnel(Peer leader, byte[] client) {
+    Metadata headers = headers();
+    headers.put(NodeMethods.CLIENT, client);
+    return new Tunnel(channels.call(leader, NodeMethods.RELAY, CallOptions.DEFAULT), headers);
+  }
+
+  /** Ends all calls and closes the port. Idempotent. */
+  @Override
+  public void close() {
+    links.mute();
+    channels.close();
+    Server running = server;
+    try {
+      if (running != null) {
+        boolean _ = running.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    loops.shutdownGracefully(50, 1_000, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+  }
+}

@@ -1,0 +1,121 @@
+package org.orrery.cluster.rpc;
+
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's way from this node to the leader. Nothing is read from the client before the leader
+ * has taken it, so until then another leader can be tried. One thread, except where noted.
+ */
+public final class Tunnel {
+
+  private final ClientCall<ByteBuffer, ByteBuffer> call;
+  private final Metadata headers;
+  private final CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
+  private volatile @Nullable Splice splice;
+  private volatile boolean isEnded;
+  private volatile boolean isCut;
+
+  Tunnel(ClientCall<ByteBuffer, ByteBuffer> call, Metadata headers) {
+    this.call = call;
+    this.headers = headers;
+  }
+
+  /**
+   * Offers the client to the leader, and passes bytes until the connection ends.
+   *
+   * @return false when the leader did not take the client; else the socket is closed
+   */
+  public boolean carry(SocketChannel client) throws IOException {
+    call.start(new Events(), headers);
+    try {
+      if (!isTaken.join()) {
+        return false;
+      }
+      try (var running = new Splice(client, new Calling())) {
+        splice = running;
+        if (isEnded) {
+          running.endInput(true);
+        }
+        if (!isCut) {
+          running.run();
+        }
+      }
+      return true;
+    } finally {
+      call.cancel("the client has gone", null);
+    }
+  }
+
+  /** Ends the connection, or the wait for the leader. Any thread. */
+  public void cut() {
+    isCut = true;
+    isTaken.complete(false);
+    Splice running = splice;
+    if (running != null) {
+      running.cut();
+    }
+  }
+
+  private final class Events extends ClientCall.Listener<ByteBuffer> {
+
+    @Override
+    public void onHeaders(Metadata ignored) {
+      isTaken.complete(true);
+    }
+
+    @Override
+    public void onMessage(ByteBuffer message) {
+      Objects.requireNonNull(splice, "only the splice asks for messages").received(message);
+    }
+
+    @Override
+    public void onReady() {
+      Splice running = splice;
+      if (running != null) {
+        running.ready();
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      isEnded = true;
+      isTaken.complete(false);
+      Splice running = splice;
+      if (running != null) {
+        running.endInput(true);
+      }
+    }
+  }
+
+  private final class Calling implements Splice.Stream {
+
+    @Override
+    public boolean isReady() {
+      return call.isReady();
+    }
+
+    @Override
+    public void send(ByteBuffer bytes) {
+      call.sendMessage(bytes);
+    }
+
+    @Override
+    public void request() {
+      call.request(1);
+    }
+
+    @Override
+    public boolean endOutput() {
+      call.halfClose();
+      return false;
+    }
+  }
+}

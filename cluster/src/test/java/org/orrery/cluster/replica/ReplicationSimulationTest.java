@@ -1,0 +1,338 @@
+package org.orrery.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.cluster.replica.SimTime.MILLI;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.sim.FaultPlan.Kind;
+import org.orrery.base.seam.sim.FaultPlan.Operation;
+import org.orrery.base.seam.sim.NegligentFileStore;
+import org.orrery.base.seam.sim.SimClock;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.base.seam.sim.SimScheduler;
+import org.orrery.cluster.replica.SimCluster.Node;
+import org.orrery.cluster.replica.SimCluster.World;
+
+/**
+ * Whole members, with their threads and files, meet faults in simulated time. Nothing acknowledged
+ * may be lost, no query may miss it, and all nodes must end with equal files. {@code -Dorrery.seed}
+ * starts another series, {@code -Dorrery.cluster.seeds} makes it longer.
+ */
+class ReplicationSimulationTest {
+
+  private static final long SEED = Long.getLong("orrery.seed", 1);
+  private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 200);
+  private static final int FAULTS = 12;
+  private static final World HONEST = new World() {};
+
+  private interface Story {
+    void tell(SimCluster cluster, SimTime time) throws IOException;
+  }
+
+  private static void simulate(long seed, World world, int nodes, Story story) {
+    var clock = new SimClock();
+    var scheduler = new SimScheduler(new SimRng(seed), clock);
+    var time = new SimTime(clock, new SimRng(seed).split("faults"));
+    var isDone = new AtomicBoolean();
+    var _ =
+        scheduler.spawn(
+            "story",
+            () -> {
+              try {
+                var cluster = new SimCluster(scheduler, time, world, nodes);
+                cluster.await(
+                    "the first numbers", () -> cluster.isWhole() && cluster.acknowledged() > 3);
+                story.tell(cluster, time);
+                cluster.stop();
+                isDone.set(true);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    try {
+      scheduler.run();
+    } catch (AssertionError e) {
+      throw new AssertionError("orrery.seed=" + seed, e.getCause());
+    }
+    assertThat(isDone).as("orrery.seed=%d ended in a deadlock", seed).isTrue();
+  }
+
+  private static void randomFaults(SimCluster cluster, SimTime time) throws IOException {
+    for (int fault = 0; fault < FAULTS; fault++) {
+      strike(cluster, time.rng());
+      time.pause((time.rng().nextInt(3) == 0 ? 2_500 : 150) * MILLI);
+    }
+    cluster.recover();
+  }
+
+  private static void strike(SimCluster cluster, Rng rng) throws IOException {
+    List<Node> all = cluster.nodes();
+    Node any = all.get(rng.nextInt(all.size()));
+    Node leader = Objects.requireNonNullElse(cluster.leader(), any);
+    Node victim = rng.nextInt(2) == 0 ? leader : any;
+    switch (rng.nextInt(15)) {
+      case 0, 1 -> victim.cutPower(rng.nextInt(3) > 0);
+      case 2 -> {
+        victim.cutPower(true);
+        victim.start();
+      }
+      case 3 -> {
+        all.forEach(node -> node.cutPower(false));
+        all.forEach(Node::start);
+      }
+      case 4, 5, 6 -> {
+        cluster.wires().mend();
+        all.forEach(Node::start);
+      }
+      case 7 -> isolate(cluster, victim, rng.nextInt(2) == 0);
+      case 8 -> cluster.wires().cut(victim.name(), any.name());
+      case 9 -> cluster.wires().roughen();
+      case 10 -> {
+        boolean _ = leader.view().isLeading() && leader.raft().handOver(leader.view().term(), "");
+      }
+      case 11 -> victim.spoil(Kind.DISK_FULL, Operation.WRITE);
+      case 12 -> {
+        // Two nodes with failed disks are too many.
+        if (cluster.isWhole()) {
+          victim.spoil(Kind.FAIL, rng.nextInt(2) == 0 ? Operation.SYNC : Operation.WRITE);
+        }
+      }
+      case 13 -> {
+        if (cluster.isWhole()) {
+          victim.empty();
+          victim.start();
+        }
+      }
+      default -> {
+        if (cluster.isWhole()) {
+          cluster.wires().mend();
+          cluster.resize("x");
+        }
+      }
+    }
+  }
+
+  /** Cuts a node off; the others may see its connections end while it lives on. */
+  private static void isolate(SimCluster cluster, Node node, boolean isNoticed) {
+    for (Node other : cluster.nodes()) {
+      cluster.wires().cut(node.name(), other.name());
+      cluster.wires().cut(other.name(), node.name());
+      if (isNoticed) {
+        cluster.wires().hangUp(node.name(), other.name());
+      }
+    }
+  }
+
+  @Test
+  void randomFaultsLoseNothing() {
+    for (long seed = SEED; seed < SEED + SEEDS; seed++) {
+      simulate(seed, HONEST, seed % 5 == 0 ? 5 : 3, ReplicationSimulationTest::randomFaults);
+    }
+  }
+
+  @Test
+  void aLeaderThatHangsUpIsReplacedWithinItsLease() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, time) -> {
+          Objects.requireNonNull(cluster.leader()).cutPower(true);
+          long begin = time.now();
+          int before = cluster.acknowledged();
+
+          cluster.await("a successor", () -> cluster.acknowledged() > before + 1);
+
+          assertThat(time.now() - begin).isLessThan(500 * MILLI);
+        });
+  }
+
+  @Test
+  void aFollowerThatWasCutOffDisturbsNobodyWhenItIsBack() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, time) -> {
+          isolate(cluster, cluster.node("c"), true);
+          time.sleep(10_000 * MILLI);
+
+          cluster.recover();
+
+          assertThat(cluster.node("a").view().isLeading()).isTrue();
+          assertThat(cluster.node("a").view().term()).isOne();
+        });
+  }
+
+  @Test
+  void aLeaderThatHearsNobodyIsReplaced() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, _) -> {
+          cluster.wires().cut("b", "a");
+          cluster.wires().cut("c", "a");
+          int before = cluster.acknowledged();
+
+          cluster.await("a successor", () -> cluster.acknowledged() > before + 10);
+
+          assertThat(cluster.node("a").view().isElected()).isFalse();
+        });
+  }
+
+  @Test
+  void theJournalStaysSmallWhileANodeIsAway() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, _) -> {
+          cluster.node("c").cutPower(true);
+          cluster.await("many numbers", () -> cluster.acknowledged() > 600);
+
+          assertThat(cluster.node("a").disk().list(ClusterDirectory.PATH.resolve("journal")))
+              .hasSizeLessThan(16);
+          cluster.recover();
+        });
+  }
+
+  @Test
+  void aLeaderTakenOutOfItsClusterHasAllThatWasAcknowledged() {
+    for (long seed = SEED; seed < SEED + 10; seed++) {
+      simulate(
+          seed,
+          HONEST,
+          3,
+          (cluster, time) -> {
+            time.pause(1_000 * MILLI);
+            cluster.stop();
+
+            cluster.checkAlone(cluster.node("a"));
+          });
+    }
+  }
+
+  private static void assertNoticed(World world, Story story, String message) {
+    assertThatThrownBy(
+            () -> {
+              for (long seed = SEED; seed < SEED + 100; seed++) {
+                simulate(seed, world, 3, story);
+              }
+            })
+        .cause()
+        .hasMessageFindingMatch(message);
+  }
+
+  @Test
+  void aJournalThatIsNotSyncedIsNoticed() {
+    assertNoticed(
+        new World() {
+          @Override
+          public FileStore disk(FileStore files) {
+            return NegligentFileStore.withoutSyncOf(files, "journal");
+          }
+        },
+        ReplicationSimulationTest::randomFaults,
+        "journal|number");
+  }
+
+  @Test
+  void filesThatAreNotSyncedBeforeTheirMarkAreNoticed() {
+    assertNoticed(
+        new World() {
+          @Override
+          public FileStore disk(FileStore files) {
+            return NegligentFileStore.withoutSyncOf(files, "data");
+          }
+        },
+        ReplicationSimulationTest::randomFaults,
+        "file|number");
+  }
+
+  /** The first leader is cut off while the others see it hang up. */
+  private static void falseEnd(SimCluster cluster, SimTime time) {
+    isolate(cluster, cluster.node("a"), true);
+    time.sleep(3_000 * MILLI);
+    cluster.recover();
+  }
+
+  @Test
+  void aLeaderThatIsTakenForDeadAnswersNoQueryTooLate() {
+    for (long seed = SEED; seed < SEED + 10; seed++) {
+      simulate(seed, HONEST, 3, ReplicationSimulationTest::falseEnd);
+    }
+  }
+
+  @Test
+  void aLeaseOnAClockThatRunsFarTooSlowIsNoticed() {
+    assertNoticed(
+        new World() {
+          @Override
+          public Clock clock(String node, Clock clock) {
+            return node.equals("a") ? new SlowClock(clock) : clock;
+          }
+        },
+        ReplicationSimulationTest::falseEnd,
+        "a query sees");
+  }
+
+  private record SlowClock(Clock real) implements Clock {
+    private static final int FACTOR = 4;
+
+    @Override
+    public long nanos() {
+      return real.nanos() / FACTOR;
+    }
+
+    @Override
+    public long wallMicros() {
+      return real.wallMicros();
+    }
+
+    @Override
+    public void sleepUntil(long deadlineNanos) throws InterruptedException {
+      real.sleepUntil(deadlineNanos * FACTOR);
+    }
+  }
+
+  /** Of the two nodes that have the newest numbers, one is emptied while the other is away. */
+  private static void forgetfulMajority(SimCluster cluster, SimTime time) throws IOException {
+    cluster.node("c").cutPower(true);
+    int before = cluster.acknowledged();
+    cluster.await("numbers that c lacks", () -> cluster.acknowledged() > before + 3);
+    cluster.node("a").cutPower(true);
+    cluster.node("b").empty();
+    cluster.node("b").start();
+    cluster.node("c").start();
+    time.sleep(5_000 * MILLI);
+    cluster.recover();
+  }
+
+  @Test
+  void anEmptiedNodeElectsNobodyWhoLacksWhatItHad() {
+    simulate(SEED, HONEST, 3, ReplicationSimulationTest::forgetfulMajority);
+  }
+
+  @Test
+  void anEmptiedNodeThatPassesForItsFormerSelfIsNoticed() {
+    assertNoticed(
+        new World() {
+          @Override
+          public Rng chance(String node, Rng rng) {
+            return new SimRng(node.hashCode());
+          }
+        },
+        ReplicationSimulationTest::forgetfulMajority,
+        "acknowledged numbers");
+  }
+}

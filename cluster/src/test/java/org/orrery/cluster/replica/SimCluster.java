@@ -1,0 +1,380 @@
+package org.orrery.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.orrery.cluster.replica.SimTime.MILLI;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.base.seam.sim.FaultPlan;
+import org.orrery.base.seam.sim.FaultyFileStore;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.cluster.raft.Member;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.storage.api.NodeStatus;
+
+/**
+ * Members of a cluster in simulated time, each on a disk of its own. Whoever leads runs a {@link
+ * Ledger}. Journals are tiny, so that files are used again and copies are needed all the time.
+ */
+final class SimCluster {
+
+  private static final SharedFiles SHARED = new SharedFiles(List.of(Ledger.DIRECTORY), List.of());
+
+  private static final ClusterMember.Options OPTIONS =
+      new ClusterMember.Options(SHARED, "test", 8 << 10, 32 << 10);
+
+  /** What the product counts on; a test takes one of these away to see that it is noticed. */
+  interface World {
+
+    default FileStore disk(FileStore files) {
+      return files;
+    }
+
+    default Clock clock(String node, Clock clock) {
+      return clock;
+    }
+
+    /** Where an emptied node's new incarnation comes from. */
+    default Rng chance(String node, Rng rng) {
+      return rng;
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final SimTime time;
+  private final Rng rng;
+  private final World world;
+  private final SimWires wires;
+  private final Map<String, Node> nodes = new TreeMap<>();
+  private final Ledger.Promises promises = new Ledger.Promises();
+  private final Map<Long, String> leaders = new HashMap<>();
+  private final long cluster;
+  private boolean isWriting = true;
+
+  /** A machine. */
+  final class Node {
+    private final Peer peer;
+    private SimFileStore disk = new SimFileStore();
+    private @Nullable Run run;
+
+    Node(String name) {
+      peer = new Peer(name, name + ":1");
+    }
+
+    String name() {
+      return peer.name();
+    }
+
+    SimFileStore disk() {
+      return disk;
+    }
+
+    boolean isUp() {
+      return run != null;
+    }
+
+    RaftView view() {
+      ClusterMember member = run == null ? null : run.member;
+      return member == null ? RaftView.NONE : member.raft().view();
+    }
+
+    RaftNode raft() {
+      return Objects.requireNonNull(Objects.requireNonNull(run).member).raft();
+    }
+
+    void start() {
+      if (run == null) {
+        Run next = new Run(this);
+        run = next;
+        var _ = scheduler.spawn("run " + name(), next);
+      }
+    }
+
+    /** Loses what was not synced. The others notice at once, or do not. */
+    void cutPower(boolean isNoticed) {
+      Run ended = run;
+      if (ended != null) {
+        run = null;
+        disk = disk.crash(rng.nextLong());
+        ended.isOver = true;
+        ended.plug.pull();
+        if (isNoticed) {
+          nodes.keySet().forEach(other -> wires.hangUp(name(), other));
+        }
+      }
+    }
+
+    void empty() throws IOException {
+      cutPower(true);
+      disk = new SimFileStore();
+      new ClusterDirectory(disk, world.chance(name(), rng)).join(cluster, peer, peers());
+    }
+
+    /** Has one of the next writes or syncs fail. */
+    void spoil(FaultPlan.Kind kind, FaultPlan.Operation operation) {
+      if (run != null) {
+        run.faulty.setPlan(FaultPlan.of(run.faulty.calls() + rng.nextInt(20), kind, operation));
+      }
+    }
+  }
+
+  /** A process, which starts its member again when that has failed. */
+  private final class Run implements Runnable, RaftNode.Listener {
+    private final Node node;
+    private final FaultyFileStore faulty;
+    private final FileStore files;
+    private SimWires.Plug plug;
+    private @Nullable ClusterMember member;
+    private boolean isOver;
+
+    Run(Node node) {
+      this.node = node;
+      this.faulty = new FaultyFileStore(node.disk, FaultPlan.NONE);
+      this.files = new SlowFiles(world.disk(faulty), () -> time.pause(4 * MILLI));
+      this.plug = wires.new Plug(node.name());
+    }
+
+    @Override
+    public void run() {
+      while (!isOver) {
+        plug = wires.new Plug(node.name());
+        Clock clock = world.clock(node.name(), time.clock());
+        var outside = new RaftNode.Surroundings(files, plug, clock, scheduler, rng);
+        try (ClusterMember started = ClusterMember.start(outside, plug, OPTIONS, this)) {
+          member = started;
+          if (!isOver) {
+            plug.plugIn(started);
+          }
+          while (!isOver && !started.raft().isStopped()) {
+            lead(started);
+            time.sleep(10 * MILLI);
+          }
+          plug.pull();
+        } catch (IOException e) {
+          assertThat(faulty.hasStruck()).as("a fault explains %s", e).isTrue();
+        }
+      }
+    }
+
+    private void lead(ClusterMember started) {
+      RaftView view = started.raft().view();
+      if (!view.isLeading()) {
+        return;
+      }
+      try {
+        var ledger = new Ledger(started.files(view.term()), promises);
+        if (!isOver && started.raft().confirm(view.term())) {
+          started.raft().setServing(view.term(), true);
+          var _ = scheduler.spawn("queries", () -> query(ledger));
+          while (!isOver && started.raft().view().term() == view.term()) {
+            if (isWriting) {
+              ledger.add(rng.nextLong() | 1);
+            }
+            time.pause(30 * MILLI);
+            started.files(view.term()).requireOwned();
+          }
+        }
+      } catch (IOException | OrreryException e) {
+        started.raft().resign(view.term(), "its engine has failed: " + e.getMessage());
+      }
+    }
+
+    private void query(Ledger ledger) {
+      try {
+        while (!isOver) {
+          ledger.query();
+          time.pause(40 * MILLI);
+        }
+      } catch (OrreryException e) {
+        assertThat(e.state()).isEqualTo(SqlState.ADMIN_SHUTDOWN);
+      }
+    }
+
+    @Override
+    public void changed() {
+      RaftView view = member == null || isOver ? RaftView.NONE : member.raft().view();
+      if (view.isElected()
+          && !leaders.computeIfAbsent(view.term(), _ -> node.name()).equals(node.name())) {
+        failLater(new AssertionError("two leaders in term " + view.term()));
+      }
+    }
+
+    @Override
+    public void failed(Exception cause) {
+      if (!isOver && !(cause instanceof IOException && faulty.hasStruck())) {
+        failLater(new AssertionError("node " + node.name() + " has failed by itself", cause));
+      }
+    }
+  }
+
+  private void failLater(AssertionError error) {
+    var _ =
+        scheduler.spawn(
+            "failure",
+            () -> {
+              throw error;
+            });
+  }
+
+  /** Founds a cluster and starts its nodes. */
+  SimCluster(Scheduler scheduler, SimTime time, World world, int count) throws IOException {
+    this.scheduler = scheduler;
+    this.time = time;
+    this.rng = time.rng();
+    this.world = world;
+    this.wires = new SimWires(time, scheduler, rng);
+    for (int each = 0; each < count; each++) {
+      var _ = nodes.computeIfAbsent(String.valueOf((char) ('a' + each)), Node::new);
+    }
+    Node first = node("a");
+    var directory = new ClusterDirectory(first.disk, world.chance("a", rng));
+    directory.found(first.peer, peers());
+    cluster = Objects.requireNonNull(directory.ballot()).cluster();
+    for (Node node : nodes.values()) {
+      if (!node.equals(first)) {
+        node.empty();
+      }
+      node.start();
+    }
+  }
+
+  private List<Peer> peers() {
+    return nodes.values().stream().map(node -> node.peer).toList();
+  }
+
+  SimWires wires() {
+    return wires;
+  }
+
+  int acknowledged() {
+    return promises.count();
+  }
+
+  Node node(String name) {
+    return Objects.requireNonNull(nodes.get(name));
+  }
+
+  List<Node> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** The node that leads the latest term; null when none does. */
+  @Nullable Node leader() {
+    Node found = null;
+    for (Node node : nodes.values()) {
+      if (node.view().isLeading() && (found == null || node.view().term() > found.view().term())) {
+        found = node;
+      }
+    }
+    return found;
+  }
+
+  /** Whether all nodes vote and keep up, and the leader knows that this is committed. */
+  boolean isWhole() {
+    Node leader = leader();
+    List<NodeStatus> statuses = leader == null ? List.of() : leader.raft().statuses();
+    return leader != null
+        && leader.view().members().peers().equals(peers())
+        && leader.raft().areMembersSettled(leader.view().term())
+        && nodes.values().stream().allMatch(node -> votes(node, leader))
+        && statuses.stream().allMatch(node -> node.state() == NodeStatus.State.STREAMING);
+  }
+
+  private boolean votes(Node node, Node leader) {
+    ClusterMember member = node.run == null ? null : node.run.member;
+    return member != null
+        && leader.view().members().votes(node.name(), member.identity().incarnation());
+  }
+
+  /** Adds a node to a cluster that is whole, or removes one; goes on until the change is made. */
+  void resize(String name) throws IOException {
+    boolean isAdded = !nodes.containsKey(name);
+    Node node = nodes.computeIfAbsent(name, Node::new);
+    if (isAdded) {
+      node.empty();
+      node.start();
+    }
+    await(
+        "the change of members",
+        () -> {
+          Node leader = leader();
+          if (leader == null || (leader.equals(node) && !isAdded)) {
+            boolean _ = leader != null && leader.raft().handOver(leader.view().term(), "a test");
+            return false;
+          }
+          long term = leader.view().term();
+          return (leader.view().members().find(name) != null) == isAdded
+              ? leader.raft().areMembersSettled(term)
+              : leader
+                      .raft()
+                      .changeMembers(
+                          term,
+                          all -> isAdded ? all.with(Member.learner(node.peer)) : all.without(name))
+                  && leader.raft().areMembersSettled(term);
+        });
+    if (!isAdded) {
+      node.cutPower(true);
+      nodes.remove(name);
+    }
+  }
+
+  /** Waits a simulated minute at most. */
+  void await(String what, BooleanSupplier holds) {
+    for (long end = time.now() + 60_000 * MILLI; !holds.getAsBoolean(); time.sleep(20 * MILLI)) {
+      assertThat(time.now()).as(() -> "waiting for " + what + " with " + states()).isLessThan(end);
+    }
+  }
+
+  private String states() {
+    return nodes.values().stream().map(node -> node.name() + " " + node.view()).toList().toString();
+  }
+
+  /** Ends all faults; the cluster must go on, and in the end all nodes must have equal files. */
+  void recover() {
+    wires.mend();
+    nodes.values().forEach(Node::start);
+    int before = acknowledged();
+    await("a whole cluster", () -> isWhole() && acknowledged() > before + 3);
+    isWriting = false;
+    await("equal files", () -> nodes.values().stream().map(this::content).distinct().count() == 1);
+  }
+
+  private Map<Path, ByteBuffer> content(Node node) {
+    try {
+      Map<Path, ByteBuffer> content = new HashMap<>();
+      SHARED.list(node.disk).forEach(f -> content.put(f, ByteBuffer.wrap(node.disk.content(f))));
+      return content;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Checks that a stopped node's files, taken out of the cluster, keep all promises. */
+  void checkAlone(Node node) throws IOException {
+    var _ = new ClusterDirectory(node.disk, rng).detach();
+    assertThat(new ClusterDirectory(node.disk, rng).ballot()).isNull();
+    new Ledger(node.disk, promises).query();
+  }
+
+  void stop() {
+    new ArrayList<>(nodes.values()).forEach(node -> node.cutPower(false));
+  }
+}

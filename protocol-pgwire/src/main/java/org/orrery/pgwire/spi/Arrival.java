@@ -1,0 +1,14 @@
+package org.orrery.pgwire.spi;
+
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a client has connected, as the node that accepted it saw it. It stays true when another node
+ * serves the client.
+ *
+ * @param peer the client's address; null on a Unix-domain socket
+ * @param own the address that it has reached; null on a Unix-domain socket
+ */
+public record Arrival(
+    @Nullable InetSocketAddress peer, @Nullable InetSocketAddress own, Origin origin) {}

@@ -1,0 +1,308 @@
+package org.orrery.server;
+
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.system.SystemClock;
+import org.orrery.base.seam.system.SystemMachineFiles;
+import org.orrery.base.seam.system.SystemRng;
+import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.base.setting.ServerSettings;
+import org.orrery.cluster.LocalNode;
+import org.orrery.cluster.NodeOptions;
+import org.orrery.pgwire.PgServer;
+import org.orrery.pgwire.PgServerConfig;
+import org.orrery.pgwire.spi.Arrival;
+import org.orrery.pgwire.tls.ServerTls;
+import org.orrery.server.cluster.Engine;
+import org.orrery.server.http.EngineFigures;
+import org.orrery.server.session.SqlBackend;
+import org.orrery.sql.cagg.AggregateFunctions;
+import org.orrery.sql.catalog.SharedCatalog;
+import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.contrib.ContribFunctions;
+import org.orrery.sql.exec.MemoryPool;
+import org.orrery.sql.exec.spill.SpillFiles;
+import org.orrery.sql.function.BuiltinFunctions;
+import org.orrery.sql.function.FunctionContribution;
+import org.orrery.sql.job.JobFunctions;
+import org.orrery.sql.job.JobScheduler;
+import org.orrery.sql.job.policy.PolicyFunctions;
+import org.orrery.sql.pgcatalog.SystemRelations;
+import org.orrery.sql.pgcatalog.function.CatalogFunctions;
+import org.orrery.sql.plan.SqlPlanner;
+import org.orrery.sql.session.OpenSessions;
+import org.orrery.sql.session.SqlNode;
+import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
+import org.orrery.sql.timeseries.internal.FormerNames;
+import org.orrery.sql.timeseries.internal.InternalFunctions;
+import org.orrery.storage.api.ClusterAccess;
+import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.codec.NativeCompression;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts an engine together: storage, catalog, SQL, sessions. The one place that knows them all. */
+final class SqlEngine implements Engine {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SqlEngine.class);
+
+  /** Longer than a start with many chunks takes from there to its first answers. */
+  private static final long REST_NANOS = 2_000_000_000L;
+
+  /** Of the data directory; emptied at every start. */
+  static final Path TEMPORARY = Path.of("tmp");
+
+  /** Closed last to first. */
+  private final List<AutoCloseable> parts;
+
+  private final LocalNode storage;
+  private final SqlNode sql;
+  private final PgServer server;
+  private final CompletableFuture<Void> warmup;
+  private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+  private final AtomicBoolean isClosing = new AtomicBoolean();
+
+  private SqlEngine(
+      List<AutoCloseable> parts,
+      LocalNode storage,
+      SqlNode sql,
+      PgServer server,
+      CompletableFuture<Void> warmup) {
+    this.warmup = warmup;
+    this.parts = parts;
+    this.storage = storage;
+    this.sql = sql;
+    this.server = server;
+  }
+
+  /**
+   * Recovers what the files hold, and starts.
+   *
+   * @param tables the data directory, or all replicas' files
+   */
+  static SqlEngine start(
+      ServerConfig config,
+      FileStore tables,
+      ClusterAccess cluster,
+      Supplier<@Nullable ServerTls> tls) {
+    var parts = new ArrayList<AutoCloseable>();
+    try {
+      return start(config, tables, cluster, tls, parts);
+    } catch (RuntimeException e) {
+      closeAll(parts);
+      throw e;
+    }
+  }
+
+  private static SqlEngine start(
+      ServerConfig config,
+      FileStore tables,
+      ClusterAccess cluster,
+      Supplier<@Nullable ServerTls> tls,
+      List<AutoCloseable> parts) {
+    var clock = new SystemClock();
+    var rng = new SystemRng();
+    var scheduler = new SystemScheduler();
+    parts.add(scheduler);
+    var keys = new KeyTexts();
+    var failure = new CompletableFuture<OrreryException>();
+    SpillFiles spillFiles = spillFiles(config);
+    // The log may hold compressed text.
+    NativeCompression.load(Path.of(config.dataDirectory()).resolve(TEMPORARY));
+    LocalNode storage =
+        LocalNode.open(tables, scheduler, clock, nodeOptions(config, keys), failure::complete);
+    parts.add(storage);
+    MemoryPool memory = MemoryPool.ofHeap(spillFiles);
+    SqlNode sql =
+        sqlNode(config.settings(), storage.tables(), cluster, clock, rng, scheduler, memory);
+    keys.setCatalog(sql.catalog());
+    setInitialPassword(sql, config.initialPassword());
+    var warmup =
+        CompletableFuture.runAsync(new Warmup(sql), body -> scheduler.spawn("warmup", body));
+    parts.add(sql.jobs());
+    byte[] loginSecret = LoginSecret.of(tables, rng);
+    var server =
+        new PgServer(
+            portConfig(config.settings(), tls),
+            new SqlBackend(sql, loginSecret),
+            scheduler,
+            clock,
+            rng,
+            loginSecret);
+    parts.add(server);
+    sql.jobs().start(sql);
+    var engine = new SqlEngine(parts, storage, sql, server, warmup);
+    var _ = failure.thenAccept(engine::fail);
+    return engine;
+  }
+
+  private static SpillFiles spillFiles(ServerConfig config) {
+    try {
+      return SpillFiles.open(config.files(), TEMPORARY);
+    } catch (IOException e) {
+      throw OrreryException.of(
+              SqlState.IO_ERROR,
+              "could not empty \"tmp\" of the data directory \"%s\"",
+              config.dataDirectory())
+          .causedBy(e);
+    }
+  }
+
+  private static NodeOptions nodeOptions(ServerConfig config, KeyTexts keys) {
+    return NodeOptions.DEFAULT
+        .withKeyFormatter(keys)
+        .withVolumeBytes(volumeBytes(config))
+        .withRestNanos(REST_NANOS)
+        .withHeap(HeapGuard.divisibleBytes())
+        .withFileHandles(FileHandles.max(new SystemMachineFiles()));
+  }
+
+  private static long volumeBytes(ServerConfig config) {
+    try {
+      return config.files().volumeBytes();
+    } catch (IOException e) {
+      throw OrreryException.of(
+              SqlState.IO_ERROR,
+              "could not ask for the size of the volume of \"%s\"",
+              config.dataDirectory())
+          .causedBy(e);
+    }
+  }
+
+  private static SqlNode sqlNode(
+      ServerSettings settings,
+      TableAccess tables,
+      ClusterAccess cluster,
+      Clock clock,
+      Rng rng,
+      SystemScheduler scheduler,
+      MemoryPool memory) {
+    List<FunctionContribution> contributions = new ArrayList<>(CatalogFunctions.all());
+    contributions.addAll(HypertableFunctions.all());
+    contributions.addAll(InternalFunctions.all());
+    contributions.addAll(AggregateFunctions.all());
+    contributions.addAll(JobFunctions.all());
+    contributions.addAll(PolicyFunctions.all());
+    contributions.addAll(ContribFunctions.all());
+    contributions.addAll(FormerNames.of(contributions));
+    BuiltinFunctions functions = BuiltinFunctions.with(contributions);
+    SharedCatalog catalog = SharedCatalog.open(tables, functions, SystemRelations::create);
+    return new SqlNode(
+        tables,
+        catalog,
+        new SqlPlanner(new StoredRowCounts(tables)),
+        settings,
+        clock,
+        rng,
+        scheduler,
+        memory,
+        new OpenSessions(),
+        new ServerStatistics(clock.wallMicros()),
+        new JobScheduler(),
+        new SystemMachineFiles(),
+        cluster);
+  }
+
+  /** The superuser's password is taken at the first start only; later ones keep what is set. */
+  private static void setInitialPassword(SqlNode sql, @Nullable String password) {
+    if (password != null && !sql.hasPasswords()) {
+      sql.setPassword(SystemSchemas.POSTGRES, password);
+    }
+  }
+
+  private static PgServerConfig portConfig(
+      ServerSettings settings, Supplier<@Nullable ServerTls> tls) {
+    PgServerConfig defaults = PgServerConfig.DEFAULT;
+    return new PgServerConfig(
+        // Beyond what ordinary roles may take, so that an administrator always gets in.
+        (int)
+            (settings.number("max_connections")
+                + settings.number("superuser_reserved_connections")),
+        defaults.unauthenticatedMax(),
+        () -> Duration.ofSeconds((long) settings.value("authentication_timeout").number()),
+        defaults.shutdownTimeout(),
+        tls);
+  }
+
+  static void closeAll(List<AutoCloseable> parts) {
+    for (AutoCloseable part : parts.reversed()) {
+      try {
+        part.close();
+      } catch (Exception e) {
+        LOG.warn("node.close part={}", part.getClass().getSimpleName(), e);
+      }
+    }
+  }
+
+  @Override
+  public void accept(SocketChannel socket, Arrival arrival) {
+    server.accept(socket, arrival);
+  }
+
+  /** A superuser's session inside of the process. */
+  LocalSession openSession() {
+    return new LocalSession(sql);
+  }
+
+  /** Waits until the queries that every start runs are done. */
+  void awaitWarm() {
+    warmup.join();
+  }
+
+  boolean hasPasswords() {
+    return sql.hasPasswords();
+  }
+
+  EngineFigures figures() {
+    return EngineFigures.of(storage, sql);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> end() {
+    return end;
+  }
+
+  /**
+   * Storage has failed (a sync went wrong): nothing more may be acknowledged. The engine ends, and
+   * the next one recovers from the log.
+   */
+  private void fail(OrreryException reason) {
+    if (reason.state() != SqlState.ADMIN_SHUTDOWN) {
+      LOG.error("node.fatal state={} message={}", reason.state().code(), reason.message());
+    }
+    abandon();
+  }
+
+  @Override
+  public void abandon() {
+    storage.giveUp();
+    stop(false);
+  }
+
+  @Override
+  public void close() {
+    stop(true);
+  }
+
+  private void stop(boolean isWanted) {
+    if (isClosing.compareAndSet(false, true)) {
+      closeAll(parts);
+      end.complete(isWanted);
+    }
+  }
+}

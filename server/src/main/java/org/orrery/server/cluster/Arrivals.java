@@ -1,0 +1,64 @@
+package org.orrery.server.cluster;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.orrery.cluster.raft.Wire;
+import org.orrery.data.ByteSink;
+import org.orrery.pgwire.spi.Arrival;
+import org.orrery.pgwire.spi.Origin;
+
+/**
+ * Tells the leader how a client has connected to another node.
+ *
+ * <pre>
+ * peer, own: address bytes (none on a Unix-domain socket), port i32
+ * is this machine u8 | account, empty for none | is the server's account u8
+ * </pre>
+ */
+final class Arrivals {
+
+  private Arrivals() {}
+
+  static byte[] encode(Arrival arrival) {
+    return Wire.encode(
+        sink -> {
+          write(arrival.peer(), sink);
+          write(arrival.own(), sink);
+          Wire.writeFlag(arrival.origin().isThisMachine(), sink);
+          Wire.writeText(Objects.requireNonNullElse(arrival.origin().account(), ""), sink);
+          Wire.writeFlag(arrival.origin().isServers(), sink);
+        });
+  }
+
+  private static void write(@Nullable InetSocketAddress address, ByteSink sink) {
+    Wire.writeBytes(address == null ? new byte[0] : address.getAddress().getAddress(), sink);
+    sink.writeInt(address == null ? 0 : address.getPort());
+  }
+
+  static Arrival decode(byte[] bytes) {
+    return Wire.decode(
+        bytes,
+        "description of a client",
+        source -> new Arrival(address(source), address(source), origin(source)));
+  }
+
+  private static @Nullable InetSocketAddress address(ByteBuffer source) {
+    byte[] host = Wire.readBytes(source);
+    int port = source.getInt();
+    try {
+      return host.length == 0 ? null : new InetSocketAddress(InetAddress.getByAddress(host), port);
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  private static Origin origin(ByteBuffer source) {
+    boolean isThisMachine = Wire.readFlag(source);
+    String account = Wire.readText(source);
+    return new Origin(isThisMachine, account.isEmpty() ? null : account, Wire.readFlag(source));
+  }
+}

@@ -1,0 +1,398 @@
+package org.orrery.server.cluster;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.raft.Ballot;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.replica.ClusterMember;
+import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.cluster.replica.NodeDescription;
+import org.orrery.cluster.replica.NodeDescription.Standing;
+import org.orrery.cluster.rpc.NodeNetwork;
+import org.orrery.cluster.rpc.NodeTls;
+import org.orrery.storage.api.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This process as a node of a cluster: its port for other nodes, and once it has joined them its
+ * {@link ClusterMember} and {@link Leading}. Safe for all threads.
+ */
+final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
+
+  /** Between two surveys of a node that waits for its cluster. */
+  private static final long SURVEY_NANOS = 150_000_000L;
+
+  /** A node that is its cluster's only voter elects itself with a few syncs. */
+  private static final long FIRST_TERM_NANOS_MAX = 10_000_000_000L;
+
+  private final NodeSetup setup;
+  private final Function<FileStore, Engine> engines;
+  private final @Nullable NodeTls tls;
+  private final NodeNetwork network;
+  private final Signal signal = new Signal();
+  private final Relay relay;
+  private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
+
+  /** False when the node has failed; true when it was removed from its cluster. */
+  private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+
+  private volatile Peer self = new Peer("", "");
+  private volatile List<Peer> named = List.of();
+  private volatile @Nullable ClusterMember member;
+  private volatile @Nullable Leading leading;
+  private volatile boolean isClosing;
+
+  /** What the log has said last. Under Raft's lock. */
+  private RaftView announced = RaftView.NONE;
+
+  /** A node that can ask others, and does not listen yet. */
+  ClusterNode(NodeSetup setup, Function<FileStore, Engine> engines) {
+    this.setup = setup;
+    this.engines = engines;
+    this.tls = setup.certificates().get();
+    this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
+    this.relay = new Relay(network, this::view, this::serving, signal, setup);
+  }
+
+  /** Checks that this node may talk to some others. */
+  void requireReachable(List<Peer> peers, SqlState state) {
+    if (tls == null) {
+      Peers.requireLocal(peers, state);
+    }
+  }
+
+  Survey survey(List<Peer> peers) {
+    return Survey.of(peers.stream().filter(peer -> !peer.equals(self)).toList(), network, setup);
+  }
+
+  /** Opens the port for other nodes. */
+  void listen(Peer own, List<Peer> peers) {
+    self = own;
+    named = peers;
+    if (tls == null) {
+      LOG.warn(
+          "cluster.trust: every account of this machine may act as a node, there are no"
+              + " certificates");
+    } else if (!tls.name().equals(own.name())) {
+      throw Admission.refusal(
+          "the certificate is that of node \"%s\", not of \"%s\"", tls.name(), own.name());
+    }
+    // On its own machine a host's name often stands for a loopback address.
+    InetSocketAddress address =
+        Peers.isLocal(own) || Peers.isLiteral(own)
+            ? new InetSocketAddress(Peers.address(own), own.port())
+            : new InetSocketAddress(own.port());
+    try {
+      network.listen(own.name(), address, this);
+    } catch (IOException e) {
+      throw OrreryException.of(
+              SqlState.OBJECT_IN_USE, "could not listen for nodes on \"%s\"", own.address())
+          .withDetail(String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()))
+          .causedBy(e);
+    }
+    threads.add(setup.scheduler().spawn("relay-watch", relay::watch));
+  }
+
+  /**
+   * Starts a node that has been a member before.
+   *
+   * @param peers as the settings list them; may be empty
+   */
+  void resume(Ballot ballot, List<Peer> peers) throws IOException {
+    List<Peer> members = storedMembers(peers);
+    requireReachable(members, SqlState.CONFIG_FILE_ERROR);
+    listen(ballot.self(), members);
+    List<Peer> known = Stream.concat(members.stream(), peers.stream()).distinct().toList();
+    requireReachable(known, SqlState.CONFIG_FILE_ERROR);
+    Survey survey = survey(members);
+    new Admission(setup, self, peers).checkMember(ballot, members, survey);
+    if (!peers.isEmpty() && !peers.equals(setup.directory().namedPeers())) {
+      setup.directory().setNamedPeers(peers);
+    }
+    try {
+      startMember();
+    } catch (OrreryException e) {
+      Survey.Answer leader = survey.serving();
+      // Only while the others do without this node can it have nothing that they need.
+      if (e.state() != SqlState.DATA_CORRUPTED
+          || leader == null
+          || leader.node().cluster() != ballot.cluster()) {
+        throw e;
+      }
+      LOG.warn("cluster.journal_given_up: {}", e.message());
+      setup.directory().forget(leader.node().peers());
+      startMember();
+    }
+    startLeading(null);
+  }
+
+  private List<Peer> storedMembers(List<Peer> otherwise) throws IOException {
+    try {
+      return setup.directory().members();
+    } catch (OrreryException e) {
+      if (otherwise.isEmpty()) {
+        throw e;
+      }
+      return otherwise;
+    }
+  }
+
+  /**
+   * Starts a node that belongs to no cluster yet; it joins or founds one when it can.
+   *
+   * @return whether a cluster is there already
+   */
+  boolean arrive(Peer own, List<Peer> peers) throws IOException {
+    requireReachable(peers, SqlState.CONFIG_FILE_ERROR);
+    listen(own, peers);
+    Survey survey = survey(peers);
+    new Admission(setup, own, peers).checkNewcomer(survey);
+    return survey.find(each -> each.node().cluster() != 0) != null;
+  }
+
+  /** Lets a node that has arrived join, once nothing else can keep it from starting. */
+  void enterSoon() {
+    if (member == null) {
+      threads.add(setup.scheduler().spawn("cluster-join", this::enter));
+    }
+  }
+
+  private void enter() {
+    var admission = new Admission(setup, self, named);
+    String said = "";
+    try {
+      while (!isClosing) {
+        String awaited = tryToEnter(admission);
+        if (awaited == null) {
+          setup.directory().setNamedPeers(named);
+          startMember();
+          startLeading(null);
+          return;
+        }
+        if (!awaited.equals(said)) {
+          LOG.info("cluster.waits for {}", awaited);
+          said = awaited;
+        }
+        boolean _ = signal.await(SURVEY_NANOS, () -> isClosing);
+      }
+    } catch (IOException | RuntimeException e) {
+      failed(e);
+    }
+  }
+
+  private @Nullable String tryToEnter(Admission admission) throws IOException {
+    try {
+      return admission.enter(survey(named));
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.CONFIG_FILE_ERROR) {
+        throw e;
+      }
+      // The node that came later is the one that refuses to start.
+      return "the others to fit: " + e.message();
+    }
+  }
+
+  /**
+   * Founds a cluster with the files of an engine that runs, while none of them changes.
+   *
+   * @return the files for that engine from now on
+   */
+  FileStore found() throws IOException {
+    setup.directory().found(self, named);
+    ClusterMember first = startMember();
+    if (!signal.await(FIRST_TERM_NANOS_MAX, () -> view().isLeading())) {
+      throw new IOException("the first node has not begun to lead");
+    }
+    LOG.info("cluster.founded node={} peers={}", self.name(), Peers.show(named));
+    return first.files(view().term());
+  }
+
+  private ClusterMember startMember() throws IOException {
+    var outside =
+        new RaftNode.Surroundings(
+            setup.files(), network.transport(), setup.clock(), setup.scheduler(), setup.rng());
+    var options = ClusterMember.Options.standard(setup.shared(), setup.version().name());
+    ClusterMember started = ClusterMember.start(outside, network, options, this);
+    member = started;
+    network.deliverTo(started.raft());
+    return started;
+  }
+
+  /** Runs an engine whenever this node leads; at first the given one, if any. */
+  void startLeading(@Nullable Engine adopted) {
+    var thread = new Leading(Objects.requireNonNull(member), engines, signal, adopted);
+    leading = thread;
+    if (isClosing) {
+      thread.stop();
+    }
+    threads.add(setup.scheduler().spawn("cluster-lead", thread));
+  }
+
+  @Override
+  public void changed() {
+    RaftView view = view();
+    if (view.leader() != null
+        && !view.isElected()
+        && (view.term() != announced.term() || announced.leader() == null)) {
+      LOG.info("cluster.follows leader={} term={}", view.leader(), view.term());
+    }
+    if (announced.members().find(self.name()) != null
+        && view.leader() != null
+        && view.isServed()
+        && view.members().find(self.name()) == null
+        && announced.members().votes(self.name(), incarnation())) {
+      LOG.warn("cluster.removed node={}: it stops, and its data directory can go", self.name());
+      end.complete(true);
+    }
+    announced = view.leader() != null ? view : announced;
+    signal.raise();
+  }
+
+  private long incarnation() {
+    ClusterMember known = member;
+    return known == null ? 0 : known.identity().incarnation();
+  }
+
+  @Override
+  public void failed(Exception cause) {
+    LOG.error("cluster.node_failed", cause);
+    end.complete(false);
+  }
+
+  CompletableFuture<Boolean> end() {
+    return end;
+  }
+
+  /** Waits until some node serves; false when this one closes before. */
+  boolean awaitServed() {
+    return signal.await(Long.MAX_VALUE, () -> isClosing || view().isServed()) && !isClosing;
+  }
+
+  RaftView view() {
+    ClusterMember known = member;
+    return known == null ? RaftView.NONE : known.raft().view();
+  }
+
+  /** Only for who knows that this node has joined, such as its engine. */
+  RaftNode raft() {
+    return Objects.requireNonNull(member).raft();
+  }
+
+  Peer self() {
+    return self;
+  }
+
+  Relay relay() {
+    return relay;
+  }
+
+  /** This node's engine, while it takes clients. */
+  @Nullable Engine serving() {
+    Leading thread = leading;
+    return thread == null ? null : thread.serving();
+  }
+
+  void drain(long term) {
+    Objects.requireNonNull(leading).drain(term);
+  }
+
+  /** The nodes that this one knows about; at least itself. */
+  List<NodeStatus> statuses() {
+    ClusterMember known = member;
+    List<NodeStatus> all = known == null ? List.of() : known.raft().statuses();
+    return !all.isEmpty()
+        ? all
+        : List.of(
+            new NodeStatus(
+                self.name(),
+                self.address(),
+                NodeStatus.Role.LEARNER,
+                NodeStatus.State.UNREACHABLE,
+                NodeStatus.Progress.UNKNOWN,
+                -1,
+                -1,
+                setup.version().name()));
+  }
+
+  @Override
+  public byte[] answer(NodeCalls.Service service, byte[] request) throws IOException {
+    ClusterMember known = member;
+    if (service == NodeCalls.Service.DESCRIBE) {
+      return describe().encode();
+    }
+    if (known == null) {
+      throw new IOException("this node has joined no cluster");
+    }
+    return known.answer(service, request);
+  }
+
+  private NodeDescription describe() throws IOException {
+    ClusterMember known = member;
+    Ballot ballot = known != null ? known.identity() : setup.directory().ballot();
+    RaftView view = view();
+    Standing standing;
+    if (ballot == null) {
+      standing = setup.shared().hasData(setup.files()) ? Standing.ALONE : Standing.EMPTY;
+    } else {
+      standing = view.isLeading() && view.isServed() ? Standing.SERVING : Standing.MEMBER;
+    }
+    return new NodeDescription(
+        setup.version(),
+        self,
+        ballot == null ? 0 : ballot.cluster(),
+        standing,
+        view.members().all().isEmpty() ? named : view.members().peers(),
+        setup.clock().wallMicros());
+  }
+
+  @Override
+  public @Nullable SocketChannel admit(byte[] client) throws IOException {
+    return relay.admit(client);
+  }
+
+  /** Ends the engine, hands over if this node leads, and leaves. Once. */
+  void close() {
+    isClosing = true;
+    relay.close();
+    Leading thread = leading;
+    if (thread != null) {
+      thread.stop();
+    }
+    try {
+      for (int each = 0; each < threads.size(); each++) {
+        threads.get(each).join();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    ClusterMember known = member;
+    if (known != null) {
+      known.raft().stop();
+    }
+    network.close();
+    try {
+      if (known != null) {
+        known.close();
+      }
+    } catch (IOException e) {
+      LOG.warn("cluster.files_not_closed", e);
+    }
+  }
+}

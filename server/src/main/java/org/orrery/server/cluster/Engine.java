@@ -1,0 +1,34 @@
+package org.orrery.server.cluster;
+
+import java.util.concurrent.CompletableFuture;
+import org.orrery.base.seam.FileStore;
+import org.orrery.pgwire.port.ClientPort;
+import org.orrery.storage.api.ClusterAccess;
+
+/** Storage, SQL and sessions over one view of the files. Safe for all threads. */
+public interface Engine extends ClientPort.Receiver, AutoCloseable {
+
+  /** Completes when the engine has ended: false when it has failed, and another must recover. */
+  CompletableFuture<Boolean> end();
+
+  /** Ends as a crash would. */
+  void abandon();
+
+  /** Ends all sessions and stops in order. Idempotent. */
+  @Override
+  void close();
+
+  /** Makes a node's engines, one at a time. */
+  interface Maker {
+
+    /**
+     * Recovers what the files hold, and starts.
+     *
+     * @throws org.orrery.base.error.OrreryException when it cannot
+     */
+    Engine start(FileStore tables, ClusterAccess cluster);
+
+    /** Prepares this process to start an engine quickly. Takes its time. */
+    void rehearse(ClusterAccess cluster);
+  }
+}

@@ -1,0 +1,187 @@
+package org.orrery.server.cluster;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.FileStore;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.replica.ClusterMember;
+import org.orrery.storage.api.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that runs an engine while its node leads. A term has one engine: when that fails, or
+ * is to go, the term is ended too, so that nothing of it reaches the next engine's files.
+ *
+ * <pre>
+ * follows ── elected ──► starts an engine ──► serves ── term over ──► abandons it ──► follows
+ *                              └ fails           └ fails, or is drained ──► hands over ──┘
+ * </pre>
+ */
+final class Leading implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
+
+  private static final long SECOND = 1_000_000_000L;
+
+  /** A new cluster's first node serves alone after this long; copying its data may take hours. */
+  private static final long FOUNDING_NANOS = 10 * SECOND;
+
+  /** The session that asked for a drain gets its answer in this time. */
+  private static final long DRAIN_NANOS = SECOND / 5;
+
+  private static final long HAND_OVER_NANOS = 3 * SECOND;
+
+  /** Between starts that fail: it may be the same on all nodes. */
+  private static final long PAUSE_SECONDS_MAX = 10;
+
+  private final ClusterMember member;
+  private final RaftNode raft;
+  private final Function<FileStore, Engine> engines;
+  private final Signal signal;
+
+  /** Null until clients may come, and again once they may not. */
+  private volatile @Nullable Engine serving;
+
+  private @Nullable Engine adopted;
+  private int failedStarts;
+  private volatile long drainedTerm;
+  private volatile boolean isClosing;
+
+  /**
+   * Leads whenever the member does.
+   *
+   * @param adopted an engine that runs already, on the files of the present term
+   */
+  Leading(
+      ClusterMember member,
+      Function<FileStore, Engine> engines,
+      Signal signal,
+      @Nullable Engine adopted) {
+    this.member = member;
+    this.raft = member.raft();
+    this.engines = engines;
+    this.signal = signal;
+    this.adopted = adopted;
+    this.serving = adopted;
+  }
+
+  /** The engine that takes clients now. Any thread. */
+  @Nullable Engine serving() {
+    return serving;
+  }
+
+  /** Has another node lead in a moment. Any thread. */
+  void drain(long term) {
+    drainedTerm = term;
+    signal.raise();
+  }
+
+  /** Has the thread end its engine, hand over and return. Any thread. */
+  void stop() {
+    isClosing = true;
+    signal.raise();
+  }
+
+  @Override
+  public void run() {
+    if (adopted != null) {
+      lead(raft.view().term());
+    }
+    while (signal.await(Long.MAX_VALUE, () -> isClosing || raft.view().isLeading()) && !isClosing) {
+      lead(raft.view().term());
+    }
+    RaftView view = raft.view();
+    if (view.isElected()) {
+      leave(view.term(), "it stops");
+    }
+  }
+
+  private boolean isOver(long term) {
+    RaftView view = raft.view();
+    return view.term() != term || !view.isLeading();
+  }
+
+  private void lead(long term) {
+    Engine engine = adopted != null ? adopted : start(term);
+    adopted = null;
+    if (engine == null) {
+      leave(term, "its engine did not start");
+      return;
+    }
+    var _ = engine.end().thenRun(signal::raise);
+    // Waits for the predecessor's lease to end.
+    if (raft.confirm(term)) {
+      serving = engine;
+      raft.setServing(term, true);
+      signal.raise();
+      LOG.info("cluster.serves term={}", term);
+    }
+    boolean _ =
+        signal.await(
+            Long.MAX_VALUE,
+            () -> isOver(term) || engine.end().isDone() || drainedTerm == term || isClosing);
+    serving = null;
+    raft.setServing(term, false);
+    String reason = isClosing ? "it stops" : "its engine has failed";
+    if (drainedTerm == term) {
+      reason = "it is drained";
+      boolean _ = signal.await(DRAIN_NANOS, () -> isOver(term));
+    }
+    if (!hasMajority()) {
+      raft.resign(term, "most nodes do not answer");
+    }
+    // Sealing would only delay the next engine, which replays the log in about the same time.
+    engine.abandon();
+    boolean _ = engine.end().join();
+    leave(term, reason);
+  }
+
+  private @Nullable Engine start(long term) {
+    boolean _ =
+        signal.await(FOUNDING_NANOS, () -> isClosing || isOver(term) || !isFounding(raft.view()));
+    if (isClosing || isOver(term)) {
+      return null;
+    }
+    try {
+      Engine engine = engines.apply(member.files(term));
+      failedStarts = 0;
+      return engine;
+    } catch (RuntimeException e) {
+      if (!isOver(term)) {
+        LOG.error("cluster.engine_not_started term={}", term, e);
+        if (e instanceof OrreryException known && known.state() == SqlState.DATA_CORRUPTED) {
+          member.distrustFiles();
+        }
+        long pause = Math.min(failedStarts++, PAUSE_SECONDS_MAX) * SECOND;
+        boolean _ = signal.await(pause, () -> isClosing || isOver(term));
+      }
+      return null;
+    }
+  }
+
+  /** What is written before the others vote is lost with this node. */
+  private static boolean isFounding(RaftView view) {
+    return view.term() == 1 && view.members().voterCount() < view.members().all().size();
+  }
+
+  private boolean hasMajority() {
+    long answering =
+        raft.statuses().stream()
+            .filter(node -> node.role() != NodeStatus.Role.LEARNER)
+            .filter(node -> node.state() != NodeStatus.State.UNREACHABLE)
+            .count();
+    return answering > raft.view().members().voterCount() / 2;
+  }
+
+  /** Ends a term, if it is not over: for the fittest of the others, or for an election. */
+  private void leave(long term, String reason) {
+    if (failedStarts < 2 && raft.handOver(term, reason)) {
+      boolean _ = signal.await(HAND_OVER_NANOS, () -> raft.view().term() != term);
+    }
+    raft.resign(term, reason);
+  }
+}

@@ -1,0 +1,236 @@
+package org.orrery.server.cluster;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.cluster.raft.Member;
+import org.orrery.cluster.raft.Members;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.replica.NodeDescription;
+import org.orrery.server.cluster.Survey.Answer;
+import org.orrery.storage.api.NodeStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One statement's change of who belongs to the cluster, on the node that serves. */
+final class MemberChanges {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+
+  private static final SqlState UNFIT = SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE;
+  private static final long POLL_NANOS = 50_000_000L;
+
+  /** How long a node that is to be added may be silent: at first, and while it copies. */
+  private static final long FIRST_ANSWER_NANOS = 5_000_000_000L;
+
+  private static final long SILENCE_NANOS_MAX = 30_000_000_000L;
+
+  private final ClusterNode node;
+  private final NodeSetup setup;
+  private final Clock clock;
+  private final Runnable checkCancel;
+
+  MemberChanges(ClusterNode node, NodeSetup setup, Runnable checkCancel) {
+    this.node = node;
+    this.setup = setup;
+    this.clock = setup.clock();
+    this.checkCancel = checkCancel;
+  }
+
+  @FormatMethod
+  static OrreryException unfit(@FormatString String message, Object... values) {
+    return OrreryException.of(UNFIT, message, values);
+  }
+
+  static OrreryException unknown(String name) {
+    return OrreryException.of(SqlState.UNDEFINED_OBJECT, "node \"%s\" does not exist", name);
+  }
+
+  private void pause() {
+    checkCancel.run();
+    try {
+      clock.sleepUntil(clock.nanos() + POLL_NANOS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw OrreryException.of(SqlState.QUERY_CANCELED, "canceling statement due to user request")
+          .causedBy(e);
+    }
+  }
+
+  /** Waits for something that only this term can bring. */
+  private void await(long term, BooleanSupplier holds) {
+    while (!holds.getAsBoolean()) {
+      if (node.view().term() != term || !node.view().isLeading()) {
+        throw OrreryException.of(
+            SqlState.ADMIN_SHUTDOWN,
+            "terminating connection because this node no longer leads the cluster");
+      }
+      pause();
+    }
+  }
+
+  /** Asks nodes that are to be added whether they can be. */
+  List<Answer> examine(List<Peer> newcomers) {
+    node.requireReachable(newcomers, UNFIT);
+    long deadline = clock.nanos() + FIRST_ANSWER_NANOS;
+    Survey survey = node.survey(newcomers);
+    for (; !survey.silent().isEmpty(); survey = node.survey(newcomers)) {
+      if (clock.nanos() - deadline > 0) {
+        var silent = survey.silent().entrySet().iterator().next();
+        throw OrreryException.of(
+                SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
+                "could not connect to node %s",
+                silent.getKey())
+            .withDetail(silent.getValue())
+            .withHint("Start it first, with an empty data directory, --node and --peers.");
+      }
+      pause();
+    }
+    survey.answers().forEach(this::requireFit);
+    return survey.answers();
+  }
+
+  private void requireFit(Answer answer) {
+    NodeDescription other = answer.node();
+    if (!other.self().equals(answer.asked())) {
+      throw unfit("the node at \"%s\" is %s", answer.asked().address(), other.self());
+    }
+    if (!other.version().fits(setup.version())) {
+      throw Admission.unfitVersion(answer, setup, UNFIT);
+    }
+    if (other.standing() != NodeDescription.Standing.EMPTY) {
+      throw unfit("node %s has data", answer.asked())
+          .withHint("Start it with an empty data directory.");
+    }
+    if (Admission.isFarOff(answer, setup)) {
+      throw Admission.farOff(answer, UNFIT);
+    }
+  }
+
+  /**
+   * All nodes of the cluster that a lone server founds with newcomers. It learns its own name and
+   * address from them: it is the node in their list that is not added.
+   */
+  List<Peer> withFounder(List<Peer> newcomers) {
+    Peers.requireEnough(newcomers.size() + 1, UNFIT);
+    List<Answer> answers = examine(newcomers);
+    List<Peer> all = answers.getFirst().node().peers();
+    List<Peer> rest = new ArrayList<>(all);
+    rest.removeAll(newcomers);
+    String name = setup.settings().text(Peers.NODE);
+    if (answers.stream().anyMatch(each -> !each.node().peers().equals(all))
+        || rest.size() != 1
+        || !(name.isEmpty() || name.equals(rest.getFirst().name()))) {
+      throw unfit("the new nodes were not started with this server and each other as peers")
+          .withDetail("Node " + answers.getFirst().asked() + " lists " + Peers.show(all) + ".");
+    }
+    node.requireReachable(all, UNFIT);
+    return all;
+  }
+
+  /** Adds nodes as learners, unless they are members. */
+  void add(List<Peer> newcomers) {
+    long term = node.view().term();
+    List<Peer> members = node.view().members().peers();
+    List<Peer> added = newcomers.stream().filter(peer -> !members.contains(peer)).toList();
+    var _ = Peers.distinct(Stream.concat(members.stream(), added.stream()).toList(), UNFIT);
+    for (Answer answer : examine(added)) {
+      if (answer.node().peers().stream().noneMatch(members::contains)) {
+        throw unfit("node %s was started with no peer of this cluster", answer.asked());
+      }
+    }
+    await(term, () -> node.raft().changeMembers(term, present -> with(present, added)));
+    LOG.info("cluster.nodes_added peers={}", Peers.show(added));
+  }
+
+  private static Members with(Members present, List<Peer> learners) {
+    Members next = present;
+    for (Peer peer : learners) {
+      next = next.find(peer.name()) == null ? next.with(Member.learner(peer)) : next;
+    }
+    return next;
+  }
+
+  /** Waits until nodes have all data and vote. */
+  void awaitVoting(List<Peer> newcomers) {
+    long term = node.view().term();
+    long[] heardNanos = {clock.nanos()};
+    await(
+        term,
+        () -> {
+          List<NodeStatus> learners =
+              node.statuses().stream()
+                  .filter(each -> each.role() == NodeStatus.Role.LEARNER)
+                  .filter(each -> Peers.find(newcomers, each.name()) != null)
+                  .toList();
+          NodeStatus silent =
+              learners.stream()
+                  .filter(each -> each.state() == NodeStatus.State.UNREACHABLE)
+                  .findFirst()
+                  .orElse(null);
+          if (silent == null) {
+            heardNanos[0] = clock.nanos();
+          } else if (clock.nanos() - heardNanos[0] > SILENCE_NANOS_MAX) {
+            throw OrreryException.of(
+                    SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
+                    "node \"%s\" does not answer",
+                    silent.name())
+                .withHint("It joins when it is back; orrery.remove_node() gives it up.");
+          }
+          return learners.isEmpty() && node.raft().areMembersSettled(term);
+        });
+  }
+
+  void remove(String name) {
+    RaftNode raft = node.raft();
+    long term = node.view().term();
+    await(term, () -> raft.areMembersSettled(term));
+    Members members = node.view().members();
+    if (members.find(name) == null) {
+      throw unknown(name);
+    }
+    if (name.equals(node.self().name())) {
+      throw unfit("node \"%s\" leads the cluster", name)
+          .withHint("Call orrery.drain() first, and connect again.");
+    }
+    Members rest = members.without(name);
+    // A server that was alone may give up nodes that never came.
+    if (members.voterCount() > 1 && rest.all().size() < Peers.MEMBERS_MIN) {
+      throw unfit("a cluster has at least %d nodes", Peers.MEMBERS_MIN)
+          .withHint("Add another node first.");
+    }
+    long answering =
+        node.statuses().stream()
+            .filter(each -> !each.name().equals(name) && each.role() != NodeStatus.Role.LEARNER)
+            .filter(each -> each.state() != NodeStatus.State.UNREACHABLE)
+            .count();
+    if (answering <= rest.voterCount() / 2) {
+      throw unfit("too few nodes would answer without node \"%s\"", name);
+    }
+    await(term, () -> raft.changeMembers(term, present -> present.without(name)));
+    await(term, () -> raft.areMembersSettled(term));
+    LOG.info("cluster.node_removed name={}", name);
+  }
+
+  boolean drain(String name) {
+    long term = node.view().term();
+    if (node.view().members().find(name) == null) {
+      throw unknown(name);
+    }
+    if (!name.equals(node.self().name())) {
+      return false;
+    }
+    if (!node.raft().hasSuccessor(term)) {
+      throw unfit("no other node can lead now");
+    }
+    node.drain(term);
+    return true;
+  }
+}

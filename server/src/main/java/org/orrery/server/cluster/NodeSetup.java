@@ -1,0 +1,35 @@
+package org.orrery.server.cluster;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Rng;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.base.setting.ServerSettings;
+import org.orrery.cluster.replica.ClusterDirectory;
+import org.orrery.cluster.replica.NodeDescription.Version;
+import org.orrery.cluster.replica.SharedFiles;
+import org.orrery.cluster.rpc.NodeTls;
+
+/**
+ * What a node is made with.
+ *
+ * @param files its data directory
+ * @param shared which of them all nodes have
+ * @param certificates reads those for other nodes; gives null when the directory has none
+ */
+public record NodeSetup(
+    FileStore files,
+    SharedFiles shared,
+    ServerSettings settings,
+    Supplier<@Nullable NodeTls> certificates,
+    Version version,
+    Clock clock,
+    Scheduler scheduler,
+    Rng rng) {
+
+  ClusterDirectory directory() {
+    return new ClusterDirectory(files, rng);
+  }
+}

@@ -1,0 +1,215 @@
+package org.orrery.server.cluster;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.rpc.NodeNetwork;
+import org.orrery.cluster.rpc.Tunnel;
+import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.port.Refusal;
+import org.orrery.pgwire.spi.Arrival;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings a node's clients to the engine that serves: its own, or the leader's through a {@link
+ * Tunnel}. While there is none, clients wait. Safe for all threads.
+ */
+final class Relay implements ClientPort.Receiver {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+
+  /** How long a client waits for a leader. */
+  static final long WAIT_NANOS_MAX = 10_000_000_000L;
+
+  /** Clients that wait or are relayed, each with a thread; more are closed at once. */
+  static final int CLIENTS_MAX = 4_096;
+
+  /** Without a leader for this long, the sessions that the last one had are taken for lost. */
+  private static final long ORPHANED_NANOS = 3_000_000_000L;
+
+  private static final long RETRY_NANOS = 100_000_000L;
+
+  private final NodeNetwork network;
+  private final Supplier<RaftView> views;
+  private final Supplier<@Nullable Engine> engines;
+  private final Signal signal;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final Semaphore places = new Semaphore(CLIENTS_MAX);
+
+  /** With the term of the leader that each goes to. */
+  private final Map<Tunnel, Long> tunnels = new ConcurrentHashMap<>();
+
+  private volatile boolean isClosed;
+
+  Relay(
+      NodeNetwork network,
+      Supplier<RaftView> views,
+      Supplier<@Nullable Engine> engines,
+      Signal signal,
+      NodeSetup setup) {
+    this.network = network;
+    this.views = views;
+    this.engines = engines;
+    this.signal = signal;
+    this.clock = setup.clock();
+    this.scheduler = setup.scheduler();
+  }
+
+  @Override
+  public void accept(SocketChannel socket, Arrival arrival) {
+    Engine own = engines.get();
+    if (own != null && views.get().isLeading()) {
+      own.accept(socket, arrival);
+    } else if (places.tryAcquire()) {
+      var _ = scheduler.spawn("relay", () -> run(socket, arrival));
+    } else {
+      close(socket);
+    }
+  }
+
+  private void run(SocketChannel socket, Arrival arrival) {
+    boolean isHandedOver = false;
+    try {
+      isHandedOver = bring(socket, arrival);
+    } catch (IOException e) {
+      LOG.debug("relay.ended", e);
+    } finally {
+      places.release();
+      if (!isHandedOver) {
+        close(socket);
+      }
+    }
+  }
+
+  private static void close(SocketChannel socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      LOG.debug("relay.not_closed", e);
+    }
+  }
+
+  /** True when the own engine has the socket now. */
+  private boolean bring(SocketChannel socket, Arrival arrival) throws IOException {
+    long deadline = clock.nanos() + WAIT_NANOS_MAX;
+    while (signal.await(deadline - clock.nanos(), () -> isClosed || views.get().isServed())
+        && !isClosed
+        && deadline - clock.nanos() > 0) {
+      RaftView view = views.get();
+      Engine own = engines.get();
+      Peer leader = view.leaderPeer();
+      if (view.isLeading() && own != null) {
+        own.accept(socket, arrival);
+        return true;
+      }
+      if (!view.isElected() && leader != null && carry(socket, arrival, leader, view.term())) {
+        return false;
+      }
+      boolean _ = signal.await(RETRY_NANOS, () -> !views.get().equals(view));
+    }
+    Refusal.send(socket, refusal(), scheduler);
+    return false;
+  }
+
+  private OrreryException refusal() {
+    if (isClosed) {
+      return OrreryException.of(
+          SqlState.CANNOT_CONNECT_NOW, "the database system is shutting down");
+    }
+    return views.get().leader() != null
+        ? OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the database system is starting up")
+        : OrreryException.of(SqlState.CANNOT_CONNECT_NOW, "the cluster has no leader")
+            .withDetail("Most of its nodes must run and reach each other.");
+  }
+
+  private boolean carry(SocketChannel socket, Arrival arrival, Peer leader, long term)
+      throws IOException {
+    Tunnel tunnel = network.tunnel(leader, Arrivals.encode(arrival));
+    tunnels.put(tunnel, term);
+    try {
+      if (isClosed || views.get().term() != term) {
+        tunnel.cut();
+      }
+      return tunnel.carry(socket);
+    } finally {
+      tunnels.remove(tunnel);
+    }
+  }
+
+  /**
+   * Ends the connections to former leaders, until this relay is closed. Clients of a leader that is
+   * frozen or cut off would wait for as long as it is.
+   */
+  void watch() {
+    long ledNanos = clock.nanos();
+    while (!isClosed) {
+      RaftView view = views.get();
+      boolean isOrphaned = view.leader() == null && clock.nanos() - ledNanos > ORPHANED_NANOS;
+      tunnels.forEach(
+          (tunnel, term) -> {
+            // A successor is heard only after a drained leader has said its last words.
+            if (isOrphaned || (term < view.term() && view.leader() != null)) {
+              tunnel.cut();
+            }
+          });
+      boolean _ = signal.await(ORPHANED_NANOS / 10, () -> isClosed || !views.get().equals(view));
+      ledNanos = view.leader() != null ? clock.nanos() : ledNanos;
+    }
+  }
+
+  /** Begins a session for another node's client; the client's end of its socket. */
+  @Nullable SocketChannel admit(byte[] client) throws IOException {
+    Arrival arrival = Arrivals.decode(client);
+    Engine own = engines.get();
+    if (own == null) {
+      return null;
+    }
+    try (ServerSocketChannel meeting = ServerSocketChannel.open()) {
+      meeting.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      SocketChannel near = SocketChannel.open(meeting.getLocalAddress());
+      try {
+        own.accept(farEnd(meeting, near), arrival);
+        return near;
+      } catch (IOException e) {
+        near.close();
+        throw e;
+      }
+    }
+  }
+
+  /** Java has no socket pairs. Another process that has connected in between is turned away. */
+  private static SocketChannel farEnd(ServerSocketChannel meeting, SocketChannel near)
+      throws IOException {
+    near.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    while (true) {
+      SocketChannel far = meeting.accept();
+      if (far.getRemoteAddress().equals(near.getLocalAddress())) {
+        return far.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      }
+      far.close();
+    }
+  }
+
+  /** Turns waiting clients away, and ends all relayed connections. */
+  void close() {
+    isClosed = true;
+    signal.raise();
+    tunnels.keySet().forEach(Tunnel::cut);
+  }
+}
