@@ -69,17 +69,17 @@ public final class Survival {
   public void run() throws SQLException, IOException, InterruptedException {
     try (var readings = new Readings(plan.rows())) {
       if (plan.setups().contains(Setup.ONE) && plan.hasAny(STEADY)) {
-        one(readings);
+        withNodes(nodes -> one(nodes, readings));
       }
       if (plan.setups().contains(Setup.POSTGRES) && plan.hasAny(STEADY)) {
         postgres(readings);
       }
       if (plan.setups().contains(Setup.THREE)) {
         if (plan.hasAny(STEADY) || plan.hasAny(FAILING) || plan.has(Part.MEMORY)) {
-          three(readings);
+          withNodes(nodes -> three(nodes, readings));
         }
         if (plan.has(Part.GROW)) {
-          grow(readings);
+          withNodes(nodes -> grow(nodes, readings));
         }
       }
     } finally {
@@ -99,11 +99,26 @@ public final class Survival {
     }
   }
 
-  private void one(Readings readings) throws SQLException, IOException, InterruptedException {
+  /** Something that starts nodes and measures them. */
+  @FunctionalInterface
+  private interface Trial {
+    void run(NodeProcesses nodes) throws SQLException, IOException, InterruptedException;
+  }
+
+  private void withNodes(Trial trial) throws IOException, InterruptedException {
     try (var nodes = new NodeProcesses(options)) {
-      nodes.startAlone("a");
-      steady(Setup.ONE, List.of(nodes.node("a").url()), nodes::processorTime, readings);
+      try {
+        trial.run(nodes);
+      } catch (CommandFailed | SQLException e) {
+        throw new CommandFailed(e.getMessage() + nodes.lastLogs());
+      }
     }
+  }
+
+  private void one(NodeProcesses nodes, Readings readings)
+      throws SQLException, IOException, InterruptedException {
+    nodes.startAlone("a");
+    steady(Setup.ONE, List.of(nodes.node("a").url()), nodes::processorTime, readings);
   }
 
   private void postgres(Readings readings) throws SQLException, IOException, InterruptedException {
@@ -130,40 +145,38 @@ public final class Survival {
     }
   }
 
-  private void three(Readings readings) throws SQLException, IOException, InterruptedException {
-    try (var nodes = new NodeProcesses(options)) {
-      NodeProcesses.NAMES.forEach(nodes::startMember);
-      List<String> names = Outages.awaitWhole(nodes);
-      OrreryServer follower = nodes.node(names.getLast());
-      memory("new", follower);
-      if (plan.hasAny(STEADY)) {
-        List<String> urls = List.of(nodes.node(names.getFirst()).url(), follower.url());
-        steady(Setup.THREE, urls, nodes::processorTime, readings);
-        memory("after the work above", follower);
+  private void three(NodeProcesses nodes, Readings readings)
+      throws SQLException, IOException, InterruptedException {
+    NodeProcesses.NAMES.forEach(nodes::startMember);
+    List<String> names = Outages.awaitWhole(nodes);
+    OrreryServer follower = nodes.node(names.getLast());
+    memory("new", follower);
+    if (plan.hasAny(STEADY)) {
+      List<String> urls = List.of(nodes.node(names.getFirst()).url(), follower.url());
+      steady(Setup.THREE, urls, nodes::processorTime, readings);
+      memory("after the work above", follower);
+    }
+    if (plan.hasAny(FAILING)) {
+      var outages = new Outages(nodes, table);
+      if (plan.has(Part.FOLLOWER)) {
+        outages.failFollower(readings);
       }
-      if (plan.hasAny(FAILING)) {
-        var outages = new Outages(nodes, table);
-        if (plan.has(Part.FOLLOWER)) {
-          outages.failFollower(readings);
-        }
-        if (plan.has(Part.KILL)) {
-          outages.killLeader(plan.kills());
-        }
-        if (plan.has(Part.FREEZE)) {
-          outages.freezeLeader();
-        }
-        audit(outages);
+      if (plan.has(Part.KILL)) {
+        outages.killLeader(plan.kills());
       }
+      if (plan.has(Part.FREEZE)) {
+        outages.freezeLeader();
+      }
+      audit(outages);
     }
   }
 
-  private void grow(Readings readings) throws SQLException, IOException, InterruptedException {
-    try (var nodes = new NodeProcesses(options)) {
-      nodes.startAlone("a");
-      var outages = new Outages(nodes, table);
-      outages.grow(readings);
-      audit(outages);
-    }
+  private void grow(NodeProcesses nodes, Readings readings)
+      throws SQLException, IOException, InterruptedException {
+    nodes.startAlone("a");
+    var outages = new Outages(nodes, table);
+    outages.grow(readings);
+    audit(outages);
   }
 
   private void audit(Outages outages) throws SQLException, InterruptedException {

@@ -69,6 +69,17 @@ public final class NodeProcesses implements AutoCloseable {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
+  /** The end of each node's log, which goes away with the node. */
+  public String lastLogs() {
+    var text = new StringBuilder();
+    nodes.forEach(
+        (name, node) ->
+            text.append(
+                "%n--- node %s, %s:%n%s"
+                    .formatted(name, node.isAlive() ? "running" : "ended", node.lastLog())));
+    return text.toString();
+  }
+
   @Override
   public void close() {
     nodes.values().forEach(OrreryServer::close);
