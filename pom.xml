@@ -48,6 +48,8 @@
     <fault.points>500</fault.points>
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
+    <!-- The integration tests that run a second time, through a follower. -->
+    <it.follower>ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT</it.follower>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
@@ -644,6 +646,7 @@
         <fault.points>10000</fault.points>
         <it.queries>20000</it.queries>
         <it.flights.step>1</it.flights.step>
+        <it.follower>*IT</it.follower>
         <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000</model.flags>
       </properties>
     </profile>

@@ -92,6 +92,23 @@
               <goal>verify</goal>
             </goals>
           </execution>
+          <!-- Tests that share a server once more, through a node of a cluster that does not lead. -->
+          <execution>
+            <id>through-a-follower</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <includes>${it.follower}</includes>
+              <forkCount>1</forkCount>
+              <reportsDirectory>${project.build.directory}/follower-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/follower-reports/summary.xml</summaryFile>
+              <systemPropertyVariables>
+                <orrery.it.subject>follower</orrery.it.subject>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
         </executions>
         <configuration>
           <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC</argLine>

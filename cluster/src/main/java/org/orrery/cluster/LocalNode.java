@@ -158,23 +158,10 @@ public final class LocalNode implements AutoCloseable {
           error -> {
             oracle.fail(error);
             if (hasFailed.compareAndSet(false, true)) {
-              OrreryException reason = reasonOf(error);
-              if (reason.state() != SqlState.ADMIN_SHUTDOWN) {
-                LOG.error("node.failed state={}", error.state(), error);
-              }
-              scheduler.spawn("node-failure", () -> fatal.accept(reason));
+              LOG.error("node.failed state={}", error.state(), error);
+              scheduler.spawn("node-failure", () -> fatal.accept(error));
             }
           };
-    }
-
-    /** A write that fails because the files are another node's now is nobody's fault. */
-    private static OrreryException reasonOf(OrreryException error) {
-      for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-        if (cause instanceof OrreryException known && known.state() == SqlState.ADMIN_SHUTDOWN) {
-          return known;
-        }
-      }
-      return error;
     }
 
     LocalNode run() {

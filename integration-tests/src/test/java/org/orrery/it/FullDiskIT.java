@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,15 +15,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.orrery.bench.process.CommandFailed;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.SmallVolume;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.util.PSQLException;
@@ -42,7 +39,7 @@ class FullDiskIT {
   private static final int LOADS_MAX = 200;
   private static final int LOADS_TO_DROP = 6;
 
-  private @Nullable Path disk;
+  private @Nullable SmallVolume disk;
   private @Nullable OrreryServer server;
 
   @AfterEach
@@ -51,47 +48,15 @@ class FullDiskIT {
       server.close();
     }
     if (disk != null) {
-      Commands.run(List.of("umount", disk.toString()));
-      Files.delete(disk);
+      disk.close();
     }
-  }
-
-  private static Path mount() throws IOException {
-    Path directory = Files.createTempDirectory("orrery-disk");
-    try {
-      Commands.run(
-          List.of(
-              "mount",
-              "-t",
-              "tmpfs",
-              "-o",
-              "size=" + DISK_MEGABYTES + "m",
-              "tmpfs",
-              directory.toString()));
-      return directory;
-    } catch (CommandFailed e) {
-      Files.delete(directory);
-      return Assumptions.abort("skipped: no right to mount a small file system");
-    }
-  }
-
-  /** Takes all space but some. */
-  private static Path fill(Path disk, int freeMegabytes) throws IOException {
-    Path ballast = disk.resolve("ballast");
-    long bytes = Files.getFileStore(disk).getUsableSpace() - (long) freeMegabytes * 1024 * 1024;
-    byte[] megabyte = new byte[1024 * 1024];
-    try (var file = new RandomAccessFile(ballast.toFile(), "rw")) {
-      for (long written = 0; written < bytes; written += megabyte.length) {
-        file.write(megabyte, 0, (int) Math.min(megabyte.length, bytes - written));
-      }
-    }
-    return ballast;
   }
 
   @Test
   void aFullDiskRefusesWritesAndNothingElse() throws IOException, SQLException {
-    Path mounted = mount();
-    disk = mounted;
+    SmallVolume volume = SmallVolume.mount(DISK_MEGABYTES);
+    disk = volume;
+    Path mounted = volume.path();
     OrreryServer started = OrreryServer.startIn(mounted.resolve("data"), "512m");
     server = started;
     try (Connection connection = DriverManager.getConnection(started.url());
@@ -102,7 +67,7 @@ class FullDiskIT {
       statement.execute("INSERT INTO loads VALUES ('2020-01-01 00:00:00+00', -1, 0, 'old')");
       statement.execute("CREATE TABLE other AS SELECT g FROM generate_series(1, 1000) g");
       load(connection, 0);
-      Path ballast = fill(mounted, FREE_MEGABYTES);
+      volume.fill(FREE_MEGABYTES);
 
       int loads = 1;
       PSQLException refused = null;
@@ -127,7 +92,7 @@ class FullDiskIT {
       statement.execute("CHECKPOINT");
       assertThat(count(statement)).isEqualTo((long) loads * ROWS_A_LOAD);
 
-      Files.delete(ballast);
+      volume.free();
       loadUntilAccepted(connection, before);
       assertThat(count(statement)).isEqualTo((loads + 1L) * ROWS_A_LOAD);
       started.kill();
@@ -146,8 +111,9 @@ class FullDiskIT {
   @Test
   void tablesCanBeDroppedFromADiskThatOthersHaveFilledToTheLastByte()
       throws IOException, SQLException {
-    Path mounted = mount();
-    disk = mounted;
+    SmallVolume volume = SmallVolume.mount(DISK_MEGABYTES);
+    disk = volume;
+    Path mounted = volume.path();
     OrreryServer started = OrreryServer.startIn(mounted.resolve("data"), "512m");
     server = started;
     try (Connection connection = DriverManager.getConnection(started.url());
@@ -163,7 +129,7 @@ class FullDiskIT {
       awaitThat(() -> Files.exists(reserve), "a reserve");
       long bytes = Commands.bytesBelow(mounted.resolve("data").resolve("segments"));
 
-      Path ballast = fill(mounted, 0);
+      volume.fill(0);
       awaitThat(() -> !Files.exists(reserve), "the reserve is given up");
       assertThatThrownBy(() -> load(connection, LOADS_TO_DROP))
           .isInstanceOfSatisfying(
@@ -175,7 +141,7 @@ class FullDiskIT {
           () -> Commands.bytesBelow(mounted.resolve("data").resolve("segments")) < bytes / 2,
           "the files are removed");
 
-      Files.delete(ballast);
+      volume.free();
       loadUntilAccepted(connection, LOADS_TO_DROP);
       awaitThat(() -> Files.exists(reserve), "a reserve again");
       assertThat(count(statement)).isEqualTo(ROWS_A_LOAD);

@@ -24,11 +24,13 @@ final class MemoryFiles implements FileStore {
 
     @Override
     public synchronized int read(long offset, ByteBuffer target) {
-      int count = (int) Math.min(target.remaining(), length - offset);
-      for (int each = 0; each < count; each++) {
-        target.put(offset + each < bytes.length ? bytes[(int) offset + each] : 0);
+      if (offset >= length) {
+        return -1;
       }
-      return offset >= length ? -1 : count;
+      int count = (int) Math.min(target.remaining(), length - offset);
+      int from = (int) Math.min(offset, bytes.length);
+      target.put(Arrays.copyOfRange(bytes, from, from + count));
+      return count;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.system.LineWriter;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.setting.ServerSettings;
@@ -104,6 +105,10 @@ final class ServerLog implements ILoggerFactory {
         String pattern,
         @Nullable Object @Nullable [] arguments,
         @Nullable Throwable failure) {
+      // All that an engine does fails when its term ends; one line has said why.
+      if (DiskErrors.isTakenOver(failure) && !isOn(Level.DEBUG)) {
+        return;
+      }
       lines.write(
           LogLayout.render(
               Instant.EPOCH.plus(clock.wallMicros(), ChronoUnit.MICROS),

@@ -14,6 +14,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.system.SystemClock;
@@ -282,7 +283,7 @@ final class SqlEngine implements Engine {
    * the next one recovers from the log.
    */
   private void fail(OrreryException reason) {
-    if (reason.state() != SqlState.ADMIN_SHUTDOWN) {
+    if (!DiskErrors.isTakenOver(reason)) {
       LOG.error("node.fatal state={} message={}", reason.state().code(), reason.message());
     }
     abandon();

@@ -139,14 +139,33 @@ public final class OrreryServer implements AutoCloseable {
 
   /** Starts a server on a data directory of the caller's, which stays. */
   public static OrreryServer startIn(Path data, String heap, String... options) {
+    return startIn(data, Map.of(), heap, List.of(options));
+  }
+
+  /** As {@link #startIn(Path, String, String...)}, with more variables in the environment. */
+  public static OrreryServer startIn(
+      Path data, Map<String, String> environment, String heap, List<String> options) {
     try {
       Path home = Files.createTempDirectory("orrery-server");
-      var server = new OrreryServer(home, data, false, heap, List.of(options));
-      server.start();
+      var server = new OrreryServer(home, data, false, heap, options);
+      server.environment.putAll(environment);
+      try {
+        server.start();
+      } catch (CommandFailed e) {
+        server.close();
+        throw e;
+      }
       return server;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Runs a command of the jar that ends by itself; what it has printed. */
+  public static String runCommand(String... arguments) {
+    List<String> line = javaLine("256m");
+    line.addAll(List.of(arguments));
+    return Commands.run(line);
   }
 
   /** The jar: where {@code orrery.jar} says, else in the checkout that this runs in. */
@@ -164,7 +183,7 @@ public final class OrreryServer implements AutoCloseable {
     }
     long begin = System.nanoTime();
     try {
-      List<String> line = new ArrayList<>(isLaunched ? List.of(launcher()) : javaLine());
+      List<String> line = new ArrayList<>(isLaunched ? List.of(launcher()) : javaLine(heap));
       line.addAll(command);
       line.addAll(List.of("-D", data.toString(), "-p", "0", "-c", "unix_socket_directories="));
       line.addAll(options);
@@ -185,7 +204,7 @@ public final class OrreryServer implements AutoCloseable {
     return Checkout.root().resolve("orrery").toString();
   }
 
-  private List<String> javaLine() {
+  private static List<String> javaLine(String heap) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.add("-Xmx" + heap);

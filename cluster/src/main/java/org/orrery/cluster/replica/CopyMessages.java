@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.List;
 import org.orrery.cluster.raft.EntryId;
 import org.orrery.cluster.raft.Members;
@@ -94,20 +95,37 @@ final class CopyMessages {
    *
    * @param length of the whole file; -1 when the source lacks it
    * @param reachedIndex the piece holds no later change
-   * @param bytes empty when the copier has them
+   * @param bytes empty when the copier has them; sent as their number, and those before the zeros
+   *     at their end, which most of a log's files are
    */
   record Piece(long length, long reachedIndex, byte[] bytes) {
 
     byte[] encode() {
-      ByteBuffer target = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + bytes.length);
-      return target.putLong(length).putLong(reachedIndex).putInt(bytes.length).put(bytes).array();
+      int sent = bytes.length;
+      while (sent > 0 && bytes[sent - 1] == 0) {
+        sent--;
+      }
+      ByteBuffer target = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES + sent);
+      target.putLong(length).putLong(reachedIndex).putInt(bytes.length);
+      return target.putInt(sent).put(bytes, 0, sent).array();
+    }
+
+    private static byte[] padded(int count, byte[] sent) {
+      if (count < sent.length || count > PIECE_BYTES) {
+        throw new IllegalArgumentException("piece of " + count + " bytes");
+      }
+      return count == sent.length ? sent : Arrays.copyOf(sent, count);
     }
 
     static Piece decode(byte[] bytes) {
       return Wire.decode(
           bytes,
           "piece of a file",
-          source -> new Piece(source.getLong(), source.getLong(), Wire.readBytes(source)));
+          source ->
+              new Piece(
+                  source.getLong(),
+                  source.getLong(),
+                  padded(source.getInt(), Wire.readBytes(source))));
     }
   }
 

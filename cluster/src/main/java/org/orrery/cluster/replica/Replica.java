@@ -41,7 +41,7 @@ final class Replica implements AutoCloseable {
   /** Where files have come or gone since the last mark. */
   private final Set<Path> directories = new HashSet<>();
 
-  /** Up to here changes may have been made before the start. */
+  /** Up to here changes may have been made before: before the start, or in part. */
   private long repeatedEnd;
 
   private volatile ReplicaMark mark;
@@ -111,7 +111,12 @@ final class Replica implements AutoCloseable {
     if (entry.isMembers()) {
       members = entry.members();
     } else if (entry.body().length > 0) {
-      change(Change.decode(entry.body()), entry.id());
+      try {
+        change(Change.decode(entry.body()), entry.id());
+      } catch (IOException e) {
+        repeatedEnd = Math.max(repeatedEnd, entry.index());
+        throw e;
+      }
     }
     last = entry.id();
     unmarkedBytes += entry.body().length;

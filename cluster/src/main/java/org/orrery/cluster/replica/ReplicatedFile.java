@@ -123,15 +123,17 @@ final class ReplicatedFile implements StoredFile {
 
   /** Has all that was written made everywhere. */
   void settle() throws IOException {
-    CompletableFuture<?> all;
+    ReplicatedFiles.await(proposeAll());
+  }
+
+  private CompletableFuture<?> proposeAll() {
     lock.lock();
     try {
       propose();
-      all = proposed;
+      return proposed;
     } finally {
       lock.unlock();
     }
-    ReplicatedFiles.await(all);
   }
 
   @Override
@@ -186,7 +188,8 @@ final class ReplicatedFile implements StoredFile {
   @Override
   public void close() throws IOException {
     try {
-      settle();
+      // Closing promises nothing, and an engine whose term is over must get all its files closed.
+      ReplicatedFiles.await(proposeAll().exceptionally(_ -> null));
     } finally {
       lock.lock();
       try {

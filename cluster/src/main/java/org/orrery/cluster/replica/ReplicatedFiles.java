@@ -199,6 +199,6 @@ final class ReplicatedFiles implements FileStore {
   }
 
   private static IOException failed(@Nullable Throwable cause) {
-    return new IOException("the replicas did not agree on a change", cause);
+    return new IOException(DiskErrors.TAKEN_OVER, cause);
   }
 }

@@ -10,7 +10,8 @@ import org.orrery.bench.process.OrreryServer;
 
 /**
  * The server under test. With {@code -Dorrery.it.subject=postgres} it is PostgreSQL 15 itself,
- * which checks the tests: what they say about PostgreSQL must then hold.
+ * which checks the tests: what they say about PostgreSQL must then hold. With {@code follower} the
+ * shared server is a node of a cluster that does not lead.
  */
 public final class Subject implements AutoCloseable {
 
@@ -18,7 +19,10 @@ public final class Subject implements AutoCloseable {
 
   /** Started when first asked for; killed with the JVM. */
   private static final class Shared {
-    static final OrreryServer SERVER = OrreryServer.start(HEAP);
+    static final OrreryServer SERVER =
+        "follower".equals(System.getProperty("orrery.it.subject"))
+            ? OrreryCluster.start(HEAP).follower()
+            : OrreryServer.start(HEAP);
   }
 
   private static final AtomicInteger DATABASES = new AtomicInteger();

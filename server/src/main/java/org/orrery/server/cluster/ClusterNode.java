@@ -94,13 +94,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
       throw Admission.refusal(
           "the certificate is that of node \"%s\", not of \"%s\"", tls.name(), own.name());
     }
-    // On its own machine a host's name often stands for a loopback address.
-    InetSocketAddress address =
-        Peers.isLocal(own) || Peers.isLiteral(own)
-            ? new InetSocketAddress(Peers.address(own), own.port())
-            : new InetSocketAddress(own.port());
     try {
-      network.listen(own.name(), address, this);
+      network.listen(own.name(), listenAddress(own), this);
     } catch (IOException e) {
       throw OrreryException.of(
               SqlState.OBJECT_IN_USE, "could not listen for nodes on \"%s\"", own.address())
@@ -108,6 +103,16 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
           .causedBy(e);
     }
     threads.add(setup.scheduler().spawn("relay-watch", relay::watch));
+  }
+
+  private InetSocketAddress listenAddress(Peer own) {
+    String host = setup.settings().text("orrery.node_listen_address");
+    Peer chosen = host.isEmpty() ? own : new Peer(own.name(), host + ":" + own.port());
+    requireReachable(List.of(chosen), SqlState.CONFIG_FILE_ERROR);
+    // On its own machine a host's name often stands for a loopback address.
+    return host.isEmpty() && !Peers.isLocal(own) && !Peers.isLiteral(own)
+        ? new InetSocketAddress(own.port())
+        : new InetSocketAddress(Peers.address(chosen), own.port());
   }
 
   /**

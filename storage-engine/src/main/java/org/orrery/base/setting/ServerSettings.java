@@ -30,7 +30,7 @@ public final class ServerSettings implements SettingView {
 
   /** Not for {@code ALTER SYSTEM}, whose file all nodes of a cluster have. */
   private static final Set<String> OF_ONE_NODE =
-      Set.of("data_directory", "orrery.node", "orrery.peers");
+      Set.of("data_directory", "orrery.node", "orrery.peers", "orrery.node_listen_address");
 
   private final SettingsRegistry registry;
   private volatile Snapshot snapshot;

@@ -72,6 +72,13 @@ final class StandardSettings {
             "Replication",
             "The cluster's nodes, name=host:port with commas between; empty for a lone server."));
     builder.declare(
+        Setting.text(
+            "orrery.node_listen_address",
+            SettingContext.POSTMASTER,
+            "",
+            "Replication",
+            "The address to listen on for other nodes; empty for this node's in orrery.peers."));
+    builder.declare(
         Setting.integer(
             "orrery.max_clock_offset",
             SettingUnit.SECONDS,

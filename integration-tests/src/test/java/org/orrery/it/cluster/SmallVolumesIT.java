@@ -1,0 +1,70 @@
+package org.orrery.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.orrery.it.harness.OrreryCluster.NAMES;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.OrreryCluster;
+import org.orrery.it.harness.SmallVolume;
+
+/** Each node on a volume of its own, which others fill. Needs to mount small file systems. */
+@Timeout(1800)
+class SmallVolumesIT {
+
+  private static final int MEGABYTES = 768;
+
+  @Test
+  void oneFullVolumeStopsNobodyAndTwoRefuseRowsOnly() throws IOException, SQLException {
+    try (var a = SmallVolume.mount(MEGABYTES);
+        var b = SmallVolume.mount(MEGABYTES);
+        var c = SmallVolume.mount(MEGABYTES);
+        var cluster = new OrreryCluster("512m")) {
+      List<SmallVolume> volumes = List.of(a, b, c);
+      cluster.startAll(
+          name ->
+              cluster.start(
+                  name,
+                  volumes.get(NAMES.indexOf(name)).path().resolve("data"),
+                  Map.of(),
+                  cluster.options(name, NAMES)));
+      try (var clients = new Workloads(cluster, NAMES)) {
+        clients.awaitProgress();
+        String first = cluster.leader();
+
+        volumes.get(NAMES.indexOf(first)).fill(0);
+
+        OrreryCluster.eventually("another leader", () -> !cluster.leader().equals(first));
+        clients.awaitProgress();
+        String leader = cluster.leader();
+        String second =
+            cluster.others(first).stream().filter(name -> !name.equals(leader)).toList().getFirst();
+
+        volumes.get(NAMES.indexOf(second)).fill(8);
+
+        OrreryCluster.eventually("refused rows", () -> refusesRows(cluster, leader));
+        assertThat(cluster.ask(first, "SELECT sum(balance) FROM accounts")).containsExactly("1100");
+
+        for (SmallVolume volume : volumes) {
+          volume.free();
+        }
+        clients.awaitProgress();
+        cluster.awaitWhole();
+        clients.verify(first);
+      }
+    }
+  }
+
+  private static boolean refusesRows(OrreryCluster cluster, String node) {
+    try {
+      var _ = cluster.ask(node, "BEGIN; INSERT INTO numbered VALUES (0); ROLLBACK");
+      return false;
+    } catch (SQLException e) {
+      return "53100".equals(e.getSQLState());
+    }
+  }
+}
