@@ -81,16 +81,18 @@ public final class OrreryCluster implements AutoCloseable {
   }
 
   private int freePort() {
-    var random = new SplittableRandom();
-    while (true) {
-      int port = random.nextInt(PORT_MIN, PORT_MAX);
-      try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        if (!ports.containsValue(port)) {
-          return port;
-        }
-      } catch (IOException taken) {
-        continue;
-      }
+    return new SplittableRandom()
+        .ints(PORT_MIN, PORT_MAX)
+        .filter(port -> !ports.containsValue(port) && isFree(port))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 
