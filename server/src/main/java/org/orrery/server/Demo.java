@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
@@ -29,7 +28,7 @@ final class Demo implements ServerCommand.FirstTask {
           new Table("weather_hourly_normals", "weather-hourly-normals.csv"));
 
   @Override
-  public String run(NodeLauncher.RunningNode node, Supplier<NodeLauncher.RunningNode> next) {
+  public String run(NodeLauncher.RunningNode node, ServerCommand.Starter starter) {
     try (LocalSession session = node.openSession()) {
       String address = node.address();
       int colon = address.lastIndexOf(':');

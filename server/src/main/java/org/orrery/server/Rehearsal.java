@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * {@code orrery rehearse}: a server that makes a table of its own, loads it, asks it what clients
@@ -107,7 +106,7 @@ final class Rehearsal implements ServerCommand.FirstTask {
               + " 'host_' || i % 10, i FROM generate_series(0, 9999) i");
 
   @Override
-  public String run(NodeLauncher.RunningNode node, Supplier<NodeLauncher.RunningNode> next) {
+  public String run(NodeLauncher.RunningNode node, ServerCommand.Starter starter) {
     try (LocalSession session = node.openSession()) {
       SCHEMA.forEach(session::execute);
       session.copy("COPY rehearsal.cpu FROM STDIN", new ByteArrayInputStream(rows()));
@@ -119,10 +118,11 @@ final class Rehearsal implements ServerCommand.FirstTask {
       MANY.forEach(session::execute);
     }
     node.abandon();
-    try (LocalSession session = next.get().openSession()) {
+    try (LocalSession session = starter.next().openSession()) {
       session.execute("SELECT * FROM rehearsal.many WHERE time = '2020-01-01'");
       session.execute("DROP SCHEMA rehearsal CASCADE");
     }
+    ClusterRehearsal.run(starter);
     return "";
   }
 

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -145,14 +144,31 @@ final class ServerCommand implements Callable<Integer> {
     /**
      * Works on a node that has started.
      *
-     * @param next starts another one after it was abandoned
      * @return lines to print after the ready line
      */
-    String run(NodeLauncher.RunningNode node, Supplier<NodeLauncher.RunningNode> next);
+    String run(NodeLauncher.RunningNode node, Starter starter);
 
     /** Nothing. */
     static FirstTask none() {
       return (_, _) -> "";
+    }
+  }
+
+  /** Starts more nodes for a {@link FirstTask}. */
+  final class Starter {
+
+    /** The command's node again, after it was abandoned. */
+    NodeLauncher.RunningNode next() {
+      return start(null);
+    }
+
+    /** A node on a free port and a directory within the command's; the caller closes it. */
+    NodeLauncher.RunningNode beside(String name, Map<String, String> own) {
+      String within = Path.of(directory, name).toString();
+      Map<String, String> commandLine = commandLineSettings();
+      commandLine.putAll(Map.of("data_directory", within, "port", "0"));
+      commandLine.putAll(own);
+      return launcher.start(config(within, commandLine, null));
     }
   }
 
@@ -161,7 +177,7 @@ final class ServerCommand implements Callable<Integer> {
     NodeLauncher.RunningNode node = start(password());
     HangUpSignal.handle(this::reload);
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "shutdown"));
-    String more = task.run(node, this::restart);
+    String more = task.run(node, new Starter());
     node = Objects.requireNonNull(running);
     PrintWriter out = out();
     out.println(
@@ -187,13 +203,9 @@ final class ServerCommand implements Callable<Integer> {
     return 0;
   }
 
-  private NodeLauncher.RunningNode restart() {
-    return start(null);
-  }
-
   /** Starts a node with the settings as they are now. */
   private NodeLauncher.RunningNode start(@Nullable String initialPassword) {
-    ServerConfig config = config(initialPassword);
+    ServerConfig config = config(directory, commandLineSettings(), initialPassword);
     settings = config.settings();
     NodeLauncher.RunningNode next = launcher.start(config);
     running = next;
@@ -266,11 +278,11 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   /** Reads all that was said about how to run; takes the data directory's lock. */
-  private ServerConfig config(@Nullable String initialPassword) {
+  private ServerConfig config(
+      String directory, Map<String, String> commandLine, @Nullable String initialPassword) {
     BuildInfo build = BuildInfo.current();
     var facts = new ServerFacts(build.version(), systemZone(), SocketFile.usualDirectory());
     SettingsRegistry registry = SettingsRegistry.standard(facts, moduleSettings());
-    Map<String, String> commandLine = commandLineSettings();
     SystemFileStore files = DataDirectory.open(directory);
     AutoCloseable lock = DataDirectory.lock(files, directory);
     try {

@@ -36,7 +36,7 @@ public final class SimReplicas {
             local,
             new Agreement() {
               @Override
-              public CompletableFuture<?> propose(Change change) {
+              public synchronized CompletableFuture<?> propose(Change change) {
                 log.add(change.encode());
                 make(own, log.size());
                 watcher.accept(log.size());
