@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 
 /** The directory of a {@link Journal}: finds its files, and keeps spare ones. Any thread. */
@@ -67,9 +68,17 @@ final class JournalFiles {
     return file != null ? file : create(0);
   }
 
-  /** Makes a spare file. */
-  void prepare() throws IOException {
-    spare.add(create(fileBytes));
+  /** Makes a spare file if there is none, and the volume has room for it. */
+  void keepSpare() throws IOException {
+    try {
+      if (spare.isEmpty()) {
+        spare.add(create(fileBytes));
+      }
+    } catch (IOException e) {
+      if (!DiskErrors.isDiskFull(e)) {
+        throw e;
+      }
+    }
   }
 
   private JournalFile create(int bytes) throws IOException {

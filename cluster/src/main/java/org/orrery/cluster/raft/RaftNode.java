@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
-import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
@@ -125,6 +124,7 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
       } else {
         journal.assume(applied.members());
       }
+      journalFiles.keepSpare();
       var ballotFile = TwoPlaceFile.open(files, directory.resolve(Ballot.FILE), ballot.encode());
       var seat = new Seat(journal, ballot, ballotFile, outside.transport(), outside.clock());
       seat.commit(isInstalled ? applied.id().index() : 0);
@@ -562,22 +562,11 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
       for (JournalFile file : purged) {
         journalFiles.giveBack(file);
       }
-      if (hasSpace && !journalFiles.hasSpare() && !isStopped) {
-        prepare();
+      if (hasSpace && !isStopped) {
+        journalFiles.keepSpare();
       }
     } catch (IOException e) {
       stop(e);
-    }
-  }
-
-  private void prepare() throws IOException {
-    try {
-      journalFiles.prepare();
-    } catch (IOException e) {
-      if (!DiskErrors.isDiskFull(e)) {
-        throw e;
-      }
-      LOG.debug("cluster.journal_not_prepared", e);
     }
   }
 

@@ -81,7 +81,7 @@ class JournalTest {
             directory.giveBack(file);
           }
         }
-        case 4 -> directory.prepare();
+        case 4 -> directory.keepSpare();
         case 5 -> {
           long durable = journal.durableIndex();
           files = files.crash(rng.nextLong());

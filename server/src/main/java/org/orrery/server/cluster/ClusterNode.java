@@ -195,7 +195,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
           LOG.info("cluster.waits for {}", awaited);
           said = awaited;
         }
-        boolean _ = signal.await(SURVEY_NANOS, () -> isClosing);
+        boolean _ = pause(SURVEY_NANOS);
       }
     } catch (IOException | RuntimeException e) {
       failed(e);
@@ -288,6 +288,11 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   /** Waits until some node serves; false when this one closes before. */
   boolean awaitServed() {
     return signal.await(Long.MAX_VALUE, () -> isClosing || view().isServed()) && !isClosing;
+  }
+
+  /** Waits for a time; false when this node closes before. */
+  boolean pause(long nanos) {
+    return !signal.await(nanos, () -> isClosing);
   }
 
   RaftView view() {

@@ -124,7 +124,7 @@ final class MemberChanges {
     List<Peer> all = answers.getFirst().node().peers();
     List<Peer> rest = new ArrayList<>(all);
     rest.removeAll(newcomers);
-    String name = setup.settings().text(Peers.NODE);
+    String name = Peers.ownName(setup.settings());
     if (answers.stream().anyMatch(each -> !each.node().peers().equals(all))
         || rest.size() != 1
         || !(name.isEmpty() || name.equals(rest.getFirst().name()))) {

@@ -31,6 +31,9 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   /** What {@code orrery.cluster} calls a lone server without {@code orrery.node}. */
   private static final String UNNAMED = "local";
 
+  /** A follower that gets no change for this long is idle. */
+  private static final long IDLE_NANOS = 2_000_000_000L;
+
   private final NodeSetup setup;
   private final Engine.Maker engines;
   private final SwitchedFiles loneFiles;
@@ -74,9 +77,8 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   }
 
   private void start() throws IOException {
-    String name = setup.settings().text(Peers.NODE);
-    String list = setup.settings().text(Peers.PEERS);
-    List<Peer> peers = list.isEmpty() ? List.of() : Peers.parse(list, SqlState.CONFIG_FILE_ERROR);
+    String name = Peers.ownName(setup.settings());
+    List<Peer> peers = Peers.of(setup.settings());
     Ballot ballot = setup.directory().ballot();
     if (ballot != null) {
       Peer self = ballot.self();
@@ -142,8 +144,20 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   private void standBy(ClusterNode node) {
     if (node.awaitServed() && !node.view().isElected()) {
       engines.rehearse(this);
-      // A follower allocates little, so nothing else would give the rehearsal's heap back.
-      Runtime.getRuntime().gc();
+    }
+    // An idle follower allocates nothing, so no collection would give back what it needed before.
+    long seenIndex = -1;
+    long collectedBytes = 0;
+    while (node.pause(IDLE_NANOS)) {
+      long index = node.raft().lastIndex();
+      Runtime runtime = Runtime.getRuntime();
+      if (index == seenIndex
+          && !node.view().isElected()
+          && runtime.totalMemory() > collectedBytes + collectedBytes / 2) {
+        runtime.gc();
+        collectedBytes = runtime.totalMemory();
+      }
+      seenIndex = index;
     }
   }
 
@@ -183,7 +197,7 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   /** This node's name. */
   public String name() {
     ClusterNode node = cluster;
-    String name = node != null ? node.self().name() : setup.settings().text(Peers.NODE);
+    String name = node != null ? node.self().name() : Peers.ownName(setup.settings());
     return name.isEmpty() ? UNNAMED : name;
   }
 

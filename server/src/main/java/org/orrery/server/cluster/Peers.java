@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.ServerSettings;
 import org.orrery.cluster.raft.Peer;
 
 /** Lists of nodes as people write them: {@code name=host:port}, with commas between. */
@@ -36,6 +37,17 @@ public final class Peers {
               + "([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}]):([0-9]{1,5})\\s*");
 
   private Peers() {}
+
+  /** This node's name in the settings; empty for none. */
+  static String ownName(ServerSettings settings) {
+    return settings.text(NODE);
+  }
+
+  /** The nodes in the settings; none for a server that is alone. */
+  static List<Peer> of(ServerSettings settings) {
+    String list = settings.text(PEERS);
+    return list.isEmpty() ? List.of() : parse(list, SqlState.CONFIG_FILE_ERROR);
+  }
 
   /**
    * Reads a list; sorted by name.
