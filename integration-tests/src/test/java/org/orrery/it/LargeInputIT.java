@@ -189,6 +189,19 @@ class LargeInputIT {
                     + " ASSERT cardinality(a) = %d; END $$".formatted(10_000 * SIZE)));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"r.a := r.a || i", "r.a[i] := coalesce(r.a[i - 1], 0) + 1"})
+  void arraysInRecordsThatGrowElementByElement(String step) throws SQLException {
+    beside(
+        statement ->
+            statement.execute(
+                """
+                DO $$ DECLARE r record; BEGIN SELECT '{}'::int[] AS a INTO r;
+                FOR i IN 1..%1$d LOOP %2$s; END LOOP; ASSERT cardinality(r.a) = %1$d; END $$\
+                """
+                    .formatted(10_000 * SIZE, step)));
+  }
+
   @Test
   void viewsThatReadTheOneBeforeTwice() throws SQLException {
     int count = 25;

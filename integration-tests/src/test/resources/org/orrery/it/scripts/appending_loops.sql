@@ -78,3 +78,56 @@ DECLARE s text := repeat('x', 300);
 BEGIN
   s := s || (1 / (length(s) - 300))::text;
 END $$;
+-- Fields of rows change in place, and copies of the row keep what they had.
+CREATE TYPE basket AS (n int, a int[], t text);
+CREATE FUNCTION filled(count int) RETURNS SETOF basket LANGUAGE plpgsql AS $$
+DECLARE r basket; earlier basket;
+BEGIN
+  FOR i IN 1..count LOOP
+    r.a[i] := coalesce(r.a[i - 1], 0) + i;
+    r.n := cardinality(r.a);
+    r.t := coalesce(r.t, repeat('-', 300));
+    r.t := r.t || i;
+    IF i = 2 THEN earlier := r; RETURN NEXT r; END IF;
+  END LOOP;
+  r.a := r.a || 7;
+  r.a[1] := NULL;
+  RETURN NEXT r;
+  RETURN NEXT earlier;
+  r := earlier;
+  r.a[0] := -1;
+  RETURN NEXT r;
+  RETURN NEXT earlier;
+END $$;
+SELECT n, a, right(t, 8) FROM filled(5);
+CREATE FUNCTION filled_out(OUT r basket) RETURNS SETOF basket LANGUAGE plpgsql AS $$
+DECLARE s record;
+BEGIN
+  SELECT 1 AS n, ARRAY[1, 2] AS a, 'x' AS t INTO s;
+  s.a[3] := 3;
+  s.a[1:2] := ARRAY[8, 9];
+  r := s;
+  r.a[4] := 4;
+  RETURN NEXT;
+  SELECT 2 AS n, ARRAY['p'] AS a INTO s;
+  s.a[2] := 'q';
+  r.t := s.a::text;
+  RETURN NEXT;
+END $$;
+SELECT * FROM filled_out();
+CREATE TABLE baskets (n int, a int[]);
+CREATE FUNCTION mark() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  new.a[1] := old.a[1] + 10;
+  new.a := new.a || old.a[1];
+  RETURN new;
+END $$;
+CREATE TRIGGER mark BEFORE UPDATE ON baskets FOR EACH ROW EXECUTE FUNCTION mark();
+INSERT INTO baskets VALUES (1, '{1,2}'), (2, NULL), (3, '{5}');
+UPDATE baskets SET n = n;
+SELECT * FROM baskets ORDER BY n;
+-- Concatenation of every two sorts of jsonb, with keys whose escapes hide their order.
+WITH v(n, j) AS (SELECT n, j FROM unnest(ARRAY['[]', '{}', '1.50', '"a, b"', 'null', '[1, [2]]', '[{"a": 1}]',
+  '{"a": 1, "c": [], "bb": {"x": 1}}', '{"b": 2, "c": 3, "zzz": null}', '{"": 0, "\n": 1, "\"a": 2, "é": 3, "ab": 4}',
+  '{"\t": 1, "\n": 5, "\\": 6, "A": 7}']::jsonb[]) WITH ORDINALITY u(j, n))
+SELECT (a.j || b.j)::text FROM v a, v b ORDER BY a.n, b.n;

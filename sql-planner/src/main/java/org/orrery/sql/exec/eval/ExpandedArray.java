@@ -67,12 +67,6 @@ public final class ExpandedArray {
     return known;
   }
 
-  /** Whether this is what was made of {@code value}, unchanged. */
-  @SuppressWarnings("ReferenceEquality") // Values are never modified.
-  public boolean isOf(byte @Nullable [] value) {
-    return bytes == value;
-  }
-
   /** Stores everything before the elements, which is all that functions of dimensions read. */
   void storeHeader(BytesVector target, int row) {
     var header =

@@ -3,10 +3,10 @@ package org.orrery.sql.function.json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
@@ -29,9 +29,11 @@ final class JsonbChanges {
   }
 
   static void bind(Bindings to) {
-    bind(
-        to,
-        (value, a, row) -> concatenate(value, Jsons.at(a, 1, row)),
+    to.scalar(
+        Kernels.rows(
+            (_, a, row, result) ->
+                JsonbConcatenation.store(
+                    (BytesVector) a[0], (BytesVector) a[1], row, (BytesVector) result)),
         "jsonb_concat(jsonb,jsonb)");
     bind(
         to,
@@ -85,18 +87,6 @@ final class JsonbChanges {
               }
             }),
         signature);
-  }
-
-  private static JsonValue concatenate(JsonValue a, JsonValue b) {
-    if (a instanceof JsonObject(var members) && b instanceof JsonObject(var others)) {
-      Map<String, JsonValue> all = new LinkedHashMap<>(members);
-      all.putAll(others);
-      return JsonObject.of(all);
-    }
-    List<JsonValue> elements = new ArrayList<>();
-    elements.addAll(a instanceof JsonArray(var first) ? first : List.of(a));
-    elements.addAll(b instanceof JsonArray(var second) ? second : List.of(b));
-    return new JsonArray(elements);
   }
 
   private static JsonValue delete(JsonValue value, List<? extends @Nullable String> keys) {

@@ -25,7 +25,6 @@ final class CompiledExpression implements RoutineVariables {
   private final Vector[] inputs;
   private final Batch batch;
   private final boolean[] isUsed;
-  private final @Nullable ExpandedArray[] arrays;
 
   /** Whose variables are read now. */
   private @Nullable FrameNames names;
@@ -40,7 +39,6 @@ final class CompiledExpression implements RoutineVariables {
     }
     this.batch = new Batch(inputs, 1);
     this.isUsed = new boolean[inputs.length];
-    this.arrays = new @Nullable ExpandedArray[inputs.length];
     try (ExecutionContext context =
         frame.session().execution(List.of(), frame.snapshotOfExpressions())) {
       this.evaluator = new OperatorFactory(context).expressions().over(this).compile(expression);
@@ -61,11 +59,7 @@ final class CompiledExpression implements RoutineVariables {
 
   @Override
   public @Nullable ExpandedArray array(int parameter) {
-    ExpandedArray array =
-        Objects.requireNonNull(names)
-            .array(Objects.requireNonNull(frame), parameter, arrays[parameter]);
-    arrays[parameter] = array;
-    return array;
+    return Objects.requireNonNull(names).array(Objects.requireNonNull(frame), parameter);
   }
 
   @Nullable Object evaluate(FrameNames read, Frame now) {

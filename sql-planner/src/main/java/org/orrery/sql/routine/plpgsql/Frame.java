@@ -22,12 +22,17 @@ import org.orrery.storage.api.Snapshot;
 /** One call of a routine: the values of its variables, and where it is. */
 final class Frame {
 
+  /** In the place of a field's index: the variable itself. */
+  static final int WHOLE = -1;
+
   private final Program program;
   private final RoutineCall call;
   private final @Nullable TriggerCall trigger;
   private final ValueConversions conversions;
 
-  /** By number: a {@link Row} for rows, else as of {@link org.orrery.data.Vector#get}. */
+  /**
+   * By number: a {@link Row} or {@link ExpandedRow} for rows, else what such a row has as a field.
+   */
   private final @Nullable Object[] values;
 
   /** What fields a row variable without a value has; null where nobody knows. */
@@ -82,10 +87,18 @@ final class Frame {
     shapes[number] = shape;
   }
 
-  /** A row with the fields that a row variable has now; null when it has none yet. */
+  /** A row for the names and types of a row variable's fields; null when it has none yet. */
   @Nullable Row shape(int number) {
-    Row row = row(number);
-    return row == null ? shapes[number] : row;
+    return switch (values[number]) {
+      case Row row -> row;
+      case ExpandedRow row -> row.shape();
+      case null, default -> shapes[number];
+    };
+  }
+
+  /** Whether a variable has no value. */
+  boolean isEmpty(int number) {
+    return values[number] == null;
   }
 
   Program program() {
@@ -126,56 +139,110 @@ final class Frame {
 
   /** The value of a variable, a row as a record. */
   @Nullable Object value(int number) {
+    Object value = values[number];
+    if (value instanceof Row row) {
+      return row.toRecord();
+    }
+    return value instanceof ExpandedRow row
+        ? row.toRow().toRecord()
+        : ExpandedRow.plain(values, number);
+  }
+
+  /** The value of a row's field, or of the {@link #WHOLE} variable. */
+  @Nullable Object value(int number, int field) {
+    if (field == WHOLE) {
+      return value(number);
+    }
     return switch (values[number]) {
-      case Row row -> row.toRecord();
-      case ExpandedArray array -> array.toBytes();
-      case GrowingText growing -> {
-        byte[] text = growing.toBytes();
-        values[number] = text;
-        yield text;
-      }
-      case null -> null;
-      case Object value -> value;
+      case Row row -> row.values()[field];
+      case ExpandedRow row -> ExpandedRow.plain(row.fields, field);
+      case null, default -> null;
     };
   }
 
-  /** The text of a variable to append to; null when it is too short to be worth it. */
-  @Nullable GrowingText growingText(int number) {
-    Object value = values[number];
-    if (value instanceof byte[] bytes && bytes.length >= GrowingText.BYTES_MIN) {
-      value = new GrowingText(bytes);
-      values[number] = value;
+  /** The type of a row's field, or of the {@link #WHOLE} variable. */
+  SqlType type(int number, int field) {
+    return field == WHOLE
+        ? variable(number).type()
+        : Objects.requireNonNull(shape(number)).types().get(field);
+  }
+
+  /** The array that holds a field or a variable. A row without a value becomes one of NULLs. */
+  private @Nullable Object[] holder(int number, int field) {
+    if (field == WHOLE) {
+      return values;
     }
-    return value instanceof GrowingText growing ? growing : null;
-  }
-
-  /** The array of a variable, to read and change elements of; null for NULL. */
-  @Nullable ExpandedArray array(int number) {
-    Object value = values[number];
-    if (value instanceof byte[] bytes) {
-      value = new ExpandedArray(elementType(number), bytes);
-      values[number] = value;
+    if (values[number] instanceof ExpandedRow row) {
+      return row.fields;
     }
-    return (ExpandedArray) value;
+    var row = new ExpandedRow(Objects.requireNonNull(shape(number)));
+    values[number] = row;
+    return row.fields;
   }
 
-  private SqlType elementType(int number) {
-    return Objects.requireNonNull(variable(number).type().base().element());
+  /** The text of a variable or field to append to; null when it is too short to be worth it. */
+  @Nullable GrowingText growingText(int number, int field) {
+    if (isEmpty(number)) {
+      return null;
+    }
+    @Nullable Object[] holder = holder(number, field);
+    int index = field == WHOLE ? number : field;
+    if (holder[index] instanceof byte[] bytes && bytes.length >= GrowingText.BYTES_MIN) {
+      holder[index] = new GrowingText(bytes);
+    }
+    return holder[index] instanceof GrowingText growing ? growing : null;
   }
 
-  /** Replaces an element of a variable's array, which becomes one when it was NULL. */
-  void putElement(int number, long[] subscripts, @Nullable Object element) {
-    ExpandedArray array = array(number);
+  /** The array of a variable or field, to read and change elements of; null for NULL. */
+  @Nullable ExpandedArray array(int number, int field) {
+    if (isEmpty(number)) {
+      return null;
+    }
+    @Nullable Object[] holder = holder(number, field);
+    int index = field == WHOLE ? number : field;
+    if (holder[index] instanceof byte[] bytes) {
+      holder[index] = new ExpandedArray(elementType(number, field), bytes);
+    }
+    return (ExpandedArray) holder[index];
+  }
+
+  private SqlType elementType(int number, int field) {
+    return Objects.requireNonNull(type(number, field).base().element());
+  }
+
+  /** Replaces an element of a variable's or field's array, which becomes one when it was NULL. */
+  void putElement(int number, int field, long[] subscripts, @Nullable Object element) {
+    ExpandedArray array = array(number, field);
     if (array == null) {
-      array = new ExpandedArray(elementType(number), null);
+      array = new ExpandedArray(elementType(number, field), null);
     }
     array.put(subscripts, element);
-    values[number] = array;
+    holder(number, field)[field == WHOLE ? number : field] = array;
   }
 
   /** The row that a variable holds; null before anything was assigned. */
   @Nullable Row row(int number) {
-    return (Row) values[number];
+    return values[number] instanceof ExpandedRow row ? row.toRow() : (Row) values[number];
+  }
+
+  /**
+   * The index of a row variable's field.
+   *
+   * @throws OrreryException {@code 55000} when the row has no fields yet, {@code 42703} when it
+   *     lacks this one
+   */
+  int field(int number, String field) {
+    Row row = shape(number);
+    String name = variable(number).name();
+    if (row == null) {
+      throw notAssigned(name);
+    }
+    int index = row.names().indexOf(field);
+    if (index < 0) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_COLUMN, "record \"%s\" has no field \"%s\"", name, field);
+    }
+    return index;
   }
 
   /** Sets a variable without looking at it. */
@@ -262,19 +329,9 @@ final class Frame {
 
   /** Assigns to a field of a row. */
   void assignField(int number, String field, @Nullable Object value, SqlType type) {
-    Row row = shape(number);
-    String name = variable(number).name();
-    if (row == null) {
-      throw notAssigned(name);
-    }
-    int index = row.names().indexOf(field);
-    if (index < 0) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN, "record \"%s\" has no field \"%s\"", name, field);
-    }
-    Row changed = new Row(row.names(), row.types(), row.values().clone());
-    changed.values()[index] = convert(value, type, row.types().get(index), -1);
-    values[number] = changed;
+    int index = field(number, field);
+    Object converted = convert(value, type, type(number, index), -1);
+    holder(number, index)[index] = converted;
   }
 
   /** A text as a value. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -24,9 +23,7 @@ import org.orrery.sql.routine.Variables;
 final class FrameNames implements Variables {
 
   /** A parameter: a variable, or the field of a row. */
-  private record Source(int variable, int field) {
-    static final int WHOLE = -1;
-  }
+  private record Source(int variable, int field) {}
 
   /**
    * How a query uses a row variable.
@@ -56,15 +53,15 @@ final class FrameNames implements Variables {
     var variable = frame.variable(found.variable());
     if (!variable.isRow()) {
       return found.rest().isEmpty()
-          ? value(found.variable(), Source.WHOLE, variable.type(), variable.typmod())
+          ? value(found.variable(), Frame.WHOLE, variable.type(), variable.typmod())
           : null;
     }
     Row row = frame.shape(found.variable());
     if (found.rest().isEmpty()) {
-      boolean isEmpty = frame.row(found.variable()) == null;
+      boolean isEmpty = frame.isEmpty(found.variable());
       rows.put(found.variable(), new Use(row, isEmpty));
       return row == null || isEmpty
-          ? value(found.variable(), Source.WHOLE, BuiltinTypes.RECORD, -1)
+          ? value(found.variable(), Frame.WHOLE, BuiltinTypes.RECORD, -1)
           : whole(found.variable(), row);
     }
     rows.putIfAbsent(found.variable(), new Use(row, null));
@@ -125,13 +122,16 @@ final class FrameNames implements Variables {
 
   /** Whether the rows have the fields that the plan was made for. */
   boolean isCurrent(Frame now) {
+    if (rows.isEmpty() && tables.isEmpty()) {
+      return true;
+    }
     for (var each : rows.entrySet()) {
       Row before = each.getValue().shape();
       Boolean wasEmpty = each.getValue().isEmpty();
       Row row = now.shape(each.getKey());
       boolean isSame =
           (before == null ? row == null : row != null && before.hasShapeOf(row))
-              && (wasEmpty == null || wasEmpty == (now.row(each.getKey()) == null));
+              && (wasEmpty == null || wasEmpty == now.isEmpty(each.getKey()));
       if (!isSame) {
         return false;
       }
@@ -152,9 +152,10 @@ final class FrameNames implements Variables {
     }
   }
 
-  /** Whether a parameter is a variable, not a field of it. */
-  boolean isWhole(int parameter, int variable) {
-    return sources.get(parameter).equals(new Source(variable, Source.WHOLE));
+  /** Whether a parameter is a variable's field, or the {@link Frame#WHOLE} variable. */
+  boolean is(int parameter, int variable, int field) {
+    Source source = sources.get(parameter);
+    return source.variable() == variable && source.field() == field;
   }
 
   /**
@@ -181,32 +182,13 @@ final class FrameNames implements Variables {
 
   private @Nullable Object value(Frame now, int parameter) {
     Source source = sources.get(parameter);
-    if (source.field() == Source.WHOLE) {
-      return now.value(source.variable());
-    }
-    Row row = now.row(source.variable());
-    return row == null ? null : row.values()[source.field()];
+    return now.value(source.variable(), source.field());
   }
 
-  /**
-   * The array that is a parameter's value; null for NULL.
-   *
-   * @param known what this gave before; null at first
-   */
-  @Nullable ExpandedArray array(Frame now, int parameter, @Nullable ExpandedArray known) {
+  /** The array that is a parameter's value; null for NULL. */
+  @Nullable ExpandedArray array(Frame now, int parameter) {
     Source source = sources.get(parameter);
-    if (source.field() == Source.WHOLE && !now.variable(source.variable()).isRow()) {
-      return now.array(source.variable());
-    }
-    var bytes = (byte[]) value(now, parameter);
-    Row row = now.row(source.variable());
-    if (bytes == null || row == null) {
-      return null;
-    }
-    return known != null && known.isOf(bytes)
-        ? known
-        : new ExpandedArray(
-            Objects.requireNonNull(row.types().get(source.field()).base().element()), bytes);
+    return now.array(source.variable(), source.field());
   }
 
   /** Whether the query reads no variable. */

@@ -106,9 +106,8 @@ final class Interpreter {
   private void simple(PlpgsqlStatement statement) {
     switch (statement) {
       case PlpgsqlStatement.Assignment(int _, Target target, SqlFragment value) -> {
-        boolean isWhole = target.field() == null && target.subscripts().isEmpty();
         Queries.Value assigned =
-            queries.evaluate(value, isWhole ? target.variable() : Queries.NO_VARIABLE);
+            queries.evaluate(value, target.subscripts().isEmpty() ? target : null);
         if (assigned != null) {
           assign(target, value, assigned);
         }
@@ -525,25 +524,22 @@ final class Interpreter {
   }
 
   private void assignElement(Target target, @Nullable Object value, SqlType type) {
-    Variable variable = frame.variable(target.variable());
-    String field = target.field();
-    SqlType element = variable.type().element();
-    if (field == null
-        && element != null
-        && !variable.type().isConstrained()
-        && variable.typmod() < 0
+    int number = target.variable();
+    String name = target.field();
+    int field = name == null ? Frame.WHOLE : frame.field(number, name);
+    SqlType array = frame.type(number, field);
+    SqlType element = array.element();
+    if (element != null
+        && !array.isConstrained()
+        && frame.variable(number).typmod() < 0
         && target.subscripts().stream().noneMatch(PlpgsqlStatement.Subscript::isSlice)) {
-      var places =
-          new SubscriptedValue(frame, queries, variable.type(), null).places(target.subscripts());
-      frame.putElement(target.variable(), places, frame.convert(value, type, element, -1));
+      var places = new SubscriptedValue(frame, queries, array, null).places(target.subscripts());
+      frame.putElement(number, field, places, frame.convert(value, type, element, -1));
       return;
     }
-    Row row = field == null ? null : frame.row(target.variable());
-    int index = row == null ? -1 : row.names().indexOf(field);
-    SqlType array = row == null || index < 0 ? variable.type() : row.types().get(index);
-    Object before = row == null || index < 0 ? frame.value(target.variable()) : row.values()[index];
     Object changed =
-        new SubscriptedValue(frame, queries, array, before).with(target.subscripts(), value, type);
-    assign(new Target(target.variable(), field, List.of()), changed, array);
+        new SubscriptedValue(frame, queries, array, frame.value(number, field))
+            .with(target.subscripts(), value, type);
+    assign(new Target(number, name, List.of()), changed, array);
   }
 }

@@ -34,6 +34,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.Contexts;
 import org.orrery.sql.routine.Row;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Query;
+import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Target;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.ResultColumn;
@@ -41,9 +42,6 @@ import org.orrery.sql.session.StatementRunner;
 
 /** Runs the SQL of one call of a routine. */
 final class Queries {
-
-  /** In the place of a variable: the value is for none. */
-  static final int NO_VARIABLE = -1;
 
   /** OID of the function behind {@code text || text}. */
   private static final int TEXTCAT = 1258;
@@ -95,15 +93,15 @@ final class Queries {
 
   /** The value of an expression. */
   Value evaluate(SqlFragment fragment) {
-    return Objects.requireNonNull(evaluate(fragment, NO_VARIABLE));
+    return Objects.requireNonNull(evaluate(fragment, null));
   }
 
   /**
-   * The value of an expression that is assigned to a variable.
+   * The value of an expression that is assigned to a variable or field.
    *
    * @return null when the expression appends to the variable, which has its new value
    */
-  @Nullable Value evaluate(SqlFragment fragment, int assigned) {
+  @Nullable Value evaluate(SqlFragment fragment, @Nullable Target assigned) {
     int variable = fragment.variable();
     if (variable >= 0) {
       return new Value(frame.value(variable), frame.variable(variable).type());
@@ -113,7 +111,7 @@ final class Queries {
       planned = fragment.plan(frame);
       Expr expression = planned.expression();
       if (expression != null) {
-        if (assigned != NO_VARIABLE
+        if (assigned != null
             && planned.isPure()
             && expression instanceof Expr.Call call
             && appends(fragment, planned, call, assigned)) {
@@ -137,31 +135,34 @@ final class Queries {
     }
   }
 
-  /** Appends to a variable, where an expression is the variable with something behind it. */
+  /** Appends to a variable or field, where an expression is that with something behind it. */
   private boolean appends(
-      SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, int assigned) {
+      SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, Target target) {
     int function = call.function().oid();
-    Variable variable = frame.variable(assigned);
+    if (function != TEXTCAT && function != ARRAY_APPEND) {
+      return false;
+    }
+    int number = target.variable();
+    int field = target.field() == null ? Frame.WHOLE : frame.field(number, target.field());
     boolean isAppending =
-        (function == TEXTCAT || function == ARRAY_APPEND)
-            && call.arguments().getFirst() instanceof Expr.Parameter(int index, SqlType type)
-            && type == variable.type()
+        call.arguments().getFirst() instanceof Expr.Parameter(int index, SqlType type)
+            && type == frame.type(number, field)
             && call.type() == type
-            && variable.typmod() < 0
-            && planned.names().isWhole(index, assigned);
+            && frame.variable(number).typmod() < 0
+            && planned.names().is(index, number, field);
     if (!isAppending) {
       return false;
     }
     Expr added = call.arguments().get(1);
     return function == TEXTCAT
-        ? appendsText(fragment, planned, added, assigned)
-        : added.type() == variable.type().element()
-            && appendsElement(fragment, planned, added, assigned);
+        ? appendsText(fragment, planned, added, number, field)
+        : added.type() == call.type().element()
+            && appendsElement(fragment, planned, added, number, field);
   }
 
   private boolean appendsText(
-      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int assigned) {
-    if (frame.growingText(assigned) == null) {
+      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int number, int field) {
+    if (frame.growingText(number, field) == null) {
       return false;
     }
     Object more = fragment.appended(planned, added, frame).evaluate(planned.names(), frame);
@@ -169,13 +170,13 @@ final class Queries {
       return false;
     }
     // The expression may have read the variable.
-    Objects.requireNonNull(frame.growingText(assigned)).append((byte[]) more);
+    Objects.requireNonNull(frame.growingText(number, field)).append((byte[]) more);
     return true;
   }
 
   private boolean appendsElement(
-      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int assigned) {
-    ExpandedArray array = frame.array(assigned);
+      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int number, int field) {
+    ExpandedArray array = frame.array(number, field);
     if (array == null || !array.isRow()) {
       return false;
     }

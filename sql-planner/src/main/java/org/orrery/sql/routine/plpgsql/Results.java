@@ -123,7 +123,10 @@ final class Results {
     if (written == null) {
       List<Integer> outputs = frame.program().outputs();
       boolean isWhole = outputs.size() == 1 && frame.variable(outputs.getFirst()).isRow();
-      Row row = isWhole ? frame.shape(outputs.getFirst()) : outputs(frame);
+      Row row = isWhole ? frame.row(outputs.getFirst()) : outputs(frame);
+      if (row == null) {
+        row = frame.shape(outputs.getFirst());
+      }
       int _ = rows.appendRow((row == null ? Row.ofNulls(List.of(), types) : row).vectors(), 0);
       return;
     }

@@ -1,0 +1,46 @@
+package org.orrery.sql.routine.plpgsql;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.eval.ExpandedArray;
+import org.orrery.sql.routine.Row;
+
+/**
+ * A row that one variable owns. Its fields may be arrays and texts that change in place, so that a
+ * loop over {@code r.a[i]} does not copy the array each time.
+ */
+final class ExpandedRow {
+
+  private final Row shape;
+
+  /** As of {@link org.orrery.data.Vector#get}, or {@link ExpandedArray}, or {@link GrowingText}. */
+  final @Nullable Object[] fields;
+
+  ExpandedRow(Row row) {
+    this.shape = Row.ofNulls(row.names(), row.types());
+    this.fields = row.values().clone();
+  }
+
+  /** A row of NULLs with the same fields. */
+  Row shape() {
+    return shape;
+  }
+
+  /** A copy of the row as it is now. */
+  Row toRow() {
+    var values = new @Nullable Object[fields.length];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = plain(fields, i);
+    }
+    return new Row(shape.names(), shape.types(), values);
+  }
+
+  /** A variable's or field's value as of {@link org.orrery.data.Vector#get}. */
+  static @Nullable Object plain(@Nullable Object[] values, int index) {
+    Object value = values[index];
+    if (value instanceof GrowingText growing) {
+      value = growing.toBytes();
+      values[index] = value;
+    }
+    return value instanceof ExpandedArray array ? array.toBytes() : value;
+  }
+}
