@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.it.harness.Oracle;
 import org.orrery.it.harness.RawConnection;
 import org.orrery.it.harness.RawConnection.Message;
@@ -46,6 +48,37 @@ class MessagesIT {
   Stream<DynamicTest> simpleQueriesAreAnsweredAsInPostgres() {
     return SqlFile.names("messages").stream()
         .map(file -> DynamicTest.dynamicTest(file, () -> compare(file)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 1 / 0",
+        "SELECT oid::int + 2147483647 * 2 FROM pg_class",
+        "SELECT 'x'::text::int",
+        "SELECT 1 FROM pg_class WHERE relnatts = 1 / 0",
+        "SELECT CASE WHEN false THEN 1 / 0 ELSE 2 END",
+        "SELECT 1 / (g - 1) FROM generate_series(1, 1) g",
+        "SELECT 6 / 2"
+      })
+  void errorsOfConstantsComeAtBind(String sql) throws IOException, SQLException {
+    try (var theirs = RawConnection.start(requireNonNull(oracle).port(), "postgres");
+        var ours =
+            RawConnection.start(
+                requireNonNull(subject).port(), requireNonNull(subject).database())) {
+      for (int run = 0; run < 2; run++) {
+        assertThat(extendedAnswer(ours, sql)).isEqualTo(extendedAnswer(theirs, sql));
+      }
+    }
+  }
+
+  private static List<String> extendedAnswer(RawConnection connection, String sql)
+      throws IOException {
+    connection.message('P', "\0" + sql + "\0\0");
+    connection.message('B', new byte[8]);
+    connection.message('E', new byte[5]);
+    connection.message('S', new byte[0]);
+    return connection.readUntilReady().stream().map(MessagesIT::shown).toList();
   }
 
   private void compare(String file) throws IOException, SQLException {

@@ -37,6 +37,9 @@ record PreparedStatement(
     private @Nullable Object catalog;
     private @Nullable Object basis;
 
+    /** Whether the statement has {@link ConstantCalls} that no Bind has computed yet. */
+    boolean hasUncheckedConstants;
+
     /** The plan, unless the catalog, the settings or the role are others by now. */
     @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
     @Nullable PlannedStatement in(Object newCatalog, Object newBasis) {

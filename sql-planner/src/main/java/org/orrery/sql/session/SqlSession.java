@@ -276,6 +276,14 @@ public final class SqlSession implements AutoCloseable {
             parameterFormats,
             values,
             access.statement().format());
+    if (prepared.latest().hasUncheckedConstants) {
+      cancellation.begin(settings.number("statement_timeout"));
+      try {
+        statements.checkConstants(prepared);
+      } finally {
+        cancellation.end();
+      }
+    }
     List<ResultColumn> columns = router.columns(prepared);
     List<ResultColumn> formatted =
         columns == null ? null : Parameters.formats(columns, resultFormats);

@@ -2,10 +2,13 @@ package org.orrery.sql.session;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -63,6 +66,9 @@ final class Statements {
         }
       };
 
+  /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
+  private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
+
   private @Nullable Reading reading;
 
   /** The {@link SessionParts#planBasis} of {@link #reading}. */
@@ -111,11 +117,13 @@ final class Statements {
     }
     List<ResultColumn> columns = null;
     List<SqlType> parameterTypes = List.of();
+    var latest = new PreparedStatement.LatestPlan();
     if (statement instanceof PreparableStatement preparable
         && !CommandRunner.isSelectInto(preparable)) {
       PlannedStatement plan = plan(preparable, sql, types);
       columns = plan.columns();
       parameterTypes = plan.parameterTypes();
+      latest.hasUncheckedConstants = sql.length() <= PLAN_CHARACTERS_MAX && isUnchecked(plan);
     } else if (statement instanceof UtilityStatement.Call call) {
       parameterTypes = new CallCommand(session.access()).plan(call, types, null).parameterTypes();
     } else {
@@ -132,7 +140,35 @@ final class Statements {
             parameterTypes,
             isFromSql,
             session.statementMicros(),
-            new PreparedStatement.LatestPlan()));
+            latest));
+  }
+
+  private boolean isUnchecked(PlannedStatement plan) {
+    if (checked.contains(plan)) {
+      return false;
+    }
+    boolean hasCalls = !ConstantCalls.of(plan.plan()).isEmpty();
+    if (!hasCalls) {
+      setChecked(plan);
+    }
+    return hasCalls;
+  }
+
+  private void setChecked(PlannedStatement plan) {
+    if (checked.size() >= PLANS_MAX) {
+      checked.clear();
+    }
+    checked.add(plan);
+  }
+
+  /** Throws the errors of a statement's {@link ConstantCalls}. */
+  void checkConstants(PreparedStatement prepared) {
+    if (prepared.statement() instanceof PreparableStatement statement) {
+      PlannedStatement plan = plan(prepared, statement);
+      ConstantCalls.check(plan.plan(), session.access());
+      setChecked(plan);
+    }
+    prepared.latest().hasUncheckedConstants = false;
   }
 
   /** Types of the parameters in queries and calls that are part of a utility statement. */
@@ -331,5 +367,6 @@ final class Statements {
   /** Forgets remembered plans. */
   void forgetPlans() {
     plans.clear();
+    checked.clear();
   }
 }
