@@ -139,7 +139,7 @@ final class EntryCodec {
       case AuthorizationEntry authorization -> AuthorizationCodec.write(authorization, out);
       case ForeignKeyEntry key -> {
         out.writeByte(FOREIGN_KEY_TAG);
-        writeForeignKey(key, out);
+        ForeignKeyCodec.write(key, out);
       }
       case CommentEntry comment -> writeComment(comment, out);
       case CompressedChunkEntry chunk -> {
@@ -375,41 +375,6 @@ final class EntryCodec {
     writeStrings(index.parameters(), out);
   }
 
-  private static void writeForeignKey(ForeignKeyEntry key, DataOutputStream out)
-      throws IOException {
-    out.writeInt(key.tableOid());
-    writeNumbers(key.columns(), out);
-    out.writeInt(key.referencedOid());
-    writeNumbers(key.referencedColumns(), out);
-    out.writeInt(key.indexOid());
-    out.writeBoolean(key.isFull());
-    out.writeChar(key.onUpdate().code());
-    out.writeChar(key.onDelete().code());
-    writeNumbers(key.setColumns(), out);
-    out.writeBoolean(key.isDeferrable());
-    out.writeBoolean(key.isDeferred());
-    out.writeBoolean(key.isValidated());
-  }
-
-  private static ForeignKeyEntry readForeignKey(CatalogObject object, DataInputStream in)
-      throws IOException {
-    return new ForeignKeyEntry(
-        object.key().oid(),
-        object.name(),
-        in.readInt(),
-        readNumbers(in),
-        in.readInt(),
-        readNumbers(in),
-        in.readInt(),
-        in.readBoolean(),
-        ForeignKeyEntry.Action.of(in.readChar()),
-        ForeignKeyEntry.Action.of(in.readChar()),
-        readNumbers(in),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean());
-  }
-
   static void writeNumbers(List<Integer> numbers, DataOutputStream out) throws IOException {
     out.writeInt(numbers.size());
     for (int number : numbers) {
@@ -495,7 +460,7 @@ final class EntryCodec {
               in.readBoolean(),
               in.readBoolean(),
               in.readInt());
-      case FOREIGN_KEY_TAG -> readForeignKey(object, in);
+      case FOREIGN_KEY_TAG -> ForeignKeyCodec.read(object, in);
       case COMMENT_TAG -> new CommentEntry(object.key().kind(), oid, readTexts(in));
       case COMPRESSED_CHUNK_TAG ->
           new CompressedChunkEntry(

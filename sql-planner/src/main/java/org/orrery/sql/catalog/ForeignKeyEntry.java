@@ -19,6 +19,8 @@ import java.util.List;
  * @param isDeferrable whether checks may wait for the transaction's end
  * @param isDeferred whether they do unless SET CONSTRAINTS says otherwise
  * @param isValidated whether rows from before the constraint were checked
+ * @param disabledSides a bit ({@link #side}) for each table whose writes DISABLE TRIGGER ALL has
+ *     freed from checks and actions
  */
 public record ForeignKeyEntry(
     int oid,
@@ -34,7 +36,8 @@ public record ForeignKeyEntry(
     List<Integer> setColumns,
     boolean isDeferrable,
     boolean isDeferred,
-    boolean isValidated)
+    boolean isValidated,
+    int disabledSides)
     implements CatalogEntry {
 
   public ForeignKeyEntry {
@@ -87,21 +90,33 @@ public record ForeignKeyEntry(
 
   /** The same under another name. */
   public ForeignKeyEntry withName(String newName) {
-    return with(newName, isDeferrable, isDeferred, isValidated);
+    return with(newName, isDeferrable, isDeferred, isValidated, disabledSides);
   }
 
   /** The same once all rows were checked. */
   public ForeignKeyEntry validated() {
-    return with(name, isDeferrable, isDeferred, true);
+    return with(name, isDeferrable, isDeferred, true, disabledSides);
   }
 
   /** The same with other times of checking. */
   public ForeignKeyEntry withTimes(boolean deferrable, boolean deferred) {
-    return with(name, deferrable, deferred, isValidated);
+    return with(name, deferrable, deferred, isValidated, disabledSides);
+  }
+
+  /** The bit of the referenced or of the referencing table in {@link #disabledSides}. */
+  public static int side(boolean isReferenced) {
+    return isReferenced ? 2 : 1;
+  }
+
+  /** The same with the triggers of one of its tables disabled, or enabled. */
+  public ForeignKeyEntry withDisabled(boolean isReferenced, boolean isDisabled) {
+    int sides =
+        isDisabled ? disabledSides | side(isReferenced) : disabledSides & ~side(isReferenced);
+    return with(name, isDeferrable, isDeferred, isValidated, sides);
   }
 
   private ForeignKeyEntry with(
-      String newName, boolean deferrable, boolean deferred, boolean validated) {
+      String newName, boolean deferrable, boolean deferred, boolean validated, int sides) {
     return new ForeignKeyEntry(
         oid,
         newName,
@@ -116,6 +131,7 @@ public record ForeignKeyEntry(
         setColumns,
         deferrable,
         deferred,
-        validated);
+        validated,
+        sides);
   }
 }

@@ -104,7 +104,8 @@ final class ForeignKeyCommands {
             set,
             Boolean.TRUE.equals(reference.constraint().deferrable()),
             reference.constraint().initiallyDeferred(),
-            isValid);
+            isValid,
+            0);
     var change = new CatalogChange(session.catalog()).put(entry);
     touch(change, entry);
     session.apply(change);

@@ -123,7 +123,8 @@ final class InheritedKeys {
             key.setColumns(),
             key.isDeferrable(),
             key.isDeferred(),
-            key.isValidated());
+            key.isValidated(),
+            0);
     new ForeignKeyCommands(session).put(part, InheritanceEntry.partOf(part.oid(), key.oid()));
   }
 
@@ -326,7 +327,8 @@ final class InheritedKeys {
             columns(key.setColumns(), parent, partition),
             key.isDeferrable(),
             key.isDeferred(),
-            key.isValidated());
+            key.isValidated(),
+            0);
     new ForeignKeyCommands(session).put(added, InheritanceEntry.partOf(added.oid(), key.oid()));
     if (added.isValidated() && TableRows.exist(session, partition)) {
       session.integrity().validate(added);

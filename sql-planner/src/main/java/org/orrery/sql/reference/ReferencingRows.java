@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -16,9 +15,6 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Executor;
 import org.orrery.sql.exec.KeyTable;
 import org.orrery.sql.exec.RowStore;
-import org.orrery.sql.parser.PgParser;
-import org.orrery.sql.parser.ast.PreparableStatement;
-import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
@@ -177,10 +173,7 @@ final class ReferencingRows {
       List<Object> values,
       Snapshot snapshot,
       Consumer<Batch> output) {
-    if (!(PgParser.parse(sql).getFirst().statement() instanceof PreparableStatement statement)) {
-      throw Invariant.broken("not a query: " + sql);
-    }
-    PlannedStatement plan = session.plan(statement, new ArrayList<>(types), RowReader.SERVER);
+    PlannedStatement plan = session.planOwn(sql, types);
     ExecutionContext context = session.execution(new ArrayList<>(values), snapshot);
     while (true) {
       try {

@@ -60,6 +60,9 @@ public final class ReferentialIntegrity implements KeyListener {
   public void changed(List<KeyChanges> changes) {
     List<KeyChanges> due = new ArrayList<>();
     for (KeyChanges each : changes) {
+      if (isResting(each)) {
+        continue;
+      }
       if (isPutOff(each)) {
         Acting.requireNoMaintenance(session.acting(), Acting.DEFERRED_TRIGGER);
         deferred.add(each);
@@ -72,6 +75,14 @@ public final class ReferentialIntegrity implements KeyListener {
     } else {
       run(due, false);
     }
+  }
+
+  /** Whether the triggers that PostgreSQL has for a foreign key would not fire. */
+  private boolean isResting(KeyChanges changes) {
+    ForeignKeyEntry key = session.catalog().foreignKey(changes.watched().constraintOid());
+    return key != null
+        && ((key.disabledSides() & ForeignKeyEntry.side(changes.watched().isReferenced())) != 0
+            || session.settings().text("session_replication_role").equals("replica"));
   }
 
   private boolean isPutOff(KeyChanges changes) {

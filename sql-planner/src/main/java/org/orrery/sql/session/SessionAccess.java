@@ -214,6 +214,12 @@ public interface SessionAccess extends SessionInfo {
   PlannedStatement plan(
       PreparableStatement statement, List<@Nullable SqlType> parameterTypes, RowReader reader);
 
+  /**
+   * The same for a statement of the server's own that comes again and again, such as the check of a
+   * foreign key. The plan is remembered.
+   */
+  PlannedStatement planOwn(String sql, List<SqlType> parameterTypes);
+
   /** The same for a query that the catalog keeps. */
   PlannedStatement planStored(SelectStatement query, RowReader reader);
 

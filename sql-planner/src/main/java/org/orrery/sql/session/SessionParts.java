@@ -65,6 +65,7 @@ final class SessionParts implements SessionAccess {
     }
   }
 
+  private final OwnPlans ownPlans = new OwnPlans();
   private final SqlSession session;
   private final SessionTransaction transaction;
   private final ReferentialIntegrity integrity;
@@ -358,6 +359,11 @@ final class SessionParts implements SessionAccess {
     }
     Variables names = parameterTypes.isEmpty() ? given.names() : null;
     return locked(() -> planner().plan(query, types, planning().as(reader).with(names)));
+  }
+
+  @Override
+  public PlannedStatement planOwn(String sql, List<SqlType> parameterTypes) {
+    return ownPlans.of(this, sql, parameterTypes);
   }
 
   @Override

@@ -127,6 +127,9 @@ final class AnyFunctions {
     if (remainder >= modulus) {
       throw Errors.invalidParameter("remainder for hash partition must be less than modulus");
     }
+    if (longAt(a, 0, row) == 0) {
+      throw OrreryException.of(SqlState.UNDEFINED_TABLE, "could not open relation with OID 0");
+    }
     long hashes = 0;
     for (int i = 3; i < a.length; i++) {
       PartitionHash hash = PartitionHash.of(types.get(i));

@@ -13,6 +13,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SystemRelation;
@@ -394,5 +395,29 @@ public final class TriggerCommands {
           .forEach(trigger -> change.put(trigger.withEnabled(enabled)));
     }
     put(table, change);
+    if (name == null && !state.userOnly()) {
+      setForeignKeys(table, enabled == 'D');
+    }
+  }
+
+  /** ALL includes the triggers by which PostgreSQL keeps foreign keys; they are a superuser's. */
+  private void setForeignKeys(TableEntry table, boolean isDisabled) {
+    for (boolean isReferenced : List.of(false, true)) {
+      var change = new CatalogChange(session.catalog());
+      for (ForeignKeyEntry key :
+          isReferenced
+              ? session.catalog().referencing(table.oid())
+              : session.catalog().foreignKeys(table.oid())) {
+        if (!session.permissions().role().isSuperuser()) {
+          throw OrreryException.of(
+              SqlState.INSUFFICIENT_PRIVILEGE,
+              "permission denied: \"RI_ConstraintTrigger_%s_%d\" is a system trigger",
+              isReferenced ? "a" : "c",
+              key.oid());
+        }
+        change.put(key.withDisabled(isReferenced, isDisabled));
+      }
+      session.apply(change);
+    }
   }
 }
