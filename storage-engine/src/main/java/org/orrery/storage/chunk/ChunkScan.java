@@ -95,15 +95,13 @@ final class ChunkScan {
       if (few != null) {
         return few;
       }
-      WantedRows found = lookup == null ? null : lookup.in(segment.rows());
+      WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader);
+      DeletedRows hidden = hidden(segment.deletes(), readTimestamp, found, ownDeletes, first, rows);
+      if (found != null && found.areFew()) {
+        return FoundRowsSource.of(segment, reader, readTimestamp, hidden, found);
+      }
       return new SegmentSource(
-          segment,
-          reader,
-          readTimestamp,
-          request.schema(),
-          request.ranges(),
-          hidden(segment.deletes(), readTimestamp, found, ownDeletes, first, rows),
-          found);
+          segment, reader, readTimestamp, request.schema(), request.ranges(), hidden, found);
     } catch (RuntimeException e) {
       reader.close();
       throw e;
@@ -119,7 +117,7 @@ final class ChunkScan {
     for (HotView table : version.hot()) {
       if (table.rowCount() > 0) {
         long first = RowIds.hot(table.firstArrival());
-        WantedRows found = lookup == null ? null : lookup.in(table.rows(), table.rowCount());
+        WantedRows found = lookup == null ? null : lookup.in(table, readTimestamp);
         DeletedRows hidden =
             hidden(table.deletes(), readTimestamp, found, ownDeletes, first, table.rowCount());
         sources.add(
@@ -158,9 +156,11 @@ final class ChunkScan {
       StagedRows own, @Nullable RowLookup lookup, List<BlockSource> sources) {
     for (StagedRows.Part part : own.parts()) {
       WantedRows found = lookup == null ? null : lookup.in(part.rows(), part.count());
+      DeletedRows hidden = hidden(own.deletes(), found, part.first(), part.count());
       sources.add(
-          new HotSource.Staged(
-              own, part, hidden(own.deletes(), found, part.first(), part.count()), found));
+          found != null && found.areFew()
+              ? GatheredSource.of(own, part, hidden, found)
+              : new HotSource.Staged(own, part, hidden, found));
     }
   }
 

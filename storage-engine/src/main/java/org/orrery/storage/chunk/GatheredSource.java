@@ -7,20 +7,24 @@ import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.hot.HotColumn;
+import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.DeletedRows;
+import org.orrery.storage.mvcc.StagedRows;
 
 /**
- * Committed rows of a hot table that an index has found, those that the snapshot sees, put together
- * to blocks: a few rows from all over the table cost no more than they are.
+ * Rows in memory that an index has found, those that the snapshot sees, put together to blocks: a
+ * few rows from all over the table cost no more than they are.
  */
 final class GatheredSource extends BlockSource {
 
-  private final HotView table;
+  private final HotRows table;
+  private final long firstRowId;
   private final int[] rows;
 
-  private GatheredSource(HotView table, int[] rows) {
+  private GatheredSource(HotRows table, long firstRowId, int[] rows) {
     super(rows.length, null, null);
     this.table = table;
+    this.firstRowId = firstRowId;
     this.rows = rows;
   }
 
@@ -37,7 +41,21 @@ final class GatheredSource extends BlockSource {
         rows[count++] = row;
       }
     }
-    return new GatheredSource(table, Arrays.copyOf(rows, count));
+    return new GatheredSource(
+        table.rows(), RowIds.hot(table.firstArrival()), Arrays.copyOf(rows, count));
+  }
+
+  /** The same of a part of the reader's own rows. */
+  static GatheredSource of(
+      StagedRows own, StagedRows.Part part, @Nullable DeletedRows hidden, WantedRows found) {
+    int[] rows = found.toArray();
+    int count = 0;
+    for (int row : rows) {
+      if ((hidden == null || !hidden.rows().contains(row)) && !own.isHidden(part.first() + row)) {
+        rows[count++] = row;
+      }
+    }
+    return new GatheredSource(part.rows(), RowIds.staged(part.first()), Arrays.copyOf(rows, count));
   }
 
   @Override
@@ -62,12 +80,12 @@ final class GatheredSource extends BlockSource {
 
   @Override
   boolean hasColumn(int columnId) {
-    return table.rows().column(columnId) != null;
+    return table.column(columnId) != null;
   }
 
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
-    HotColumn column = table.rows().column(columnId);
+    HotColumn column = table.column(columnId);
     if (column == null) {
       throw Invariant.broken("column of a hot table is gone while it is read");
     }
@@ -77,10 +95,9 @@ final class GatheredSource extends BlockSource {
 
   @Override
   void rowIds(int block, long[] target) {
-    long first = RowIds.hot(table.firstArrival());
     int from = block * Batch.ROWS_MAX;
     for (int i = 0; i < rows(block); i++) {
-      target[i] = first + rows[from + i];
+      target[i] = firstRowId + rows[from + i];
     }
   }
 }

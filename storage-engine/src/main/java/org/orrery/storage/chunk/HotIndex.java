@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +14,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.SortColumn;
 import org.orrery.storage.segment.ValueOrder;
 
@@ -27,7 +29,13 @@ final class HotIndex {
   private static final SortColumn ASCENDING = new SortColumn(0, false, false);
 
   /** How many rows outside of the runs are looked through before they are sorted. */
-  private static final int LOOKED_THROUGH_MAX = 4 * Batch.ROWS_MAX;
+  private static final int LOOKED_THROUGH_MAX = Batch.ROWS_MAX;
+
+  /** Fewer rows outside of the runs are read one by one, not with their block. */
+  private static final int SINGLY_MAX = 64;
+
+  /** Deletions below which no {@link Pruned} index is made. */
+  private static final int PRUNED_MIN = 32;
 
   private final HotRows rows;
   private final List<Integer> columnIds;
@@ -42,9 +50,66 @@ final class HotIndex {
    */
   record Runs(int end, int[][] sorted) {}
 
+  /**
+   * The index without the rows that were deleted by some time, for snapshots from then on. A row
+   * that is changed all the time would otherwise cost each reader all its former versions.
+   *
+   * @param deleted how many deletions the table had when this was made
+   */
+  private record Pruned(long timestamp, long deleted, HotIndex index) {}
+
+  private volatile @Nullable Pruned newest;
+
+  /** Serves the snapshots that were taken just before {@link #newest} was made. */
+  private volatile @Nullable Pruned former;
+
   HotIndex(HotRows rows, List<Integer> columnIds) {
     this.rows = rows;
     this.columnIds = columnIds;
+  }
+
+  /** This index, or one that lacks rows which are deleted for a snapshot. */
+  HotIndex seenBy(HotView table, long readTimestamp) {
+    Pruned known = newest;
+    if (known != null && known.timestamp > readTimestamp) {
+      Pruned older = former;
+      return older != null && older.timestamp <= readTimestamp ? older.index : this;
+    }
+    HotIndex index = known == null ? this : known.index;
+    long deleted = table.deletes().cardinality();
+    long since = deleted - (known == null ? 0 : known.deleted);
+    // Pruning looks at all rows that are left, so it waits for half as many deletions.
+    if (since < Math.max(PRUNED_MIN, (table.rowCount() - deleted) / 2) || !lock.tryLock()) {
+      return index;
+    }
+    try {
+      HotIndex pruned = index.without(table.deletes().visible(readTimestamp), table.rowCount());
+      former = known;
+      newest = new Pruned(readTimestamp, deleted, pruned);
+      return pruned;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private HotIndex without(@Nullable DeletedRows deleted, int rowCount) {
+    Runs all = sortThrough(rowCount);
+    var kept = new ArrayList<int[]>();
+    for (int[] run : all.sorted) {
+      int[] left = new int[run.length];
+      int count = 0;
+      for (int row : run) {
+        if (deleted == null || !deleted.rows().contains(row)) {
+          left[count++] = row;
+        }
+      }
+      if (count > 0) {
+        kept.add(Arrays.copyOf(left, count));
+      }
+    }
+    var index = new HotIndex(rows, columnIds);
+    index.runs = new Runs(all.end, kept.toArray(int[][]::new));
+    return index;
   }
 
   /**
@@ -81,7 +146,15 @@ final class HotIndex {
 
   /** Bytes of heap held. */
   long bytes() {
-    return (long) Integer.BYTES * runs.end;
+    long entries = 0;
+    for (int[] run : runs.sorted) {
+      entries += run.length;
+    }
+    return Integer.BYTES * entries + bytes(newest) + bytes(former);
+  }
+
+  private static long bytes(@Nullable Pruned pruned) {
+    return pruned == null ? 0 : pruned.index.bytes();
   }
 
   private Runs follow(int rowCount) {
@@ -91,6 +164,10 @@ final class HotIndex {
         || (rest < Batch.ROWS_MAX && lookedThrough.addAndGet(rest) < LOOKED_THROUGH_MAX)) {
       return current;
     }
+    return sortThrough(rowCount);
+  }
+
+  private Runs sortThrough(int rowCount) {
     lock.lock();
     try {
       if (runs.end < rowCount) {
@@ -279,9 +356,25 @@ final class HotIndex {
       return new WantedRows(found, kept);
     }
 
+    private boolean isWanted(int row) {
+      for (int i = 0; i < columns.length; i++) {
+        value[i].clear();
+        columns[i].readRow(row, value[i], 0);
+      }
+      return wanted.wants(value, 0);
+    }
+
     private int addWanted(int from, int to, int before) {
       int kept = before;
       found = Arrays.copyOf(found, Math.max(found.length, kept + to - from));
+      if (to - from <= SINGLY_MAX) {
+        for (int row = from; row < to; row++) {
+          if (isWanted(row)) {
+            found[kept++] = row;
+          }
+        }
+        return kept;
+      }
       var block = new Vector[columns.length];
       for (int first = from - from % Batch.ROWS_MAX; first < to; first += Batch.ROWS_MAX) {
         int end = Math.min(to, first + Batch.ROWS_MAX);

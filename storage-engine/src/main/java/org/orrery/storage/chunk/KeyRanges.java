@@ -89,6 +89,11 @@ record KeyRanges(
     return weight;
   }
 
+  /** Whether all ranges are single values. */
+  boolean isOneKey() {
+    return isOne(ranges.getLast());
+  }
+
   /** The kinds of the columns with a range. */
   List<PhysicalKind> kinds() {
     return columns.stream().map(ColumnSchema::kind).toList();

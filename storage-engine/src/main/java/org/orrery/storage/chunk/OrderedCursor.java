@@ -28,7 +28,7 @@ final class OrderedCursor implements ScanCursor {
   private final boolean isDescending;
   private final Iterator<IndexPlace.Window> windows;
   private final PriorityQueue<SortedRun> heads;
-  private final long[] names = new long[Batch.ROWS_MAX];
+  private long[] names = new long[BLOCK_ROWS_MIN];
 
   /** The block's columns that were read for all rows. */
   private final @Nullable Vector[] whole;
@@ -58,6 +58,9 @@ final class OrderedCursor implements ScanCursor {
   public boolean next() {
     Arrays.fill(whole, null);
     rowCount = 0;
+    if (names.length < rowsWanted) {
+      names = new long[rowsWanted];
+    }
     while (rowCount < rowsWanted) {
       SortedRun head = heads.poll();
       if (head == null) {

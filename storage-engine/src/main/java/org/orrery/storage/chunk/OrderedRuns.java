@@ -129,7 +129,8 @@ final class OrderedRuns implements AutoCloseable {
         return false;
       }
     }
-    HotIndex.Runs sorted = table.indexes().by(columnIds).runs(table.rowCount());
+    HotIndex.Runs sorted =
+        table.indexes().by(columnIds).seenBy(table, readTimestamp).runs(table.rowCount());
     for (int[] run : sorted.sorted()) {
       all.add(HotRun.of(table.rows(), seen, columnIds, run));
     }

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -156,7 +157,12 @@ final class RowFetch implements AutoCloseable {
     Arrays.setAll(positions, i -> RowIds.ordinal(names[order[from + i]]) % Batch.ROWS_MAX);
     var wanted = new RowSelection(positions, positions.length);
     for (int i = 0; i < target.length; i++) {
-      Vector values = column(i, view.rows(), RowIds.ordinal(name) / Batch.ROWS_MAX, wanted);
+      int number = RowIds.ordinal(name) / Batch.ROWS_MAX;
+      int columnId = columns.get(i).columnId();
+      Vector values =
+          positions.length <= WantedRows.FEW && view.rows().hasColumn(columnId)
+              ? Objects.requireNonNull(reader).lookUp(columnId, number, wanted)
+              : column(i, view.rows(), number, wanted);
       copyBlock(names, order, from, end, values, i);
     }
     return true;

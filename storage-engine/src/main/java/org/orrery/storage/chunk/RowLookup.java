@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -9,7 +10,6 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.hot.HotRows;
-import org.orrery.storage.segment.SortColumn;
 
 /**
  * Finds by indexes which rows a scan wants. An index is not asked where a scan costs little, and
@@ -47,8 +47,8 @@ final class RowLookup {
   }
 
   /** Candidates; null for all rows. */
-  @Nullable WantedRows in(SealedRows rows) {
-    WantedRows found = wanted == null ? null : in(rows, wanted);
+  @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader) {
+    WantedRows found = wanted == null ? null : in(rows, reader, wanted);
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;
@@ -72,14 +72,17 @@ final class RowLookup {
     }
   }
 
-  private @Nullable WantedRows in(SealedRows rows, KeyRanges wanted) {
+  private @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, KeyRanges wanted) {
     ColumnSchema first = wanted.columns().getFirst();
     if (!rows.hasColumn(first.columnId())) {
       Vector missing = Vector.allocate(first.kind(), 1);
       missing.set(0, first.missingValue());
       return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
     }
-    if (blocks(rows.rowCount()) < BLOCKS_MIN || isSorted(rows, wanted)) {
+    if (isSorted(rows, wanted)) {
+      return SortedLookup.find(rows, reader, wanted);
+    }
+    if (blocks(rows.rowCount()) < BLOCKS_MIN) {
       return null;
     }
     SegmentIndex index = rows.indexes().by(wanted.index());
@@ -107,16 +110,26 @@ final class RowLookup {
   private static boolean isSorted(SealedRows rows, KeyRanges wanted) {
     var order = rows.meta().sortColumns();
     int count = wanted.columns().size();
-    return count <= order.size()
-        && order.subList(0, count).stream()
-            .map(SortColumn::columnId)
-            .toList()
-            .equals(wanted.index().subList(0, count));
+    for (int i = 0; i < count; i++) {
+      if (i == order.size() || order.get(i).columnId() != wanted.index().get(i)) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  /** Candidates; null for all rows. */
+  /** Candidates among committed rows, for a snapshot; null for all rows. */
+  @Nullable WantedRows in(HotView table, long readTimestamp) {
+    return in(table.rows(), table.rowCount(), index -> index.seenBy(table, readTimestamp));
+  }
+
+  /** Candidates among a transaction's own rows; null for all rows. */
   @Nullable WantedRows in(HotRows rows, int rowCount) {
-    WantedRows found = wanted == null ? null : in(rows, rowCount, wanted);
+    return in(rows, rowCount, index -> index);
+  }
+
+  private @Nullable WantedRows in(HotRows rows, int rowCount, UnaryOperator<HotIndex> seen) {
+    WantedRows found = wanted == null ? null : in(rows, rowCount, wanted, seen);
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;
@@ -127,8 +140,9 @@ final class RowLookup {
     return found;
   }
 
-  private static @Nullable WantedRows in(HotRows rows, int rowCount, KeyRanges wanted) {
-    if (blocks(rowCount) < BLOCKS_MIN) {
+  private static @Nullable WantedRows in(
+      HotRows rows, int rowCount, KeyRanges wanted, UnaryOperator<HotIndex> seen) {
+    if (wanted.isOneKey() ? rowCount <= WantedRows.FEW : blocks(rowCount) < BLOCKS_MIN) {
       return null;
     }
     for (int columnId : wanted.index()) {
@@ -136,8 +150,7 @@ final class RowLookup {
         return null;
       }
     }
-    return HotIndexes.of(rows)
-        .by(wanted.index())
+    return seen.apply(HotIndexes.of(rows).by(wanted.index()))
         .find(wanted, rowCount, PER_HOT_BLOCK * blocks(rowCount));
   }
 

@@ -74,6 +74,14 @@ public interface SealedRows {
     /** The same, but only the values of {@code wanted} rows have to be there; null for all. */
     void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
 
+    /**
+     * A block in which few rows are looked up, which is decoded once for all readers. Values are to
+     * be compared or copied; the vector is not to be changed.
+     *
+     * @param wanted rows whose values have to be there; null for all
+     */
+    Vector lookUp(int columnId, int block, @Nullable RowSelection wanted);
+
     /** A column of doubles, to be read later, until the reader is closed; null when it cannot. */
     default DoubleVector.@Nullable Late late(int columnId) {
       return null;

@@ -23,16 +23,10 @@ abstract class SealedRun extends SortedRun {
     this.entryCount = entryCount;
   }
 
-  private static Vector[] keys(List<ColumnSchema> columns) {
-    return columns.stream()
-        .map(column -> Vector.allocate(column.kind(), Batch.ROWS_MAX))
-        .toArray(Vector[]::new);
-  }
-
   /** A segment that is sorted by the columns. */
   static SealedRun of(
       SealedRows rows, SealedRows.Reader reader, SeenRows seen, List<ColumnSchema> columns) {
-    return new SealedRun(seen, keys(columns), 0, rows.rowCount()) {
+    return new SealedRun(seen, new Vector[columns.size()], 0, rows.rowCount()) {
       @Override
       int compareFirst(int block, Vector value) {
         BlockStatistics known = rows.statistics(columns.getFirst().columnId(), block);
@@ -44,7 +38,7 @@ abstract class SealedRun extends SortedRun {
 
       @Override
       void decode(int column, int block) {
-        reader.read(columns.get(column).columnId(), block, keys[column]);
+        keys[column] = reader.lookUp(columns.get(column).columnId(), block, null);
       }
 
       @Override
@@ -59,8 +53,8 @@ abstract class SealedRun extends SortedRun {
       SegmentIndex.Opened index, SeenRows seen, List<ColumnSchema> columns, int first, int end) {
     SegmentReader reader = index.reader();
     int entries = (end - first - 1) * Batch.ROWS_MAX + reader.blockRows(end - 1);
-    return new SealedRun(seen, keys(columns), first, entries) {
-      private final LongVector ordinals = new LongVector(Batch.ROWS_MAX);
+    return new SealedRun(seen, new Vector[columns.size()], first, entries) {
+      private LongVector ordinals = new LongVector(0);
       private int ordinalsOf = -1;
 
       @Override
@@ -70,14 +64,14 @@ abstract class SealedRun extends SortedRun {
 
       @Override
       void decode(int column, int block) {
-        index.decode(columns.get(column).columnId(), block, keys[column]);
+        keys[column] = index.block(columns.get(column).columnId(), block);
       }
 
       @Override
       int rowAt(int entry) {
         int block = first + entry / Batch.ROWS_MAX;
         if (block != ordinalsOf) {
-          index.decode(SegmentIndex.ORDINAL, block, ordinals);
+          ordinals = (LongVector) index.block(SegmentIndex.ORDINAL, block);
           ordinalsOf = block;
         }
         return (int) ordinals.values()[entry % Batch.ROWS_MAX];

@@ -92,7 +92,7 @@ abstract class SeenRows {
     }
     if (asked < FEW) {
       asked++;
-      return deletes.deletedAt(row) <= readTimestamp;
+      return deletes.isDeleted(row, readTimestamp);
     }
     DeletedRows known = deleted;
     if (known == null) {

@@ -84,10 +84,7 @@ final class SegmentIndex {
       return null;
     }
     try {
-      BlockDecoder decoder = decoders.take();
-      WantedRows found = new Search(handle.reader(), wanted, limit, decoder).run();
-      decoders.giveBack(decoder);
-      return found;
+      return new Search(handle.reader(), wanted, limit, decoders).run();
     } finally {
       handle.release();
     }
@@ -116,7 +113,6 @@ final class SegmentIndex {
   /** Reads entries in their order. */
   final class Opened implements AutoCloseable {
     private final SegmentReader reader = handle.reader();
-    private final BlockDecoder decoder = new BlockDecoder();
     private final Consumer<OrreryException> onDamage;
     private boolean isClosed;
 
@@ -128,16 +124,31 @@ final class SegmentIndex {
       return reader;
     }
 
+    /** A block of a column; not to be changed. */
+    Vector block(int columnId, int block) {
+      try {
+        return reader.lookUp(reader.columnIndex(columnId), block, null, decoders);
+      } catch (OrreryException e) {
+        throw reported(e);
+      }
+    }
+
     /** Replaces the content of {@code target} with a block of a column. */
     void decode(int columnId, int block, Vector target) {
+      BlockDecoder decoder = decoders.take();
       try {
         reader.decode(reader.columnIndex(columnId), block, target, decoder);
       } catch (OrreryException e) {
-        if (e.state() == SqlState.DATA_CORRUPTED) {
-          onDamage.accept(e);
-        }
-        throw e;
+        throw reported(e);
       }
+      decoders.giveBack(decoder);
+    }
+
+    private OrreryException reported(OrreryException error) {
+      if (error.state() == SqlState.DATA_CORRUPTED) {
+        onDamage.accept(error);
+      }
+      return error;
     }
 
     /** Compares the least value of a block with one; 0 when it is not known. */
@@ -204,16 +215,12 @@ final class SegmentIndex {
     private final int limit;
     private final int[] columns;
     private final Vector[] keys;
-    private final BlockDecoder decoder;
-
-    /** Of the last block that had a wanted row. */
-    private LongVector ordinals = new LongVector(0);
-
+    private final DecoderPool decoders;
     private int[] found = new int[16];
     private int count;
 
-    Search(SegmentReader reader, KeyRanges wanted, int limit, BlockDecoder decoder) {
-      this.decoder = decoder;
+    Search(SegmentReader reader, KeyRanges wanted, int limit, DecoderPool decoders) {
+      this.decoders = decoders;
       this.reader = reader;
       this.wanted = wanted;
       this.limit = limit;
@@ -221,7 +228,6 @@ final class SegmentIndex {
       keys = new Vector[columns.length];
       for (int i = 0; i < columns.length; i++) {
         columns[i] = reader.columnIndex(wanted.columns().get(i).columnId());
-        keys[i] = Vector.allocate(wanted.columns().get(i).kind(), Batch.ROWS_MAX);
       }
     }
 
@@ -263,9 +269,9 @@ final class SegmentIndex {
 
     private boolean inBlock(int block) {
       for (int i = 0; i < columns.length; i++) {
-        reader.decode(columns[i], block, keys[i], decoder);
+        keys[i] = reader.lookUp(columns[i], block, null, decoders);
       }
-      boolean hasOrdinals = false;
+      LongVector ordinals = null;
       // Runs begin with a block, so that each is sorted by the first column.
       BlockPruner byFirst = wanted.pruners().getFirst();
       int end = byFirst.end(keys[0], reader.blockRows(block));
@@ -273,12 +279,8 @@ final class SegmentIndex {
         if (!wanted.wants(keys, row)) {
           continue;
         }
-        if (!hasOrdinals) {
-          if (ordinals.capacity() == 0) {
-            ordinals = new LongVector(Batch.ROWS_MAX);
-          }
-          reader.decode(reader.columnIndex(ORDINAL), block, ordinals, decoder);
-          hasOrdinals = true;
+        if (ordinals == null) {
+          ordinals = (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, null, decoders);
         }
         if (count == limit) {
           return false;

@@ -28,7 +28,11 @@ final class SegmentKeys implements AutoCloseable {
   private final SealedRows rows;
   private SealedRows.@Nullable Reader reader;
   private final ColumnSchema[] columns;
+
+  /** The block that is searched: {@link #own} vectors, or vectors that all readers share. */
   private final Vector[] vectors;
+
+  private final Vector[] own;
   private final @Nullable KeyBounds[] bounds;
   private final KeyEncoder stored;
   private final KeyEncoder wanted;
@@ -56,12 +60,14 @@ final class SegmentKeys implements AutoCloseable {
     blockCount = (rows.rowCount() + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
     columns = new ColumnSchema[key.columnIds().size()];
     vectors = new Vector[columns.length];
+    own = new Vector[columns.length];
     bounds = new @Nullable KeyBounds[columns.length];
     int sorted = -1;
     int lead = -1;
     for (int i = 0; i < columns.length; i++) {
       columns[i] = schema.columns().get(schema.indexOf(key.columnIds().get(i)));
       vectors[i] = Vector.allocate(columns[i].kind(), Batch.ROWS_MAX);
+      own[i] = vectors[i];
       if (!rows.hasColumn(columns[i].columnId())) {
         for (int row = 0; row < Batch.ROWS_MAX; row++) {
           vectors[i].set(row, columns[i].missingValue());
@@ -276,8 +282,12 @@ final class SegmentKeys implements AutoCloseable {
       throw Invariant.broken("a segment is searched that is not open");
     }
     for (int i = 0; i < columns.length; i++) {
-      if (rows.hasColumn(columns[i].columnId())) {
-        open.read(columns[i].columnId(), block, vectors[i]);
+      int columnId = columns[i].columnId();
+      if (rows.hasColumn(columnId) && visitCount <= WantedRows.FEW) {
+        vectors[i] = open.lookUp(columnId, block, null);
+      } else if (rows.hasColumn(columnId)) {
+        vectors[i] = own[i];
+        open.read(columnId, block, vectors[i]);
       }
     }
     decoded = block;

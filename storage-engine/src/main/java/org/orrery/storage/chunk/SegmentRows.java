@@ -253,6 +253,16 @@ final class SegmentRows implements SealedRows {
       }
     }
 
+    @Override
+    public Vector lookUp(int columnId, int block, @Nullable RowSelection wanted) {
+      requireSound();
+      try {
+        return segment.lookUp(segment.columnIndex(columnId), block, wanted, files.decoders());
+      } catch (OrreryException e) {
+        throw quarantined(e);
+      }
+    }
+
     private boolean hasNulls(int columnId, int block) {
       return pageOf(columnId, block).nullCount(block % SegmentFormat.PAGE_BLOCKS_MAX) > 0;
     }

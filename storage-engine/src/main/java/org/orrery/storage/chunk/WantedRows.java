@@ -7,7 +7,7 @@ import org.orrery.data.Batch;
 /** Rows of a container among which all are that a scan wants; asked in ascending order. */
 final class WantedRows {
 
-  private static final int FEW = 64;
+  static final int FEW = 64;
 
   private final int[] rows;
   private int position;

@@ -32,6 +32,9 @@ final class BytesDecoder {
 
   private final boolean isGuarded;
 
+  /** Whether values that nobody wanted were left out of the block read last. */
+  boolean isPartial;
+
   BytesDecoder(IntegerDecoder integers, boolean isGuarded) {
     this.integers = integers;
     this.isGuarded = isGuarded;
@@ -125,6 +128,7 @@ final class BytesDecoder {
       if (!isWanted) {
         Arrays.fill(lengths, first, end, 0);
         frameBytes[frame] = -frameBytes[frame];
+        isPartial = true;
       }
       total += isWanted ? bytes : 0;
       first = end;

@@ -94,11 +94,17 @@ public final class ColumnDecoder {
     openBlock(target.kind());
     Corruption.check(rows <= target.capacity(), "more rows than there is room for");
     target.clear();
+    bytes.isPartial = false;
     applyNulls(target);
     if (nullMode != NullMask.ALL_NULL) {
       decodeBody(wanted, target);
     }
     return length - cursor.remaining();
+  }
+
+  /** Whether the block decoded last has the values of all rows, wanted or not. */
+  public boolean isWhole() {
+    return !bytes.isPartial;
   }
 
   /** Rows of the block opened last. */

@@ -20,8 +20,23 @@ public final class DeleteSet {
 
   private static final int FOLD_DELTAS_MIN = 32;
 
-  /** What one commit deleted (or, folded, several that all snapshots see). */
-  private record Delta(long csn, DeletedRows deleted) {
+  /** Deltas that a question about one row looks through before it asks {@link #merged}. */
+  private static final int UNMERGED_MAX = 16;
+
+  /**
+   * What one commit deleted (or, folded, several that all snapshots see).
+   *
+   * @param newest the greatest csn of this delta and all before it
+   * @param total rows of this delta and all before it
+   */
+  private record Delta(long csn, DeletedRows deleted, long newest, long total) {
+    static Delta behind(@Nullable Delta before, long csn, DeletedRows deleted) {
+      long rows = deleted.rows().getLongCardinality();
+      return before == null
+          ? new Delta(csn, deleted, csn, rows)
+          : new Delta(csn, deleted, Math.max(csn, before.newest), rows + before.total);
+    }
+
     RoaringBitmap rows() {
       return deleted.rows();
     }
@@ -51,8 +66,8 @@ public final class DeleteSet {
     if (count == deltas.length) {
       next = Arrays.copyOf(deltas, Math.max(4, count * 2));
     }
-    next[count] = new Delta(csn, new DeletedRows(rows));
-    DeletedRows all = union;
+    next[count] = Delta.behind(count == 0 ? null : next[count - 1], csn, new DeletedRows(rows));
+    DeletedRows all = count - mergedCount < UNMERGED_MAX ? union : all();
     return all == null
         ? new DeleteSet(next, count + 1, merged, mergedCount)
         : new DeleteSet(next, count + 1, all.rows(), count);
@@ -81,7 +96,10 @@ public final class DeleteSet {
       return this;
     }
     folded.runOptimize();
-    next[0] = new Delta(foldedCsn, new DeletedRows(folded));
+    next[0] = Delta.behind(null, foldedCsn, new DeletedRows(folded));
+    for (int i = 1; i < kept; i++) {
+      next[i] = Delta.behind(next[i - 1], next[i].csn, next[i].deleted);
+    }
     return new DeleteSet(next, kept, folded, 1);
   }
 
@@ -92,6 +110,12 @@ public final class DeleteSet {
 
   /** The rows deleted for a reader; null for none. */
   public @Nullable DeletedRows visible(long readTimestamp) {
+    if (count > 1 && deltas[count - 1].newest <= readTimestamp) {
+      return all();
+    }
+    if (mergedCount > 1 && deltas[mergedCount - 1].newest <= readTimestamp) {
+      return new DeletedRows(merge(merged.clone(), mergedCount, readTimestamp));
+    }
     DeletedRows only = null;
     int seen = 0;
     for (int i = 0; i < count; i++) {
@@ -100,15 +124,13 @@ public final class DeleteSet {
         seen++;
       }
     }
-    if (seen < 2) {
-      return only;
-    }
-    if (seen < count) {
-      return new DeletedRows(merge(new RoaringBitmap(), 0, readTimestamp));
-    }
+    return seen < 2 ? only : new DeletedRows(merge(new RoaringBitmap(), 0, readTimestamp));
+  }
+
+  private DeletedRows all() {
     DeletedRows all = union;
     if (all == null) {
-      all = new DeletedRows(merge(merged.clone(), mergedCount, readTimestamp));
+      all = new DeletedRows(merge(merged.clone(), mergedCount, Long.MAX_VALUE));
       union = all;
     }
     return all;
@@ -118,12 +140,25 @@ public final class DeleteSet {
   public DeletedRows visibleAmong(int[] rows, long readTimestamp) {
     var deleted = new RoaringBitmap();
     for (int row : rows) {
-      long csn = deletedAt(row);
-      if (csn != NOT_DELETED && csn <= readTimestamp) {
+      if (isDeleted(row, readTimestamp)) {
         deleted.add(row);
       }
     }
     return new DeletedRows(deleted);
+  }
+
+  /** Whether a row is deleted for a reader. A row is deleted by one commit only. */
+  public boolean isDeleted(int row, long readTimestamp) {
+    for (int i = count - 1; i >= 0; i--) {
+      Delta delta = deltas[i];
+      if (i < mergedCount && delta.newest <= readTimestamp) {
+        return merged.contains(row);
+      }
+      if (delta.rows().contains(row)) {
+        return delta.csn <= readTimestamp;
+      }
+    }
+    return false;
   }
 
   /** Adds what a reader sees of the deltas from {@code first} on. */
@@ -139,6 +174,9 @@ public final class DeleteSet {
   /** The csn that deleted a row, {@link #NOT_DELETED} if none did. */
   public long deletedAt(int row) {
     for (int i = count - 1; i >= 0; i--) {
+      if (i == mergedCount - 1 && !merged.contains(row)) {
+        break;
+      }
       if (deltas[i].rows().contains(row)) {
         return deltas[i].csn;
       }
@@ -148,11 +186,7 @@ public final class DeleteSet {
 
   /** Rows deleted, by any csn. */
   public long cardinality() {
-    long total = 0;
-    for (int i = 0; i < count; i++) {
-      total += deltas[i].rows().getLongCardinality();
-    }
-    return total;
+    return count == 0 ? 0 : deltas[count - 1].total;
   }
 
   /** Calls {@code action} with each bitmap, which must not be modified, and its csn. */

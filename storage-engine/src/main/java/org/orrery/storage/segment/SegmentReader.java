@@ -12,6 +12,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -31,6 +32,7 @@ public final class SegmentReader implements AutoCloseable {
   private final SegmentContents contents;
   private final int[] columnIds;
   private final AtomicLongArray verifiedBlocks;
+  private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
 
   private SegmentReader(SegmentBytes source, SegmentContents contents) {
     this.source = source;
@@ -223,6 +225,34 @@ public final class SegmentReader implements AutoCloseable {
     }
   }
 
+  /**
+   * A block in which few rows are looked up. Others may get the same vector: it is not to be
+   * changed, nor to be handed to operators.
+   *
+   * @param wanted rows whose values have to be there; null for all
+   * @throws OrreryException {@code XX001} when the block is damaged
+   */
+  public Vector lookUp(int column, int block, @Nullable RowSelection wanted, DecoderPool decoders) {
+    long number = (long) column * blockCount() + block;
+    Vector values = decoded.get(number);
+    if (values != null) {
+      return values;
+    }
+    values = Vector.allocate(columns().get(column).kind(), blockRows(block));
+    BlockDecoder decoder = decoders.take();
+    decode(column, block, wanted, values, decoder);
+    boolean isWhole = decoder.columns().isWhole();
+    decoders.giveBack(decoder);
+    if (values instanceof DoubleVector doubles) {
+      // Decimals would become doubles under the hands of another thread.
+      var _ = doubles.values();
+    }
+    if (isWhole) {
+      decoded.offer(decoders.decoded(), number, values);
+    }
+    return values;
+  }
+
   /** The statistics in which a block is entry {@code block % 1024}. */
   public ColumnStatistics pageOf(int column, int block) {
     return statistics(column, block / SegmentFormat.PAGE_BLOCKS_MAX);
@@ -255,6 +285,7 @@ public final class SegmentReader implements AutoCloseable {
 
   /** Has every block read from the file and verified when it is next wanted. Any thread. */
   public void distrust() {
+    decoded.forget();
     source.forgetPages();
     for (int word = 0; word < verifiedBlocks.length(); word++) {
       verifiedBlocks.set(word, 0);
@@ -296,6 +327,7 @@ public final class SegmentReader implements AutoCloseable {
   /** Closes the file; nobody may be reading. Idempotent. */
   @Override
   public void close() {
+    decoded.forget();
     source.close();
   }
 }

@@ -16,6 +16,11 @@ final class FunctionScanOperator implements Operator {
   private final List<FunctionRows> calls = new ArrayList<>();
   private long ordinality;
 
+  /** Batches begin small and grow: {@code unnest} of a row's array gives a few rows each time. */
+  private int rowsMax = 16;
+
+  private boolean isDone;
+
   FunctionScanOperator(PhysicalPlan.FunctionScan scan, OperatorFactory factory) {
     this.scan = scan;
     int firstColumn = 0;
@@ -30,14 +35,19 @@ final class FunctionScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    Vector[] columns = VectorCopy.allocate(scan.types());
+    if (isDone) {
+      return null;
+    }
+    Vector[] columns = VectorCopy.allocate(scan.types(), rowsMax);
     int rowCount = 0;
-    while (rowCount < Batch.ROWS_MAX && copyRow(columns, rowCount)) {
+    while (rowCount < rowsMax && copyRow(columns, rowCount)) {
       if (scan.withOrdinality()) {
         columns[columns.length - 1].set(rowCount, ++ordinality);
       }
       rowCount++;
     }
+    isDone = rowCount < rowsMax;
+    rowsMax = Batch.ROWS_MAX;
     return rowCount == 0 ? null : new Batch(columns, rowCount);
   }
 

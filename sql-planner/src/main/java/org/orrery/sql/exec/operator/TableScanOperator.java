@@ -228,7 +228,8 @@ final class TableScanOperator implements Operator {
     }
     if (scan.withRowIds()) {
       if (chunkIds.capacity() < block.rowCount()) {
-        chunkIds = new LongVector(block.rowCount() == 1 ? 1 : Batch.ROWS_MAX);
+        chunkIds =
+            new LongVector(block.rowCount() <= SMALL_ROWS ? block.rowCount() : Batch.ROWS_MAX);
         Arrays.fill(chunkIds.values(), Objects.requireNonNull(reading).chunkId());
       }
       columns[columnCount] = chunkIds;

@@ -1,0 +1,109 @@
+package org.orrery.storage.chunk;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
+import org.orrery.data.RowSelection;
+import org.orrery.data.Vector;
+import org.orrery.storage.mvcc.DeletedRows;
+
+/**
+ * The few rows of a segment that a lookup has found and the snapshot sees, as one small block.
+ * Operators then work on vectors of as many rows, not of 1,024.
+ */
+final class FoundRowsSource extends BlockSource {
+
+  private final SegmentView segment;
+  private final SealedRows.Reader reader;
+  private final int[] rows;
+
+  private FoundRowsSource(SegmentView segment, SealedRows.Reader reader, int[] rows) {
+    super(rows.length, null, null);
+    this.segment = segment;
+    this.reader = reader;
+    this.rows = rows;
+  }
+
+  /** The rows among at most a block of those found; closes {@code reader}. */
+  static FoundRowsSource of(
+      SegmentView segment,
+      SealedRows.Reader reader,
+      long readTimestamp,
+      @Nullable DeletedRows hidden,
+      WantedRows found) {
+    RowVersions versions = segment.versions();
+    int[] rows = found.toArray();
+    int count = 0;
+    for (int row : rows) {
+      if ((hidden == null || !hidden.rows().contains(row))
+          && (versions == null || versions.csnOf(row) <= readTimestamp)) {
+        rows[count++] = row;
+      }
+    }
+    return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count));
+  }
+
+  @Override
+  boolean isWhole() {
+    return false;
+  }
+
+  @Override
+  int vectorRows() {
+    return rows.length;
+  }
+
+  @Override
+  boolean allCommitted(int from, int to) {
+    return true;
+  }
+
+  @Override
+  void markCommitted(int from, int to, long[] mask) {
+    throw Invariant.broken("rows that are all visible are not marked");
+  }
+
+  @Override
+  boolean hasColumn(int columnId) {
+    return segment.rows().hasColumn(columnId);
+  }
+
+  @Override
+  void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
+    target.clear();
+    int count = wanted == null ? rows.length : wanted.count();
+    var places = new int[count];
+    for (int i = 0; i < count; i++) {
+      places[i] = wanted == null ? i : wanted.positions()[i];
+    }
+    if (count < rows.length) {
+      // What was in their place before may lie outside of the vector's data now.
+      target.setAllNull(rows.length);
+    }
+    var positions = new int[count];
+    for (int from = 0, end = 0; from < count; from = end) {
+      int number = rows[places[from]] / Batch.ROWS_MAX;
+      for (; end < count && rows[places[end]] / Batch.ROWS_MAX == number; end++) {
+        positions[end - from] = rows[places[end]] % Batch.ROWS_MAX;
+      }
+      Vector values = reader.lookUp(columnId, number, new RowSelection(positions, end - from));
+      for (int i = from; i < end; i++) {
+        target.copyFrom(values, positions[i - from], places[i]);
+      }
+    }
+  }
+
+  @Override
+  void rowIds(int block, long[] target) {
+    long first = RowIds.sealed(segment.file().container(), 0);
+    for (int i = 0; i < rows.length; i++) {
+      target[i] = first + rows[i];
+    }
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

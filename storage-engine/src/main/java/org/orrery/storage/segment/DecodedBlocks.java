@@ -1,0 +1,122 @@
+package org.orrery.storage.segment;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Vector;
+
+/**
+ * Blocks in which single rows were looked up, kept decoded: one value costs as much to decode as
+ * its block's 1,024. Scans do not come here. The oldest blocks go first. Any thread; finding a
+ * block takes no lock.
+ */
+final class DecodedBlocks {
+
+  /** Larger blocks, of long strings, would push many others out. */
+  private static final int BLOCK_BYTES_MAX = 256 << 10;
+
+  /**
+   * Once there is no room, one of so many blocks is taken. Lookups all over a large table would
+   * otherwise have the collector copy each block for nothing; a block in demand soon gets its turn.
+   */
+  private static final int TAKEN_EVERY = 16;
+
+  private final long bytesMax;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  @GuardedBy("lock")
+  private final Set<Entry> byAge = new LinkedHashSet<>();
+
+  @GuardedBy("lock")
+  private long bytes;
+
+  @GuardedBy("lock")
+  private int refused;
+
+  DecodedBlocks(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /** Equal to itself alone. */
+  private static final class Entry {
+    final OfFile file;
+    final long number;
+    final Vector values;
+    final long bytes;
+
+    Entry(OfFile file, long number, Vector values) {
+      this.file = file;
+      this.number = number;
+      this.values = values;
+      this.bytes = values.retainedBytes();
+    }
+  }
+
+  /** The blocks of one file, each under a number. */
+  static final class OfFile {
+
+    private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
+    private volatile @Nullable DecodedBlocks all;
+
+    @Nullable Vector get(long number) {
+      Entry entry = entries.get(number);
+      return entry == null ? null : entry.values;
+    }
+
+    /** Keeps a block that nobody will change, if it is worth its room. */
+    void offer(DecodedBlocks to, long number, Vector values) {
+      all = to;
+      to.add(new Entry(this, number, values));
+    }
+
+    void forget() {
+      DecodedBlocks known = all;
+      if (known != null) {
+        known.removeAll(this);
+      }
+    }
+  }
+
+  private void add(Entry entry) {
+    if (entry.bytes > Math.min(BLOCK_BYTES_MAX, bytesMax)) {
+      return;
+    }
+    lock.lock();
+    try {
+      if (bytes + entry.bytes > bytesMax && ++refused < TAKEN_EVERY) {
+        return;
+      }
+      refused = 0;
+      if (entry.file.entries.putIfAbsent(entry.number, entry) != null) {
+        return;
+      }
+      byAge.add(entry);
+      bytes += entry.bytes;
+      for (Iterator<Entry> oldest = byAge.iterator(); bytes > bytesMax; oldest.remove()) {
+        Entry old = oldest.next();
+        old.file.entries.remove(old.number);
+        bytes -= old.bytes;
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void removeAll(OfFile file) {
+    lock.lock();
+    try {
+      for (Entry entry : file.entries.values()) {
+        byAge.remove(entry);
+        bytes -= entry.bytes;
+      }
+      file.entries.clear();
+    } finally {
+      lock.unlock();
+    }
+  }
+}
