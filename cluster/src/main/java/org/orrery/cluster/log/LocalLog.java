@@ -174,6 +174,7 @@ public final class LocalLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Long> append(GroupId id, ByteBuffer entry, Durability durability) {
+    Invariant.check(durability != Durability.COMMIT, "nobody would sync a commit");
     Proposal proposal = accept(id, entry, durability);
     if (proposal.isStep() && writer.writeNow(proposal)) {
       proposal.group().applyNow(proposal);

@@ -1,5 +1,6 @@
 package org.orrery.cluster.log;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Queue;
@@ -86,7 +87,7 @@ final class LogGroup {
     if (!proposal.isAsync()) {
       lastSyncLsn = endLsn;
     }
-    proposal.place(lastIndex, lastSyncLsn);
+    proposal.place(lastIndex, lastSyncLsn, endLsn);
     written.add(proposal);
   }
 
@@ -161,10 +162,25 @@ final class LogGroup {
     }
   }
 
-  private void giveUp(IOException cause) {
+  /**
+   * Waits until the log is durable up to a place that is written.
+   *
+   * @throws OrreryException {@code 58030} when the log fails first
+   */
+  void awaitDurable(long lsn) {
+    try {
+      sync.await(lsn);
+    } catch (IOException e) {
+      throw giveUp(e);
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private OrreryException giveUp(IOException cause) {
     OrreryException error = LogWriter.failed(cause);
     broken = error;
     failure.accept(error);
+    return error;
   }
 
   private void apply(Proposal proposal) {

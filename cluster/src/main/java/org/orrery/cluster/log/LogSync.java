@@ -95,15 +95,17 @@ final class LogSync {
 
   private void sync(StoredFile file) throws IOException {
     long target = writtenLsn;
-    @Nullable IOException error = new IOException("the sync of the log was given up");
+    boolean isDone = false;
+    @Nullable IOException error = null;
     try {
       file.sync();
-      error = null;
+      isDone = true;
     } catch (IOException e) {
       error = e;
       throw e;
     } finally {
-      end(target, error);
+      boolean isGivenUp = !isDone && error == null;
+      end(target, isGivenUp ? new IOException("the sync of the log was given up") : error);
     }
   }
 

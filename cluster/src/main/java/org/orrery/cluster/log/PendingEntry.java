@@ -10,4 +10,12 @@ public interface PendingEntry {
 
   /** Makes the entry durable and applies it, as far as no other thread does. */
   void help();
+
+  /**
+   * Helps, and waits until the entry is applied and as durable as it was proposed to be.
+   *
+   * @throws org.orrery.base.error.OrreryException what the future of {@link ReplicatedLog#append}
+   *     fails with
+   */
+  void await();
 }

@@ -15,7 +15,10 @@ final class Proposal implements PendingEntry {
   private final long credit;
   private final CompletableFuture<Long> future = new CompletableFuture<>();
 
-  private boolean isLeft;
+  private volatile boolean isLeft;
+
+  /** Set when written: where the entry's record ends. */
+  private volatile long endLsn;
 
   /** Set when written; 0 before. */
   private volatile long index;
@@ -50,7 +53,7 @@ final class Proposal implements PendingEntry {
 
   /** Whether it has its place in the log's order without being durable. */
   boolean isAsync() {
-    return durability != Durability.SYNC;
+    return durability == Durability.COMMIT ? !isLeft : durability != Durability.SYNC;
   }
 
   /** Whether the thread that proposes it may write and apply it. */
@@ -67,7 +70,8 @@ final class Proposal implements PendingEntry {
   }
 
   /** The entry has its place in the log. */
-  void place(long newIndex, long newDurableLsn) {
+  void place(long newIndex, long newDurableLsn, long newEndLsn) {
+    endLsn = newEndLsn;
     durableLsn = newDurableLsn;
     index = newIndex;
   }
@@ -91,6 +95,15 @@ final class Proposal implements PendingEntry {
   public void help() {
     if (!isLeft) {
       group.applyThrough(this);
+    }
+  }
+
+  @Override
+  public void await() {
+    help();
+    Proposals.await(future);
+    if (durability == Durability.COMMIT) {
+      group.awaitDurable(endLsn);
     }
   }
 }

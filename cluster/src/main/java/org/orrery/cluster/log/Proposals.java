@@ -3,6 +3,7 @@ package org.orrery.cluster.log;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 
@@ -17,11 +18,14 @@ public final class Proposals {
    */
   @CanIgnoreReturnValue
   public static <T> T await(CompletableFuture<T> future) {
-    try {
-      return future.join();
-    } catch (CompletionException e) {
-      throw error(e);
+    if (!future.isDone()) {
+      // A failure that join() reports itself costs a stack trace, and conflicts are failures.
+      var _ = future.handle((_, _) -> true).join();
     }
+    if (future.state() == Future.State.FAILED) {
+      throw error(future.exceptionNow());
+    }
+    return future.join();
   }
 
   /** The error that a future failed with. */

@@ -8,22 +8,28 @@ import org.orrery.storage.api.TableSchema;
 /** Errors of owners and transactions. */
 public final class OwnerErrors {
 
+  private static final String CONCURRENT_UPDATE =
+      "could not serialize access due to concurrent update";
+
   private OwnerErrors() {}
 
   /** Another transaction holds or has changed what this one wants to change. */
   public static OrreryException concurrentUpdate() {
-    return OrreryException.of(
-        SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
+    return OrreryException.of(SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE);
   }
 
   /** Another transaction has committed a change of what this one wants to change. */
   public static OrreryException changed() {
-    return concurrentUpdate().causedBy(new ConcurrentChange());
+    return OrreryException.expected(
+        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange());
   }
 
   /** Another open transaction holds a row. */
   static OrreryException held(long transactionId, long chunkId, long rowId) {
-    return concurrentUpdate().causedBy(new HeldByOther(transactionId, chunkId, rowId));
+    return OrreryException.expected(
+        SqlState.SERIALIZATION_FAILURE,
+        CONCURRENT_UPDATE,
+        new HeldByOther(transactionId, chunkId, rowId));
   }
 
   /** Another open transaction holds a key. */

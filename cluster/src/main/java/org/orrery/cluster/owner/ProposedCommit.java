@@ -3,7 +3,6 @@ package org.orrery.cluster.owner;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.PendingEntry;
-import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.tso.TimestampOracle;
 
 /** Rows and their commit on their way through the log. Who has proposed them finishes them. */
@@ -21,9 +20,8 @@ public final class ProposedCommit {
 
   /** Makes the rows durable, applies them and ends the commit, unless the log fails. */
   public TimestampOracle.Commit finish() {
-    entry.help();
     try {
-      Proposals.await(entry.applied());
+      entry.await();
     } catch (OrreryException e) {
       if (e.state() == SqlState.DISK_FULL) {
         // Nothing was logged. After other errors nobody knows: the node has failed.

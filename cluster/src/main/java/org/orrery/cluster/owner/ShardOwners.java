@@ -392,11 +392,9 @@ public final class ShardOwners implements AutoCloseable {
     return log.append(shard.group(), entry.build(), Durability.STEP);
   }
 
-  /** Proposes a decision, which the caller's thread makes as durable as it says and applies. */
-  public CompletableFuture<Long> decide(EntryBuilder entry, Durability durability) {
-    PendingEntry pending = log.begin(shard.group(), entry.build(), durability);
-    pending.help();
-    return pending.applied();
+  /** Proposes a decision, for which the caller is to wait at once. */
+  public PendingEntry decide(EntryBuilder entry, Durability durability) {
+    return log.begin(shard.group(), entry.build(), durability);
   }
 
   /** Makes chunks that have only a place, and gives the others at least this schema. */

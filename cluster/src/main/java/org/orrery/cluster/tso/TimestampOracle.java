@@ -159,6 +159,18 @@ public final class TimestampOracle {
     }
   }
 
+  /** Completes when all commits that have begun by now are visible; fails as they do. */
+  public CompletableFuture<Void> pendingVisible() {
+    lock.lock();
+    try {
+      return pending.isEmpty()
+          ? CompletableFuture.completedFuture(null)
+          : pending.getLast().visible;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** The greatest timestamp at which a snapshot may read now. */
   public long visibleTimestamp() {
     lock.lock();

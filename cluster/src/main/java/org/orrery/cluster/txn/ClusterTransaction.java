@@ -65,6 +65,7 @@ public final class ClusterTransaction implements Transaction {
   private final CommitProtocol protocol;
   private final WriteBuffers buffers;
   private final HolderWaits waits;
+  private final UnseenCommits unseen;
   private final StagingWindow window;
   private final CatalogEdits edits = new CatalogEdits();
   private final OwnChunks ownChunks;
@@ -100,7 +101,8 @@ public final class ClusterTransaction implements Transaction {
     this.locks = locks;
     SerialTransaction notes = context.conflicts().begin(isolation);
     this.serial = notes;
-    this.waits = new HolderWaits(locks, notes == null ? error -> error : notes::explain);
+    this.unseen = new UnseenCommits(context);
+    this.waits = new HolderWaits(locks, unseen, notes == null ? error -> error : notes::explain);
     this.window = new StagingWindow(WriteBuffers.WINDOW_BYTES, context.writeMemory(), waits);
     this.buffers = new WriteBuffers(context, this::stage);
     this.ownChunks = new OwnChunks(context, this::change);
@@ -122,6 +124,7 @@ public final class ClusterTransaction implements Transaction {
     requireOpen();
     buffers.stage();
     window.awaitAll();
+    unseen.beforeSnapshot();
     return watched(snapshots.next());
   }
 
@@ -218,6 +221,7 @@ public final class ClusterTransaction implements Transaction {
     context.awaitMemory();
     long bytes = WriteBuffers.decodedBytes(writes);
     window.reserve(bytes);
+    writes.forEach(unseen::staging);
     participants.add(shard);
     long transaction = id();
     int stagedSub = sub;
@@ -268,6 +272,7 @@ public final class ClusterTransaction implements Transaction {
       buffer.close();
     }
     participants.add(place.shard());
+    writes.forEach(unseen::staging);
     if (lock != null) {
       lockedShards.add(place.shard());
     }
@@ -283,6 +288,7 @@ public final class ClusterTransaction implements Transaction {
       System.arraycopy(answer.conflicts(), 0, names, done, answer.conflicts().length);
       done += answer.conflicts().length;
     }
+    unseen.conflicted(names);
     if (isolation.isRepeatable()) {
       requireVisible(place, names);
     }
@@ -400,7 +406,11 @@ public final class ClusterTransaction implements Transaction {
     try {
       return Proposals.await(owners.lock(schema, place, request));
     } catch (OrreryException e) {
-      throw e.getCause() instanceof HeldByOther ? OwnerErrors.rowNotAvailable(schema) : e;
+      if (e.getCause() instanceof HeldByOther) {
+        throw OwnerErrors.rowNotAvailable(schema);
+      }
+      unseen.await();
+      throw e;
     }
   }
 
@@ -432,6 +442,7 @@ public final class ClusterTransaction implements Transaction {
     long[] names = waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, sub));
     Chunk chunk = chunk(place.info().chunkId());
     var oldest = new Snapshot(snapshots.oldest(), transaction);
+    unseen.lookedUp(chunk, names, transaction);
     for (int i = 0; i < names.length; i++) {
       isThere[wanted.get(i)] =
           names[i] != ShardOwners.NO_ROW
@@ -561,7 +572,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void commit(boolean isDurable) {
     requireOpen();
-    Durability durability = isDurable ? Durability.SYNC : Durability.ASYNC;
+    Durability durability = isDurable ? Durability.COMMIT : Durability.ASYNC;
     long timestamp;
     try {
       int shard = buffers.singleShard();

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Durability;
+import org.orrery.cluster.log.PendingEntry;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.meta.MetaEntry;
 import org.orrery.cluster.meta.MetaResult;
@@ -57,9 +58,9 @@ final class CommitProtocol {
   }
 
   /** Waits for a decision; an error that leaves its fate open becomes {@code 08007}. */
-  private static void awaitDecision(CompletableFuture<Long> decision) {
+  private static void awaitDecision(PendingEntry decision) {
     try {
-      Proposals.await(decision);
+      decision.await();
     } catch (OrreryException e) {
       throw OwnerErrors.ofDecision(e);
     }

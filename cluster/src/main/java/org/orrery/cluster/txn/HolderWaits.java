@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.HeldByOther;
 import org.orrery.storage.api.LockMode;
@@ -19,6 +20,7 @@ import org.orrery.storage.api.SessionLocks.Scope;
 final class HolderWaits {
 
   private final SessionLocks locks;
+  private final UnseenCommits unseen;
   private final UnaryOperator<OrreryException> explain;
 
   /**
@@ -26,8 +28,9 @@ final class HolderWaits {
    *
    * @param explain what to throw for an error of the owners
    */
-  HolderWaits(SessionLocks locks, UnaryOperator<OrreryException> explain) {
+  HolderWaits(SessionLocks locks, UnseenCommits unseen, UnaryOperator<OrreryException> explain) {
     this.locks = locks;
+    this.unseen = unseen;
     this.explain = explain;
   }
 
@@ -46,6 +49,10 @@ final class HolderWaits {
           return Proposals.await(answer);
         } catch (OrreryException e) {
           if (!(e.getCause() instanceof HeldByOther held)) {
+            if (e.state() == SqlState.SERIALIZATION_FAILURE
+                || e.state() == SqlState.UNIQUE_VIOLATION) {
+              unseen.await();
+            }
             throw explain.apply(e);
           }
           queued = queue(queued, held);

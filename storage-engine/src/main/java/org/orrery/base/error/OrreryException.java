@@ -60,12 +60,30 @@ public final class OrreryException extends RuntimeException {
     this.position = position;
   }
 
+  private OrreryException(SqlState state, String message, Throwable cause) {
+    super(message, cause, true, false);
+    this.inner = null;
+    this.state = state;
+    this.code = null;
+    this.detail = null;
+    this.hint = null;
+    this.context = null;
+    this.subject = null;
+    this.routine = null;
+    this.position = NO_POSITION;
+  }
+
   /** An error with a message formatted as by {@link String#format} in the root locale. */
   @FormatMethod
   public static OrreryException of(SqlState state, @FormatString String format, Object... args) {
     String message = args.length == 0 ? format : String.format(Locale.ROOT, format, args);
     return new OrreryException(
         state, null, message, null, null, null, null, null, NO_POSITION, null, null);
+  }
+
+  /** An error without a stack trace, for what happens all the time and is mostly caught. */
+  public static OrreryException expected(SqlState state, String message, Throwable cause) {
+    return new OrreryException(state, message, cause);
   }
 
   /** {@code 0A000} for a feature that Orrery knows and does not have (yet). */

@@ -1,8 +1,8 @@
 package org.orrery.storage.chunk;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -171,7 +171,8 @@ final class ChunkScan {
 
   /** Scans what is left of a transaction's rows in memory, all columns of {@code schema}. */
   static ScanCursor staged(StagedRows staged, TableSchema schema) {
-    int[] columns = IntStream.range(0, schema.columns().size()).toArray();
+    int[] columns = new int[schema.columns().size()];
+    Arrays.setAll(columns, column -> column);
     var snapshot = new Snapshot(Long.MIN_VALUE, staged.transactionId());
     var sources = new ArrayList<BlockSource>();
     addParts(staged, null, sources);

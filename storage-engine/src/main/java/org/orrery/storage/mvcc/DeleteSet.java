@@ -195,4 +195,9 @@ public final class DeleteSet {
       action.accept(deltas[i].rows(), deltas[i].csn);
     }
   }
+
+  /** Whether a commit after a timestamp has deleted a row. */
+  public boolean hasAfter(long readTimestamp) {
+    return count > 0 && deltas[count - 1].newest > readTimestamp;
+  }
 }

@@ -139,7 +139,7 @@ public final class ExpressionCompiler {
   private Evaluator call(Expr.Call call) {
     return new CallEvaluator(
         context,
-        kernel(call.function(), call.arguments().stream().map(Expr::type).toList(), call.type()),
+        kernel(call.function(), Exprs.types(call.arguments()), call.type()),
         call.function().isStrict(),
         arguments(call),
         call.type());

@@ -5,12 +5,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
 /** Walks over expressions. */
 public final class Exprs {
 
   private Exprs() {}
+
+  /** The types of expressions. Asked each time a plan starts, so without a stream. */
+  public static List<SqlType> types(List<? extends Expr> expressions) {
+    var types = new SqlType[expressions.size()];
+    for (int i = 0; i < types.length; i++) {
+      types[i] = expressions.get(i).type();
+    }
+    return List.of(types);
+  }
 
   /** Whether an expression calls a function of users that may write. */
   public static boolean mayWrite(Expr expression) {

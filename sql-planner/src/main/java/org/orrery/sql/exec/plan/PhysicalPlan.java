@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.expr.Expr;
+import org.orrery.sql.exec.expr.Exprs;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.RowWait;
 import org.orrery.storage.api.TableSchema;
@@ -199,7 +200,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     @Override
     public List<SqlType> types() {
-      return expressions.stream().map(Expr::type).toList();
+      return Exprs.types(expressions);
     }
   }
 
@@ -567,9 +568,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     @Override
     public List<SqlType> types() {
-      return returning == null
-          ? List.of(BuiltinTypes.INT8)
-          : returning.stream().map(Expr::type).toList();
+      return returning == null ? List.of(BuiltinTypes.INT8) : Exprs.types(returning);
     }
 
     /** What is written. */

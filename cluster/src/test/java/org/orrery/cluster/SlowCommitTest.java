@@ -1,0 +1,155 @@
+package org.orrery.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.cluster.TestTables.KEYED;
+import static org.orrery.cluster.TestTables.batch;
+import static org.orrery.cluster.TestTables.delete;
+import static org.orrery.cluster.TestTables.insert;
+import static org.orrery.cluster.TestTables.row;
+import static org.orrery.cluster.TestTables.rows;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.base.seam.StoredFile;
+import org.orrery.base.seam.sim.SimClock;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.base.seam.sim.SimScheduler;
+import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.Transaction;
+
+/** What other transactions can do, and see, while a commit waits for the disk. */
+class SlowCommitTest {
+
+  private static final long SYNC_NANOS = 10_000_000;
+
+  private final SimClock clock = new SimClock();
+  private final AtomicBoolean isSlow = new AtomicBoolean();
+  private final AtomicBoolean isSyncing = new AtomicBoolean();
+
+  private interface Other {
+    void run(TableAccess tables, Transaction transaction);
+  }
+
+  @Test
+  void othersWriteOnAndDoNotSeeIt() {
+    during(
+        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+        (tables, other) -> {
+          other.append(KEYED, batch(row(3, "t", 3)));
+
+          assertThat(rows(tables, KEYED, other.snapshot()))
+              .containsExactlyInAnyOrder(row(1, "t", 1), row(3, "t", 3));
+          assertThat(isSyncing).isTrue();
+        });
+  }
+
+  @Test
+  void aKeyThatIsReportedAsTakenIsDurableAndVisible() {
+    during(
+        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+        (tables, other) -> {
+          other.append(KEYED, batch(row(2, "t", 5)));
+
+          assertThatThrownBy(other::flush).hasMessageContaining("duplicate key");
+          assertThat(rows(tables, KEYED)).contains(row(2, "t", 2));
+        });
+  }
+
+  @Test
+  void theRowInTheWayOfAnUpsertIsVisible() {
+    during(
+        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+        (tables, other) -> {
+          var conflicts = other.insert(KEYED, batch(row(2, "t", 5)), KEYED.uniqueKeys(), null);
+
+          assertThat(conflicts.count()).isEqualTo(1);
+          assertThat(rows(tables, KEYED, other.snapshot())).contains(row(2, "t", 2));
+        });
+  }
+
+  @Test
+  void aKeyThatItFreesIsNotSeenTwice() {
+    during(
+        (tables, slow) -> assertThat(delete(tables, KEYED, slow, 1)).isEqualTo(1),
+        (tables, other) -> {
+          other.append(KEYED, batch(row(1, "t", 5)));
+
+          assertThat(rows(tables, KEYED, other.snapshot())).containsExactly(row(1, "t", 5));
+        });
+  }
+
+  @Test
+  void aStatementThatMeetsItsChangeSeesItWhenItRunsAgain() {
+    during(
+        (tables, slow) -> assertThat(delete(tables, KEYED, slow, 1)).isEqualTo(1),
+        (tables, other) -> {
+          assertThatThrownBy(() -> delete(tables, KEYED, other, 1))
+              .hasMessageContaining("concurrent update");
+
+          assertThat(rows(tables, KEYED, other.snapshot())).isEmpty();
+        });
+  }
+
+  /** Runs {@code other} in the middle of the sync of what {@code slow} has written. */
+  private void during(Other slow, Other other) {
+    var scheduler = new SimScheduler(new SimRng(1), clock);
+    var isDone = new AtomicBoolean();
+    scheduler.spawn(
+        "test",
+        () -> {
+          FileStore disk = slowed(FileStore.class, new SimFileStore());
+          try (LocalNode node =
+              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+            TableAccess tables = node.tables();
+            insert(tables, KEYED, batch(row(1, "t", 1)));
+            isSlow.set(true);
+            Scheduler.Task committing =
+                scheduler.spawn("slow", () -> transact(tables, slow, Transaction::commit));
+            clock.sleepUntil(clock.nanos() + SYNC_NANOS / 2);
+            assertThat(isSyncing).isTrue();
+            transact(tables, other, Transaction::rollback);
+            committing.join();
+            isDone.set(true);
+          } catch (InterruptedException e) {
+            throw new AssertionError(e);
+          }
+        });
+    scheduler.run();
+    assertThat(isDone).isTrue();
+  }
+
+  private static void transact(TableAccess tables, Other work, Consumer<Transaction> end) {
+    try (Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED)) {
+      work.run(tables, transaction);
+      end.accept(transaction);
+    }
+  }
+
+  /** A store or a file whose syncs take time. */
+  private <T> T slowed(Class<T> type, T real) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) -> {
+              if (method.getName().equals("sync") && isSlow.get()) {
+                isSyncing.set(true);
+                clock.sleepUntil(clock.nanos() + SYNC_NANOS);
+                isSyncing.set(false);
+              }
+              try {
+                Object result = method.invoke(real, arguments);
+                return result instanceof StoredFile file ? slowed(StoredFile.class, file) : result;
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            }));
+  }
+}

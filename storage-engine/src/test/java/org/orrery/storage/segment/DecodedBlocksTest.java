@@ -1,0 +1,54 @@
+package org.orrery.storage.segment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.orrery.data.LongVector;
+
+class DecodedBlocksTest {
+
+  private static final int BLOCK_BYTES = 8 * 1024;
+
+  private final DecodedBlocks all = new DecodedBlocks(4 * BLOCK_BYTES);
+  private final DecodedBlocks.OfFile file = new DecodedBlocks.OfFile();
+
+  private void offer(DecodedBlocks.OfFile to, long from, long end) {
+    LongStream.range(from, end).forEach(number -> to.offer(all, number, new LongVector(1024)));
+  }
+
+  private static long kept(DecodedBlocks.OfFile of) {
+    return LongStream.range(0, 1000).filter(number -> of.get(number) != null).count();
+  }
+
+  @Test
+  void noMoreIsKeptThanThereIsRoomFor() {
+    offer(file, 0, 1000);
+
+    assertThat(kept(file)).isEqualTo(4);
+    assertThat(file.get(0)).isNull();
+  }
+
+  @Test
+  void aBlockInDemandGetsInWhenThereIsNoRoom() {
+    offer(file, 0, 4);
+
+    for (int i = 0; i < 16; i++) {
+      offer(file, 9, 10);
+    }
+
+    assertThat(file.get(9)).isNotNull();
+  }
+
+  @Test
+  void aFileThatIsForgottenLeavesItsRoomToOthers() {
+    var other = new DecodedBlocks.OfFile();
+    offer(file, 0, 4);
+
+    file.forget();
+    offer(other, 0, 4);
+
+    assertThat(kept(file)).isZero();
+    assertThat(kept(other)).isEqualTo(4);
+  }
+}
