@@ -50,6 +50,13 @@ public final class ValueConversions {
     if ((value == null && !isDomain) || isSame(source, target, typmod)) {
       return value;
     }
+    boolean isInteger = source == BuiltinTypes.INT4 || source == BuiltinTypes.INT8;
+    if (isInteger
+        && value instanceof Long number
+        && (target == BuiltinTypes.INT8
+            || (target == BuiltinTypes.INT4 && number == number.intValue()))) {
+      return value;
+    }
     if (source == BuiltinTypes.RECORD && !target.attributes().isEmpty()) {
       return composite((byte[]) value, target);
     }

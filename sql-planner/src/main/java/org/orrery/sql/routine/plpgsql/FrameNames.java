@@ -185,6 +185,14 @@ final class FrameNames implements Variables {
     return now.value(source.variable(), source.field());
   }
 
+  /** What reads a parameter of an integer or boolean type. */
+  IntegerExpression integer(int parameter) {
+    int variable = sources.get(parameter).variable();
+    int field = sources.get(parameter).field();
+    return now ->
+        now.value(variable, field) instanceof Long value ? value : IntegerExpression.UNKNOWN;
+  }
+
   /** The array that is a parameter's value; null for NULL. */
   @Nullable ExpandedArray array(Frame now, int parameter) {
     Source source = sources.get(parameter);

@@ -109,6 +109,11 @@ final class Queries {
     SqlFragment.Planned planned = null;
     try {
       planned = fragment.plan(frame);
+      IntegerExpression integer = planned.integer();
+      long number = integer == null ? IntegerExpression.UNKNOWN : integer.evaluate(frame);
+      if (number != IntegerExpression.UNKNOWN) {
+        return new Value(number, planned.type());
+      }
       Expr expression = planned.expression();
       if (expression != null) {
         if (assigned != null

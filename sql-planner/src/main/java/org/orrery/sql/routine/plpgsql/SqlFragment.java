@@ -107,6 +107,7 @@ final class SqlFragment {
    * @param expression what the plan computes when it reads nothing; null for real queries
    * @param isPure whether the expression runs no statements and calls nothing volatile
    * @param isSimple whether PostgreSQL would compute it without its executor of queries
+   * @param integer the expression where it has only integers; else null
    */
   record Planned(
       PlannedStatement plan,
@@ -115,7 +116,8 @@ final class SqlFragment {
       Object basis,
       @Nullable Expr expression,
       boolean isPure,
-      boolean isSimple) {
+      boolean isSimple,
+      @Nullable IntegerExpression integer) {
 
     boolean isCurrent(Frame frame) {
       SessionAccess session = frame.session();
@@ -294,7 +296,14 @@ final class SqlFragment {
       isPure[0] &= isSimple[0];
     }
     return new Planned(
-        plan, names, session.catalog(), session.planBasis(), expression, isPure[0], isSimple[0]);
+        plan,
+        names,
+        session.catalog(),
+        session.planBasis(),
+        expression,
+        isPure[0],
+        isSimple[0],
+        expression != null && isPure[0] ? IntegerExpression.of(expression, names) : null);
   }
 
   /** The fragment, an expression, as the catalog keeps it. */
