@@ -283,7 +283,19 @@ final class LocalTables implements TableAccess {
 
   @Override
   public void buildIndexes(TableSchema schema) {
-    chunksOf(schema.storageId()).forEach(chunk -> chunk.buildIndexes(schema));
+    List<Chunk> sealing = new ArrayList<>();
+    for (Chunk chunk : chunksOf(schema.storageId())) {
+      boolean wasSealing = SegmentIndexes.isSealing(chunk);
+      chunk.buildIndexes(schema);
+      if (wasSealing || SegmentIndexes.isSealing(chunk)) {
+        sealing.add(chunk);
+      }
+    }
+    if (!sealing.isEmpty()) {
+      // A segment that is being written, as after a load, was begun without the index.
+      boolean _ = maintenance.exclusively(() -> true);
+      sealing.forEach(chunk -> chunk.buildIndexes(schema));
+    }
   }
 
   @Override

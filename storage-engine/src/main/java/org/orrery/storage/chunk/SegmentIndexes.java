@@ -235,6 +235,11 @@ public final class SegmentIndexes {
     }
   }
 
+  /** Whether a chunk has rows on their way to a segment, whose indexes are decided already. */
+  public static boolean isSealing(Chunk chunk) {
+    return chunk.version().hot().length > 1;
+  }
+
   /** See {@link org.orrery.storage.api.TableAccess#indexBytes}. */
   public static long bytes(Chunk chunk, List<Integer> columnIds) {
     long bytes = 0;
