@@ -54,7 +54,7 @@ final class ChunkScan {
         }
         sources.add(sealed(segment, reader, request, lookup, ownDeletes));
       }
-      addHot(version, readTimestamp, lookup, ownDeletes, sources);
+      addHot(version, request, lookup, ownDeletes, sources);
       if (own != null && !addOwn(version, own, request, lookup, sources)) {
         sources.forEach(BlockSource::close);
         return null;
@@ -74,7 +74,7 @@ final class ChunkScan {
           vectorRows,
           version.translations(),
           stripes,
-          () -> isShared ? open(version, request, null, stripes) : null);
+          () -> isShared ? open(version, request.whole(), null, stripes) : null);
     } catch (RuntimeException e) {
       sources.forEach(BlockSource::close);
       throw e;
@@ -110,14 +110,18 @@ final class ChunkScan {
 
   private static void addHot(
       ChunkVersion version,
-      long readTimestamp,
+      ScanRequest request,
       @Nullable RowLookup lookup,
       StagedDeletes ownDeletes,
       List<BlockSource> sources) {
+    long readTimestamp = request.snapshot().readTimestamp();
     for (HotView table : version.hot()) {
       if (table.rowCount() > 0) {
         long first = RowIds.hot(table.firstArrival());
-        WantedRows found = lookup == null ? null : lookup.in(table, readTimestamp);
+        WantedRows found = HotFirstRows.find(table, request, ownDeletes);
+        if (found == null && lookup != null) {
+          found = lookup.in(table, readTimestamp);
+        }
         DeletedRows hidden =
             hidden(table.deletes(), readTimestamp, found, ownDeletes, first, table.rowCount());
         sources.add(

@@ -77,7 +77,7 @@ final class FirstRowsSource extends BlockSource {
   }
 
   /** Where the rows begin that are too good to be wanted; null when none are. */
-  private static @Nullable Long edge(ScanRequest request, ScanRequest.FirstOf wanted) {
+  static @Nullable Long edge(ScanRequest request, ScanRequest.FirstOf wanted) {
     for (ScanRequest.ColumnRange range : request.ranges()) {
       if (range.column() == wanted.column()) {
         return (Long) (wanted.isDescending() ? range.high() : range.low());
@@ -125,7 +125,7 @@ final class FirstRowsSource extends BlockSource {
   }
 
   /** The same by numbers of columns, which stay when others are dropped. */
-  private static ScanRequest.FirstOf byId(TableSchema schema, ScanRequest.FirstOf wanted) {
+  static ScanRequest.FirstOf byId(TableSchema schema, ScanRequest.FirstOf wanted) {
     return new ScanRequest.FirstOf(
         wanted.keys().stream().map(position -> schema.columns().get(position).columnId()).toList(),
         schema.columns().get(wanted.column()).columnId(),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.orrery.data.term.TermKind;
+import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.hot.HotRows;
 
@@ -16,6 +17,7 @@ public final class HotIndexes {
   private final HotRows rows;
   private final Map<List<Integer>, HotIndex> byColumns = new ConcurrentHashMap<>();
   private final Map<List<Integer>, HotTerms> byTerms = new ConcurrentHashMap<>();
+  private final Map<FirstOf, HotFirstRows> firstRows = new ConcurrentHashMap<>();
 
   private HotIndexes(HotRows rows) {
     this.rows = rows;
@@ -36,6 +38,11 @@ public final class HotIndexes {
     return byTerms.computeIfAbsent(index, terms -> new HotTerms(rows, terms));
   }
 
+  /** The first rows of each key, by numbers of columns of the current schema. */
+  HotFirstRows firstRows(FirstOf byId) {
+    return firstRows.computeIfAbsent(byId, wanted -> new HotFirstRows(rows, wanted));
+  }
+
   /** Looks through the rows for indexes by terms, so that the first search does not have to. */
   static void build(HotView[] tables, TableSchema schema) {
     for (HotView table : tables) {
@@ -49,7 +56,7 @@ public final class HotIndexes {
 
   /** Bytes of heap held. */
   long bytes() {
-    if (byColumns.isEmpty() && byTerms.isEmpty()) {
+    if (byColumns.isEmpty() && byTerms.isEmpty() && firstRows.isEmpty()) {
       return 0;
     }
     long bytes = 0;
@@ -58,6 +65,9 @@ public final class HotIndexes {
     }
     for (HotTerms index : byTerms.values()) {
       bytes += index.bytes();
+    }
+    for (HotFirstRows first : firstRows.values()) {
+      bytes += first.bytes();
     }
     return bytes;
   }

@@ -125,6 +125,15 @@ public final class VersionRuns {
     return false;
   }
 
+  /** The first row of {@code [from, to)} that was committed after a timestamp; else {@code to}. */
+  public int visibleEnd(long readTimestamp, int from, int to) {
+    int row = from;
+    for (int run = runOf(from); row < to && csns[run] <= readTimestamp; run++) {
+      row = Math.min(to, ends[run]);
+    }
+    return row;
+  }
+
   /** Sets bits {@code [from, to)}. */
   public static void setRange(long[] mask, int from, int to) {
     if (from >= to) {

@@ -14,7 +14,7 @@ public final class DecoderPool {
   private static final int DECODERS_MAX = 8;
 
   /** The share of the heap for a shard's decoded blocks. */
-  private static final int HEAP_DIVISOR = 32;
+  private static final int HEAP_DIVISOR = 48;
 
   private static final long DECODED_BYTES_MAX = 128L << 20;
 
