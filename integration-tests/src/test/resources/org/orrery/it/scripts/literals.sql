@@ -51,3 +51,25 @@ SELECT small, whole, exact, name, short, is_new FROM items WHERE big > 0 ORDER B
 DELETE FROM items WHERE big = 4;
 DELETE FROM items WHERE big = 6;
 SELECT count(*) FROM items;
+-- Strings with types, and arithmetic in a row that is inserted.
+CREATE TABLE stamped (at timestamptz, day date, span interval, n numeric, words text);
+INSERT INTO stamped VALUES ('2026-01-01 10:00+02'::timestamptz, date '2026-01-02', interval '1' day, '1.50'::numeric, date '2026-1-3');
+INSERT INTO stamped VALUES ('2026-01-02 10:00+02'::timestamptz, date '2026-01-03', interval '2' day, '2.5'::numeric, date '2026-1-4');
+INSERT INTO stamped VALUES ('2026-01-02 25:00+02'::timestamptz, date '2026-01-03', interval '2' day, '2.5'::numeric, date '2026-1-4');
+INSERT INTO stamped VALUES (timestamptz '2026-02-01Z' + 3 * interval '1 minute', date '2026-02-01' + 1, interval '1 hour' / 4, 7 / 2, 1 + 1);
+INSERT INTO stamped VALUES (timestamptz '2026-02-01Z' + 4 * interval '2 minute', date '2026-02-01' + 2, interval '1 hour' / 5, 9 / 2, 1 + 2);
+INSERT INTO stamped (n) VALUES (7 / 2);
+INSERT INTO stamped (n) VALUES (7 / 2.0);
+INSERT INTO stamped (n) VALUES (7 / '3');
+INSERT INTO stamped (n) VALUES (7 / 0);
+INSERT INTO stamped (n) VALUES (2147483647 + 1);
+INSERT INTO stamped (n) VALUES (2147483648 + 1);
+INSERT INTO stamped (n) VALUES (-2 * 3 - -4);
+INSERT INTO stamped (n) VALUES ('2026-01-01'::date);
+INSERT INTO stamped (words) VALUES ('a' || 1);
+INSERT INTO stamped (words) VALUES ('{"a": [5, 6]}'::jsonb -> 'a' ->> 1);
+UPDATE stamped SET day = timestamp '2026-03-04 23:00', at = at + interval '1 day' WHERE day = '2026-01-02'::date;
+SELECT n FROM stamped WHERE at > date '2026-01-15' ORDER BY n;
+SELECT n FROM stamped WHERE day BETWEEN timestamp '2026-01-03 00:01' AND CAST('2026-02-02' AS date) ORDER BY n;
+SELECT n FROM stamped WHERE words = date '2026-01-03';
+SELECT * FROM stamped ORDER BY at, n, words;

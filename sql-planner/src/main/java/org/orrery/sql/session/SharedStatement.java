@@ -16,13 +16,15 @@ import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.ast.UpdateStatement;
 
 /**
  * A statement with parameters in the place of its literals, so that statements that differ in
  * nothing else share a plan. Only literals are taken out that are compared with a column, or
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
- * depends on the value.
+ * depends on the value. Strings with a type before or behind them count too, and so does arithmetic
+ * of such strings and integers in a row that is inserted.
  */
 final class SharedStatement {
 
@@ -38,6 +40,10 @@ final class SharedStatement {
           BuiltinTypes.INT8,
           BuiltinTypes.FLOAT8,
           BuiltinTypes.NUMERIC);
+
+  /** Types whose strings mean the same in a cast and as a parameter of the type. */
+  private static final Set<String> CAST_TYPES =
+      Set.of("timestamptz", "timestamp", "date", "interval", "uuid", "jsonb", "float8", "numeric");
 
   /** A literal's value as text. */
   private record Literal(String text, boolean isNumber) {}
@@ -182,7 +188,7 @@ final class SharedStatement {
         || !source.isBare()) {
       return source;
     }
-    List<Expression> row = values.rows().getFirst().stream().map(this::value).toList();
+    List<Expression> row = values.rows().getFirst().stream().map(this::insertedValue).toList();
     return withBody(source, new QueryBody.Values(List.of(row), values.position()));
   }
 
@@ -244,7 +250,42 @@ final class SharedStatement {
         : call;
   }
 
+  private Expression insertedValue(Expression expression) {
+    return literal(expression) == null ? term(expression) : value(expression);
+  }
+
+  /** Within arithmetic a literal keeps the type that it has by itself. */
+  private Expression term(Expression expression) {
+    return switch (expression) {
+      case Expression.OperatorCall(var operator, var left, Expression right, int position)
+          when left != null ->
+          new Expression.OperatorCall(operator, term(left), term(right), position);
+      case Expression.IntegerLiteral _ -> {
+        if (!(value(expression) instanceof Expression.Parameter parameter)) {
+          yield expression;
+        }
+        text.append("::pg_catalog.int4");
+        int position = expression.position();
+        yield new Expression.TypeCast(parameter, TypeName.system("int4", position), position);
+      }
+      case Expression.TypeCast _ -> value(expression);
+      default -> expression;
+    };
+  }
+
+  private static boolean isPlain(TypeName type) {
+    return CAST_TYPES.contains(type.name())
+        && type.modifiers().isEmpty()
+        && type.arrayBounds().isEmpty()
+        && type.intervalFields() == null;
+  }
+
   private Expression value(Expression expression) {
+    if (expression instanceof Expression.TypeCast cast
+        && cast.operand() instanceof Expression.StringLiteral
+        && isPlain(cast.type())) {
+      return new Expression.TypeCast(value(cast.operand()), cast.type(), cast.position());
+    }
     Literal literal = literal(expression);
     return literal == null ? expression : parameter(expression, literal);
   }
