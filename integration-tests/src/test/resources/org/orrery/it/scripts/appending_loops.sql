@@ -79,9 +79,9 @@ BEGIN
   s := s || (1 / (length(s) - 300))::text;
 END $$;
 -- Fields of rows change in place, and copies of the row keep what they had.
-CREATE TYPE basket AS (n int, a int[], t text);
-CREATE FUNCTION filled(count int) RETURNS SETOF basket LANGUAGE plpgsql AS $$
-DECLARE r basket; earlier basket;
+CREATE TYPE cart AS (n int, a int[], t text);
+CREATE FUNCTION filled(count int) RETURNS SETOF cart LANGUAGE plpgsql AS $$
+DECLARE r cart; earlier cart;
 BEGIN
   FOR i IN 1..count LOOP
     r.a[i] := coalesce(r.a[i - 1], 0) + i;
@@ -100,7 +100,7 @@ BEGIN
   RETURN NEXT earlier;
 END $$;
 SELECT n, a, right(t, 8) FROM filled(5);
-CREATE FUNCTION filled_out(OUT r basket) RETURNS SETOF basket LANGUAGE plpgsql AS $$
+CREATE FUNCTION filled_out(OUT r cart) RETURNS SETOF cart LANGUAGE plpgsql AS $$
 DECLARE s record;
 BEGIN
   SELECT 1 AS n, ARRAY[1, 2] AS a, 'x' AS t INTO s;
@@ -115,17 +115,17 @@ BEGIN
   RETURN NEXT;
 END $$;
 SELECT * FROM filled_out();
-CREATE TABLE baskets (n int, a int[]);
+CREATE TABLE carts (n int, a int[]);
 CREATE FUNCTION mark() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   new.a[1] := old.a[1] + 10;
   new.a := new.a || old.a[1];
   RETURN new;
 END $$;
-CREATE TRIGGER mark BEFORE UPDATE ON baskets FOR EACH ROW EXECUTE FUNCTION mark();
-INSERT INTO baskets VALUES (1, '{1,2}'), (2, NULL), (3, '{5}');
-UPDATE baskets SET n = n;
-SELECT * FROM baskets ORDER BY n;
+CREATE TRIGGER mark BEFORE UPDATE ON carts FOR EACH ROW EXECUTE FUNCTION mark();
+INSERT INTO carts VALUES (1, '{1,2}'), (2, NULL), (3, '{5}');
+UPDATE carts SET n = n;
+SELECT * FROM carts ORDER BY n;
 -- Concatenation of every two sorts of jsonb, with keys whose escapes hide their order.
 WITH v(n, j) AS (SELECT n, j FROM unnest(ARRAY['[]', '{}', '1.50', '"a, b"', 'null', '[1, [2]]', '[{"a": 1}]',
   '{"a": 1, "c": [], "bb": {"x": 1}}', '{"b": 2, "c": 3, "zzz": null}', '{"": 0, "\n": 1, "\"a": 2, "é": 3, "ab": 4}',

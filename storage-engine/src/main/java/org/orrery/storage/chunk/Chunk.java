@@ -644,11 +644,6 @@ public final class Chunk implements AutoCloseable {
     return RowFetch.isVisible(version, rowId, snapshot);
   }
 
-  /** Whether a commit that a snapshot does not see has deleted a row. */
-  public boolean hasDeletesAfter(long readTimestamp) {
-    return version.hasDeletesAfter(readTimestamp);
-  }
-
   /** The version to look at; one per operation. */
   ChunkVersion version() {
     return version;

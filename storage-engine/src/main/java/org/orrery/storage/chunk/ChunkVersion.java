@@ -291,19 +291,4 @@ record ChunkVersion(
     }
     return bytes;
   }
-
-  /** Whether a commit after a timestamp has deleted a row. */
-  boolean hasDeletesAfter(long readTimestamp) {
-    for (HotView table : hot()) {
-      if (table.deletes().hasAfter(readTimestamp)) {
-        return true;
-      }
-    }
-    for (SegmentView segment : segments()) {
-      if (segment.deletes().hasAfter(readTimestamp)) {
-        return true;
-      }
-    }
-    return false;
-  }
 }
