@@ -63,6 +63,9 @@ public final class SqlSession implements AutoCloseable {
   private final SessionLog log;
   private long statementMicros;
 
+  /** Whether notices are dropped, because the execution will give them again. */
+  private boolean isQuiet;
+
   SqlSession(
       SqlNode node,
       DatabaseEntry database,
@@ -277,12 +280,7 @@ public final class SqlSession implements AutoCloseable {
             values,
             access.statement().format());
     if (prepared.latest().hasUncheckedConstants) {
-      cancellation.begin(settings.number("statement_timeout"));
-      try {
-        statements.checkConstants(prepared);
-      } finally {
-        cancellation.end();
-      }
+      checkConstants(prepared);
     }
     List<ResultColumn> columns = router.columns(prepared);
     List<ResultColumn> formatted =
@@ -299,6 +297,17 @@ public final class SqlSession implements AutoCloseable {
             false),
         prepared,
         parameters);
+  }
+
+  private void checkConstants(PreparedStatement prepared) {
+    cancellation.begin(settings.number("statement_timeout"));
+    isQuiet = true;
+    try {
+      statements.checkConstants(prepared);
+    } finally {
+      isQuiet = false;
+      cancellation.end();
+    }
   }
 
   /** Describe of a statement. */
@@ -534,6 +543,9 @@ public final class SqlSession implements AutoCloseable {
   }
 
   void notice(Notice notice) {
+    if (isQuiet) {
+      return;
+    }
     Notice placed = access.routines().placed(notice);
     log.notice(placed);
     if (isWanted(notice.severity())) {
