@@ -267,6 +267,10 @@ final class Journal {
   private void begin(EntryId previous, boolean isFresh) throws IOException {
     JournalFile file = directory.take();
     file.begin(new JournalFile.Header(++sequence, rng.nextLong(), isFresh, previous));
+    if (files.isEmpty()) {
+      // A second file that outlived this one would pass for the first after a purge.
+      file.sync();
+    }
     files.forEach(earlier -> earlier.cutAfter(previous.index()));
     files.add(file);
     unsynced.add(file);

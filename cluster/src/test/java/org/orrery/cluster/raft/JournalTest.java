@@ -19,7 +19,7 @@ import org.orrery.base.seam.sim.SimRng;
 class JournalTest {
 
   private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 300);
+  private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 1_000);
   private static final Path DIRECTORY = Path.of("journal");
   private static final int FILE_BYTES = 4 << 10;
 
