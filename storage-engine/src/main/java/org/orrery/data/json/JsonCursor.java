@@ -36,6 +36,14 @@ public final class JsonCursor {
     end = skipValue(start);
   }
 
+  /** Moves to a row's jsonb, which has no blanks around it and so need not be read for its end. */
+  public void resetCanonical(BytesVector source, int row) {
+    data = source.data();
+    start = source.offsets()[row];
+    end = start + source.lengths()[row];
+    limit = end;
+  }
+
   /** Moves to where another cursor is. */
   public void reset(JsonCursor other) {
     data = other.data;

@@ -14,6 +14,7 @@ final class JsonbConcatenation {
   /** Stores the concatenation of two values that are not NULL. */
   static void store(BytesVector left, BytesVector right, int row, BytesVector result) {
     var sink = new ByteSink(64);
+    sink.ensure(Math.max(left.lengths()[row], right.lengths()[row]) + 64);
     if (first(left, row) == '{' && first(right, row) == '{') {
       merge(left, right, row, sink);
     } else {
@@ -52,20 +53,21 @@ final class JsonbConcatenation {
   private static void merge(BytesVector left, BytesVector right, int row, ByteSink sink) {
     var old = new JsonCursor();
     var added = new JsonCursor();
-    old.reset(left, row);
-    added.reset(right, row);
+    old.resetCanonical(left, row);
+    added.resetCanonical(right, row);
     int oldEnd = old.end() - 1;
     boolean hasOld = old.enter();
     sink.writeByte('{');
     for (boolean has = added.enter(); has; has = added.next()) {
       int from = old.keyStart() - 1;
       int to = from;
-      while (hasOld && compareKeys(old, added) < 0) {
+      boolean isEscaped = hasEscapes(added);
+      while (hasOld && compareKeys(old, added, isEscaped) < 0) {
         to = old.end();
         hasOld = old.next();
       }
       part(old.data(), from, to, sink);
-      if (hasOld && compareKeys(old, added) == 0) {
+      if (hasOld && compareKeys(old, added, isEscaped) == 0) {
         hasOld = old.next();
       }
       part(added.data(), added.keyStart() - 1, added.end(), sink);
@@ -77,13 +79,14 @@ final class JsonbConcatenation {
   }
 
   /** Shorter keys come first, keys of one length by their bytes. */
-  private static int compareKeys(JsonCursor a, JsonCursor b) {
-    if (hasEscapes(a) || hasEscapes(b)) {
+  private static int compareKeys(JsonCursor a, JsonCursor b, boolean isEscaped) {
+    int longer = (a.keyEnd() - a.keyStart()) - (b.keyEnd() - b.keyStart());
+    // Escapes only make a key's text longer than the key.
+    if (isEscaped || (longer >= 0 && hasEscapes(a))) {
       byte[] x = a.key().getBytes(StandardCharsets.UTF_8);
       byte[] y = b.key().getBytes(StandardCharsets.UTF_8);
       return x.length != y.length ? x.length - y.length : Arrays.compareUnsigned(x, y);
     }
-    int longer = (a.keyEnd() - a.keyStart()) - (b.keyEnd() - b.keyStart());
     return longer != 0
         ? longer
         : Arrays.compareUnsigned(
