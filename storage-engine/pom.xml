@@ -32,7 +32,7 @@
 
   <build>
     <plugins>
-      <!-- The simulated seams (clock, files, network, randomness, scheduler) for other modules' tests. -->
+      <!-- The simulated seams (clock, files, randomness, scheduler) and checkers, for other modules' tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

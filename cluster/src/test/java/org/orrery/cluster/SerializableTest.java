@@ -1,10 +1,10 @@
 package org.orrery.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.orrery.cluster.SerialGraph.NONE;
 import static org.orrery.cluster.TestTables.KEYED;
 import static org.orrery.cluster.TestTables.batch;
 import static org.orrery.cluster.TestTables.row;
+import static org.orrery.storage.mvcc.SerialGraph.NONE;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,6 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
-import org.orrery.cluster.SerialGraph.Node;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.storage.api.PreparedTransaction;
@@ -30,6 +29,8 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.mvcc.SerialGraph;
+import org.orrery.storage.mvcc.SerialGraph.Node;
 
 /**
  * Random transactions that read ranges of time and insert, change and delete rows, in many

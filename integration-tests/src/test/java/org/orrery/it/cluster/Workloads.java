@@ -33,7 +33,7 @@ final class Workloads implements AutoCloseable {
   private static final long REST_NANOS = 20_000_000;
 
   /** What a client may meet while nodes come and go. */
-  private static final String EXPECTED_STATES = "08...|57P0.|58030|53100|40001|40P01";
+  private static final String EXPECTED_STATES = "08...|57P0.|58030|53100";
 
   private final OrreryCluster cluster;
   private final List<Thread> clients = new ArrayList<>();
@@ -42,6 +42,7 @@ final class Workloads implements AutoCloseable {
   private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<Integer> batches = ConcurrentHashMap.newKeySet();
   private final Model model = new Model();
+  private final Histories histories = new Histories(SEED);
   private volatile boolean isStopping;
 
   private interface Step {
@@ -59,16 +60,19 @@ final class Workloads implements AutoCloseable {
             CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL);
             INSERT INTO accounts SELECT i, 100 FROM generate_series(0, %d) i;
             CREATE TABLE model (key int PRIMARY KEY, step int NOT NULL);
+            %s;
             CREATE TABLE batches (time timestamptz NOT NULL, batch int, value float8);
             SELECT create_hypertable('batches', 'time')
             """
-                .formatted(ACCOUNTS - 1));
+                .formatted(ACCOUNTS - 1, Histories.TABLES));
     for (String node : nodes) {
       start(List.of(node), this::transfer);
     }
     start(nodes, this::read);
     start(nodes.reversed(), model::change);
     start(nodes, this::load);
+    start(nodes, histories::transact);
+    start(nodes.reversed(), histories::transact);
   }
 
   private void start(List<String> nodes, Step step) {
@@ -98,7 +102,7 @@ final class Workloads implements AutoCloseable {
     try {
       step.take(statement);
     } catch (SQLException e) {
-      if (!"40001".equals(e.getSQLState())) {
+      if (!String.valueOf(e.getSQLState()).startsWith("40")) {
         throw e;
       }
       statement.execute("ROLLBACK");
@@ -223,6 +227,7 @@ final class Workloads implements AutoCloseable {
         Statement statement = connection.createStatement()) {
       read(statement);
       model.check(statement);
+      histories.check(statement);
     }
   }
 

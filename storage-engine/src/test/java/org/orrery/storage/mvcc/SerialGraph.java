@@ -1,4 +1,4 @@
-package org.orrery.cluster;
+package org.orrery.storage.mvcc;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @see <a href="https://pmg.csail.mit.edu/papers/adya-phd.pdf">Adya, Weak consistency, 1999</a>
  */
-final class SerialGraph {
+public final class SerialGraph {
 
   /** The value of a key without a row. */
-  static final double NONE = -1;
+  public static final double NONE = -1;
 
   /** A version of a key. */
   private record Version(int key, double value) {}
 
   /** A transaction; filled as it goes. */
-  static final class Node {
+  public static final class Node {
     private final String name;
     private final Set<Version> reads = new HashSet<>();
 
@@ -37,13 +37,13 @@ final class SerialGraph {
     }
 
     /** A read of what others have written. */
-    Node read(int key, double value) {
+    public Node read(int key, double value) {
       reads.add(new Version(key, value));
       return this;
     }
 
     /** Gives a key another value, the last one in this transaction. */
-    Node write(int key, double before, double after) {
+    public Node write(int key, double before, double after) {
       writes.put(new Version(key, before), new Version(key, after));
       return this;
     }
@@ -56,20 +56,20 @@ final class SerialGraph {
 
   private final List<Node> committed = new ArrayList<>();
 
-  Node begin(String name) {
+  public Node begin(String name) {
     return new Node(name);
   }
 
-  void committed(Node node) {
+  public void committed(Node node) {
     committed.add(node);
   }
 
-  int size() {
+  public int size() {
     return committed.size();
   }
 
   /** Transactions each of which must come before the next, and the last before the first. */
-  List<Node> cycle() {
+  public List<Node> cycle() {
     Map<Node, Set<Node>> followers = followers();
     Set<Node> done = new HashSet<>();
     for (Node each : committed) {
