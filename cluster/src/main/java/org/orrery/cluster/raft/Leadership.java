@@ -251,12 +251,20 @@ final class Leadership {
         && feed.durableIndex() >= firstIndex;
   }
 
-  /** The voter that is fittest to lead next; null when none is. */
+  /**
+   * The voter to lead next; null when none can. Of those with about the most free space it is the
+   * next by name, so that leadership goes round, and not back and forth between two nodes.
+   */
   @Nullable Feed fittest() {
-    return journal.members().all().stream()
-        .filter(member -> member.votes() && !seat.isSelf(member) && isReady(member))
-        .map(this::feedOf)
-        .max(Comparator.comparingLong(feed -> feed.fitness().freeBytes()))
+    List<Feed> ready =
+        journal.members().all().stream()
+            .filter(member -> member.votes() && !seat.isSelf(member) && isReady(member))
+            .map(this::feedOf)
+            .toList();
+    long mostBytes = ready.stream().mapToLong(feed -> feed.fitness().freeBytes()).max().orElse(0);
+    return ready.stream()
+        .filter(feed -> feed.fitness().freeBytes() >= Math.min(mostBytes, mostBytes / 2))
+        .min(Comparator.comparing(feed -> feed.peer().name().compareTo(seat.name()) < 0))
         .orElse(null);
   }
 
