@@ -10,12 +10,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.GoldenFile;
+import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.Outcome;
 
 /**
@@ -34,6 +36,24 @@ class UpgradeIT {
   @Test
   void whatWasGrantedAndStoredMeansTheSame() throws Exception {
     opensWhole("rights");
+  }
+
+  @Test
+  void aDirectoryOfTheReleasedVersionFoundsAClusterThatOutlivesIt() throws Exception {
+    unpack("rights");
+
+    try (var cluster = new OrreryCluster("512m")) {
+      cluster.startAll(
+          name ->
+              cluster.start(
+                  name,
+                  name.equals("b") ? directory : cluster.home().resolve(name),
+                  Map.of(),
+                  cluster.options(name, OrreryCluster.NAMES)));
+      cluster.node("b").kill();
+
+      assertThat(differences(cluster.node(cluster.leader()), "rights")).isEmpty();
+    }
   }
 
   private void opensWhole(String name) throws Exception {

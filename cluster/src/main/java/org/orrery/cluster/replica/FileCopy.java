@@ -1,11 +1,16 @@
 package org.orrery.cluster.replica;
 
+import static org.orrery.cluster.replica.CopyMessages.PIECE_BYTES;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
@@ -31,6 +36,9 @@ final class FileCopy {
   /** Synced after so many bytes, so that no sync takes longer than a source waits. */
   private static final long UNSYNCED_BYTES_MAX = 64 << 20;
 
+  /** Pieces that are asked for while an earlier one is written. */
+  private static final int PIECES_AHEAD = 4;
+
   private final FileStore files;
   private final NodeCalls calls;
   private final long cluster;
@@ -52,7 +60,7 @@ final class FileCopy {
   /** What the source has now. */
   Listing list() throws IOException {
     byte[] request = Wire.encode(sink -> sink.writeLong(cluster));
-    return Listing.decode(calls.call(source, Service.LIST_FILES, request));
+    return Listing.decode(NodeCalls.await(calls.call(source, Service.LIST_FILES, request)));
   }
 
   /** Copies all files, durably, and removes the others; the mark that fits them. */
@@ -78,8 +86,8 @@ final class FileCopy {
   /** Copies one file that never changes, if the source's has that length and CRC-32C. */
   boolean restore(Path file, long bytes, int crc) throws IOException {
     var checksum = new CRC32C();
-    for (long offset = 0; offset < bytes; offset += CopyMessages.PIECE_BYTES) {
-      Piece piece = ask(CopyMessages.PRESENT, file, offset, NOTHING);
+    for (long offset = 0; offset < bytes; offset += PIECE_BYTES) {
+      Piece piece = take(ask(CopyMessages.PRESENT, file, offset, NOTHING));
       if (piece.length() != bytes) {
         return false;
       }
@@ -102,26 +110,22 @@ final class FileCopy {
 
   /** False when the file here is too long, and nothing was written. */
   private boolean overwrite(long copy, Path path) throws IOException {
-    boolean isMissing = false;
+    boolean isMissing;
     try (StoredFile file = openOrCreate(path)) {
-      long ownLength = file.length();
-      long length = 1;
-      for (long offset = 0; offset < length; offset += CopyMessages.PIECE_BYTES) {
-        byte[] own = ownPiece(file, path, offset, ownLength);
-        Piece piece = ask(copy, path, offset, own.length == 0 ? NOTHING : CopyMessages.digest(own));
-        if (offset == 0) {
-          length = piece.length();
-          isMissing = length < 0 && ownLength == 0;
-          if (length >= 0 && length < ownLength) {
-            return false;
-          }
+      var target = new Target(copy, path, file, file.length());
+      Piece first = take(ask(target, 0));
+      if (first.length() >= 0 && first.length() < target.ownLength()) {
+        return false;
+      }
+      isMissing = first.length() < 0 && target.ownLength() == 0;
+      write(file, 0, first);
+      Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
+      long askedEnd = PIECE_BYTES;
+      for (long offset = PIECE_BYTES; offset < first.length(); offset += PIECE_BYTES) {
+        for (; asked.size() < PIECES_AHEAD && askedEnd < first.length(); askedEnd += PIECE_BYTES) {
+          asked.add(ask(target, askedEnd));
         }
-        if (piece.bytes().length > 0) {
-          file.write(offset, ByteBuffer.wrap(piece.bytes()));
-        }
-        if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
-          file.sync();
-        }
+        write(file, offset, take(asked.removeFirst()));
       }
       file.sync();
     }
@@ -129,6 +133,18 @@ final class FileCopy {
       boolean _ = files.delete(path);
     }
     return true;
+  }
+
+  /** A file here, as it was before its copy began. */
+  private record Target(long copy, Path path, StoredFile file, long ownLength) {}
+
+  private static void write(StoredFile file, long offset, Piece piece) throws IOException {
+    if (piece.bytes().length > 0) {
+      file.write(offset, ByteBuffer.wrap(piece.bytes()));
+    }
+    if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
+      file.sync();
+    }
   }
 
   private StoredFile openOrCreate(Path path) throws IOException {
@@ -140,18 +156,27 @@ final class FileCopy {
   }
 
   /** What cannot be read is written anew, which is how a disk replaces a bad sector. */
-  private static byte[] ownPiece(StoredFile file, Path path, long offset, long length) {
+  private static byte[] ownDigest(Target target, long offset) {
     try {
-      return FileSource.piece(file, offset, length);
+      byte[] own = FileSource.piece(target.file(), offset, target.ownLength());
+      return own.length == 0 ? NOTHING : CopyMessages.digest(own);
     } catch (IOException e) {
-      LOG.warn("cluster.piece_unreadable file={} offset={}", path, offset, e);
+      LOG.warn("cluster.piece_unreadable file={} offset={}", target.path(), offset, e);
       return NOTHING;
     }
   }
 
-  private Piece ask(long copy, Path file, long offset, byte[] digest) throws IOException {
+  private CompletableFuture<byte[]> ask(Target target, long offset) {
+    return ask(target.copy(), target.path(), offset, ownDigest(target, offset));
+  }
+
+  private CompletableFuture<byte[]> ask(long copy, Path file, long offset, byte[] digest) {
     byte[] request = new Wanted(cluster, copy, file, offset, digest).encode();
-    Piece piece = Piece.decode(calls.call(source, Service.READ_FILE, request));
+    return calls.call(source, Service.READ_FILE, request);
+  }
+
+  private Piece take(CompletableFuture<byte[]> answer) throws IOException {
+    Piece piece = Piece.decode(NodeCalls.await(answer));
     reachedIndex = Math.max(reachedIndex, piece.reachedIndex());
     sentBytes += piece.bytes().length;
     return piece;

@@ -22,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -171,7 +170,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   }
 
   @Override
-  public byte[] call(Peer peer, Service service, byte[] request) throws IOException {
+  public CompletableFuture<byte[]> call(Peer peer, Service service, byte[] request) {
     long millis = service == Service.DESCRIBE ? DESCRIBE_MILLIS : FILE_MILLIS;
     MethodDescriptor<ByteBuffer, ByteBuffer> method = NodeMethods.of(service);
     ClientCall<ByteBuffer, ByteBuffer> call =
@@ -196,11 +195,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     call.request(2);
     call.sendMessage(ByteBuffer.wrap(request));
     call.halfClose();
-    try {
-      return answer.join();
-    } catch (CompletionException e) {
-      throw new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e);
-    }
+    return answer;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.raft.Peer;
@@ -127,7 +128,22 @@ final class SimWires {
     }
 
     @Override
-    public byte[] call(Peer peer, Service service, byte[] request) throws IOException {
+    public CompletableFuture<byte[]> call(Peer peer, Service service, byte[] request) {
+      var answer = new CompletableFuture<byte[]>();
+      var _ =
+          scheduler.spawn(
+              "call",
+              () -> {
+                try {
+                  answer.complete(carry(peer, service, request));
+                } catch (IOException e) {
+                  answer.completeExceptionally(e);
+                }
+              });
+      return answer;
+    }
+
+    private byte[] carry(Peer peer, Service service, byte[] request) throws IOException {
       time.pause(20 * MILLI);
       Plug target = plugs.get(peer.name());
       if (!isIn() || target == null || cut.contains(List.of(name, peer.name()))) {

@@ -79,7 +79,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   }
 
   Survey survey(List<Peer> peers) {
-    return Survey.of(peers.stream().filter(peer -> !peer.equals(self)).toList(), network, setup);
+    return Survey.of(
+        peers.stream().filter(peer -> !peer.equals(self)).toList(), network, setup.clock());
   }
 
   /** Opens the port for other nodes. */
@@ -285,9 +286,14 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     return end;
   }
 
-  /** Waits until some node serves; false when this one closes before. */
-  boolean awaitServed() {
-    return signal.await(Long.MAX_VALUE, () -> isClosing || view().isServed()) && !isClosing;
+  /** Waits until some node serves and this one could lead; false when it closes before. */
+  boolean awaitSettled() {
+    return signal.await(
+            Long.MAX_VALUE,
+            () ->
+                isClosing
+                    || (view().isServed() && view().members().votes(self.name(), incarnation())))
+        && !isClosing;
   }
 
   /** Waits for a time; false when this node closes before. */

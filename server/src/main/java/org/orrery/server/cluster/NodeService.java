@@ -142,7 +142,7 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
 
   /** Prepares to lead once another node does; before, the processors have better things to do. */
   private void standBy(ClusterNode node) {
-    if (node.awaitServed() && !node.view().isElected()) {
+    if (node.awaitSettled() && !node.view().isElected()) {
       engines.rehearse(this);
     }
     // An idle follower allocates nothing, so no collection would give back what it needed before.

@@ -1,15 +1,18 @@
 package org.orrery.server.cluster;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.cluster.replica.NodeCalls.Service;
 import org.orrery.cluster.replica.NodeDescription;
 
 /**
@@ -24,35 +27,26 @@ record Survey(List<Answer> answers, Map<Peer, String> silent) {
    * One node's answer.
    *
    * @param asked who was expected there
-   * @param aheadMicros its clock less this node's
+   * @param aheadMicros its clock less this node's, too little by up to the survey's time
    */
   record Answer(Peer asked, NodeDescription node, long aheadMicros) {}
 
   /** Asks all nodes side by side; takes two seconds at most. */
-  static Survey of(List<Peer> peers, NodeCalls calls, NodeSetup setup) {
-    Map<Peer, Answer> answers = new ConcurrentHashMap<>();
-    Map<Peer, String> silent = new ConcurrentHashMap<>();
-    peers.stream()
-        .map(
-            peer ->
-                CompletableFuture.runAsync(
-                    () -> {
-                      try {
-                        answers.put(peer, ask(peer, calls, setup));
-                      } catch (IOException | OrreryException e) {
-                        silent.put(peer, String.valueOf(e.getMessage()));
-                      }
-                    },
-                    body -> setup.scheduler().spawn("survey", body)))
-        .toList()
-        .forEach(CompletableFuture::join);
-    return new Survey(
-        peers.stream().filter(answers::containsKey).map(answers::get).toList(), Map.copyOf(silent));
-  }
-
-  private static Answer ask(Peer peer, NodeCalls calls, NodeSetup setup) throws IOException {
-    var node = NodeDescription.decode(calls.call(peer, NodeCalls.Service.DESCRIBE, new byte[0]));
-    return new Answer(peer, node, node.wallMicros() - setup.clock().wallMicros());
+  static Survey of(List<Peer> peers, NodeCalls calls, Clock clock) {
+    Map<Peer, CompletableFuture<byte[]>> asked = new LinkedHashMap<>();
+    peers.forEach(peer -> asked.put(peer, calls.call(peer, Service.DESCRIBE, new byte[0])));
+    List<Answer> answers = new ArrayList<>();
+    Map<Peer, String> silent = new LinkedHashMap<>();
+    asked.forEach(
+        (peer, answer) -> {
+          try {
+            var node = NodeDescription.decode(NodeCalls.await(answer));
+            answers.add(new Answer(peer, node, node.wallMicros() - clock.wallMicros()));
+          } catch (IOException | OrreryException e) {
+            silent.put(peer, String.valueOf(e.getMessage()));
+          }
+        });
+    return new Survey(answers, silent);
   }
 
   @Nullable Answer find(Predicate<Answer> test) {

@@ -1,0 +1,117 @@
+package org.orrery.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.orrery.cluster.replica.CopyMessages.PIECE_BYTES;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
+import org.orrery.base.seam.sim.SimClock;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.cluster.raft.EntryId;
+import org.orrery.cluster.raft.Members;
+import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.replica.CopyMessages.Listing;
+import org.orrery.cluster.replica.CopyMessages.Wanted;
+
+/** Files of many pieces on their way from one replica to another. */
+class FileCopyTest {
+
+  private static final Path DIRECTORY = Path.of("data");
+  private static final Path FILE = DIRECTORY.resolve("file");
+  private static final SharedFiles SHARED = new SharedFiles(List.of(DIRECTORY), List.of());
+
+  private final byte[] content = new byte[7 * PIECE_BYTES + 5];
+  private final SimFileStore there = new SimFileStore();
+  private final SimFileStore here = new SimFileStore();
+  private final FileSource source = new FileSource(there, SHARED, new SimClock(), new SimRng(1));
+  private final FileCopy copy = new FileCopy(here, this::call, 1, new Peer("a", "a:1"));
+
+  FileCopyTest() throws IOException {
+    new SplittableRandom(1).nextBytes(content);
+    write(there, FILE, content);
+  }
+
+  private CompletableFuture<byte[]> call(Peer peer, NodeCalls.Service service, byte[] request) {
+    try {
+      return CompletableFuture.completedFuture(source.read(Wanted.decode(request)).encode());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static void write(FileStore files, Path path, byte[] bytes) throws IOException {
+    files.createDirectories(DIRECTORY);
+    try (StoredFile file = files.open(path, FileStore.Mode.CREATE)) {
+      file.write(0, ByteBuffer.wrap(bytes));
+    }
+  }
+
+  private Listing list() throws IOException {
+    return source.list(new RaftNode.Applied(EntryId.START, Members.NONE));
+  }
+
+  private void assertCopied() {
+    assertThat(here.crash(1).list(DIRECTORY)).containsExactly(FILE.getFileName());
+    assertThat(Arrays.mismatch(here.crash(1).content(FILE), content)).isEqualTo(-1);
+  }
+
+  @Test
+  void onlyPiecesThatDifferAreSent() throws IOException {
+    byte[] older = Arrays.copyOf(content, 6 * PIECE_BYTES + 1);
+    older[2 * PIECE_BYTES]++;
+    write(here, FILE, older);
+    write(here, DIRECTORY.resolve("gone"), new byte[1]);
+
+    var _ = copy.copy(list(), SHARED);
+
+    assertCopied();
+    assertThat(copy.sentBytes()).isEqualTo(2L * PIECE_BYTES + 5);
+  }
+
+  @Test
+  void aFileThatIsLongerHereIsMadeAnew() throws IOException {
+    write(here, FILE, Arrays.copyOf(content, content.length + 1));
+
+    var _ = copy.copy(list(), SHARED);
+
+    assertCopied();
+  }
+
+  @Test
+  void aFileThatIsReplacedAfterTheListingIsCopiedAsItWas() throws IOException {
+    Listing listing = list();
+    source.reaching(9);
+    source.leaving(FILE);
+    boolean _ = there.delete(FILE);
+    write(there, FILE, new byte[1]);
+
+    ReplicaMark mark = copy.copy(listing, SHARED);
+
+    assertCopied();
+    assertThat(mark.wholeIndex()).isEqualTo(9);
+  }
+
+  @Test
+  void aFileIsRestoredOnlyFromASoundCopy() throws IOException {
+    var checksum = new CRC32C();
+    checksum.update(content);
+    int crc = (int) checksum.getValue();
+    write(here, FILE, new byte[1]);
+
+    assertThat(copy.restore(FILE, content.length, crc + 1)).isFalse();
+    assertThat(here.content(FILE)).hasSize(1);
+    assertThat(copy.restore(FILE, content.length, crc)).isTrue();
+    assertCopied();
+  }
+}
