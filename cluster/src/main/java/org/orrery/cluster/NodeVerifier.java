@@ -114,7 +114,10 @@ public final class NodeVerifier {
       segments += chunk.segments().size();
       rows += verifier.verify(chunk);
       ChunkPlace place = places.get(chunk.info().chunkId());
-      if (place != null && !(place.shard() == shard && place.info().equals(chunk.info()))) {
+      // Only the catalog knows a chunk's number, and the table and range that it has by now.
+      if (place != null
+          && (place.shard() != shard
+              || place.info().createdMicros() != chunk.info().createdMicros())) {
         damage.accept(
             "shard %d: chunk %d is another one in the catalog"
                 .formatted(shard, chunk.info().chunkId()));

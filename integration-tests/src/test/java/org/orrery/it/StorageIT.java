@@ -147,6 +147,23 @@ class StorageIT {
   }
 
   @Test
+  void checkFindsNumberedAndMergedChunksSound() throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "INSERT INTO cpu (time) SELECT timestamptz '2026-01-01 12:00Z' + i * interval '1 day'"
+              + " FROM generate_series(0, 2) i");
+      statement.execute(
+          "CALL merge_chunks('_timescaledb_internal._hyper_1_1_chunk',"
+              + " '_timescaledb_internal._hyper_1_2_chunk')");
+    }
+    assertThat(server.stop()).isZero();
+
+    assertThat(OrreryServer.runCommand("check", "-D", server.data().toString()))
+        .endsWith("sound\n");
+  }
+
+  @Test
   void aCheckpointLeavesNothingBesideTheSegments() throws SQLException, IOException {
     copy(0, TICKS);
     List<List<String>> expected = answers();
