@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.log.GroupId;
@@ -33,6 +34,7 @@ public final class NodeVerifier {
   private final LogVerifier log;
   private int damaged;
   private boolean hasCatalog = true;
+  private boolean isSnapshotCurrent;
 
   /** What the catalog's snapshot says of chunks; those that came later are not in it. */
   private final Map<Long, ChunkPlace> places = new HashMap<>();
@@ -94,8 +96,17 @@ public final class NodeVerifier {
     var meta = new MetaShard(files, LocalNode.MANIFESTS, NodeOptions.SHARDS);
     log.requireFollows(MetaShard.GROUP, meta.snapshotIndex());
     hasCatalog = meta.snapshotIndex() > 0 || log.hasEntries(MetaShard.GROUP);
+    isSnapshotCurrent = !log.hasEntriesAfter(MetaShard.GROUP, meta.snapshotIndex());
     meta.places().forEach(place -> places.put(place.info().chunkId(), place));
     return meta.places().size() + " chunks placed";
+  }
+
+  /** Merging and splitting change a chunk's range in the catalog alone. */
+  private boolean hasFirstRange(ChunkState chunk, @Nullable ChunkPlace place) {
+    return isSnapshotCurrent
+        && place != null
+        && place.info().rangeStart() == chunk.info().rangeStart()
+        && place.info().rangeEnd() == chunk.info().rangeEnd();
   }
 
   private String verifyShard(int shard) {
@@ -112,8 +123,9 @@ public final class NodeVerifier {
     long rows = 0;
     for (ChunkState chunk : chunks) {
       segments += chunk.segments().size();
-      rows += verifier.verify(chunk);
       ChunkPlace place = places.get(chunk.info().chunkId());
+      rows +=
+          hasFirstRange(chunk, place) ? verifier.verify(chunk) : verifier.verifyInAnyRange(chunk);
       // Only the catalog knows a chunk's number, and the table and range that it has by now.
       if (place != null
           && (place.shard() != shard

@@ -46,6 +46,12 @@ public final class LogVerifier {
     return groups.containsKey(id);
   }
 
+  /** Whether {@link #verify} has read entries of a group after an index. */
+  public boolean hasEntriesAfter(GroupId id, long index) {
+    LogRecovery.Range range = groups.get(id);
+    return range != null && range.last() > index;
+  }
+
   /**
    * Does nothing when the state of a group as of index {@code from} can go on with what {@link
    * #verify} has read.

@@ -34,6 +34,23 @@ public final class ChunkVerifier {
 
   /** Verifies a chunk; returns how many rows its segments have. */
   public long verify(ChunkState state) {
+    return verify(state, state.info());
+  }
+
+  /** The same for a chunk whose range may have changed since it was made. */
+  public long verifyInAnyRange(ChunkState state) {
+    ChunkInfo made = state.info();
+    return verify(
+        state,
+        new ChunkInfo(
+            made.chunkId(),
+            made.storageId(),
+            Long.MIN_VALUE,
+            Long.MAX_VALUE,
+            made.createdMicros()));
+  }
+
+  private long verify(ChunkState state, ChunkInfo info) {
     long rows = 0;
     Set<Integer> containers = new HashSet<>();
     for (ChunkState.Segment each : all(state)) {
@@ -42,7 +59,7 @@ public final class ChunkVerifier {
         check(
             containers.add(file.container()) && file.container() < state.nextContainer(),
             "its number");
-        verify(state.info(), each);
+        verify(info, each);
         rows += file.rowCount();
       } catch (OrreryException e) {
         damage.accept(
