@@ -147,7 +147,7 @@ class StorageIT {
   }
 
   @Test
-  void checkFindsNumberedAndMergedChunksSound() throws SQLException {
+  void checkFindsNumberedMergedAndAttachedChunksSound() throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -156,6 +156,11 @@ class StorageIT {
       statement.execute(
           "CALL merge_chunks('_timescaledb_internal._hyper_1_1_chunk',"
               + " '_timescaledb_internal._hyper_1_2_chunk')");
+      statement.execute("CREATE TABLE late (LIKE cpu)");
+      statement.execute("INSERT INTO late (time) VALUES ('2026-02-01 12:00Z')");
+      statement.execute(
+          "CALL attach_chunk('cpu', 'late', '{\"time\": [\"2026-02-01Z\", \"2026-02-02Z\"]}')");
+      statement.execute("INSERT INTO cpu (time) VALUES ('2026-02-01 13:00Z')");
     }
     assertThat(server.stop()).isZero();
 

@@ -118,9 +118,9 @@ public final class ChunkVerifier {
 
   private static void verify(ChunkInfo info, SegmentFile file, SegmentReader reader) {
     SegmentMeta meta = reader.meta();
+    // Not the table: a chunk that was loaded from a dump has moved into its hypertable.
     check(
         meta.chunkId() == info.chunkId()
-            && meta.tableId() == info.storageId()
             && meta.segmentId().getLeastSignificantBits() == file.container(),
         "it belongs to another chunk");
     check(reader.rowCount() == file.rowCount(), "number of rows");
