@@ -173,7 +173,7 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
 
   @Override
   public List<NodeStatus> nodes() {
-    return service.nodes();
+    return service.statuses();
   }
 
   @Override

@@ -21,6 +21,9 @@ interface Agreement {
    */
   void requireLeading();
 
+  /** Whether this node knows that it leads no more. Never waits. */
+  boolean isOver();
+
   /** How much more the others can take. */
   DiskRoom room();
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.raft.Ballot;
@@ -202,6 +203,12 @@ public final class ClusterMember implements AutoCloseable {
     return new ReplicatedFiles(files, new Term(term));
   }
 
+  /** What ends a session whose node no longer leads. */
+  public static OrreryException deposed() {
+    return OrreryException.of(
+        SqlState.ADMIN_SHUTDOWN, "terminating connection because %s", DiskErrors.TAKEN_OVER);
+  }
+
   /** The agreement, for one term. */
   private final class Term implements Agreement {
 
@@ -217,7 +224,7 @@ public final class ClusterMember implements AutoCloseable {
           .thenAccept(
               isMade -> {
                 if (!isMade) {
-                  throw new CompletionException(over());
+                  throw new CompletionException(deposed());
                 }
               });
     }
@@ -225,14 +232,14 @@ public final class ClusterMember implements AutoCloseable {
     @Override
     public void requireLeading() {
       if (!raft.confirm(term)) {
-        throw over();
+        throw deposed();
       }
     }
 
-    private static OrreryException over() {
-      return OrreryException.of(
-          SqlState.ADMIN_SHUTDOWN,
-          "terminating connection because this node no longer leads the cluster");
+    @Override
+    public boolean isOver() {
+      RaftView view = raft.view();
+      return view.term() != term || !view.isElected();
     }
 
     @Override

@@ -56,13 +56,22 @@ final class ReplicatedFiles implements FileStore {
     if (writer != null) {
       writer.settle();
     }
-    StoredFile present = local.open(file, Mode.READ);
+    StoredFile present = present(file);
     if (mode == Mode.READ) {
       return present;
     }
     var opened = new ReplicatedFile(this, file, present);
     written.put(file, opened);
     return opened;
+  }
+
+  private StoredFile present(Path file) throws IOException {
+    try {
+      return local.open(file, Mode.READ);
+    } catch (NoSuchFileException e) {
+      // The next leader may have removed it, which is no damage.
+      throw agreement.isOver() ? failed(e) : e;
+    }
   }
 
   private boolean exists(Path file) throws IOException {

@@ -47,6 +47,11 @@ public final class SimReplicas {
               public void requireLeading() {}
 
               @Override
+              public boolean isOver() {
+                return false;
+              }
+
+              @Override
               public DiskRoom room() {
                 return DiskRoom.UNLIMITED;
               }

@@ -42,6 +42,11 @@ class SwitchedFilesTest {
                   public void requireLeading() {}
 
                   @Override
+                  public boolean isOver() {
+                    return false;
+                  }
+
+                  @Override
                   public DiskRoom room() {
                     return DiskRoom.UNLIMITED;
                   }

@@ -47,7 +47,8 @@ class SmallVolumesIT {
         volumes.get(NAMES.indexOf(second)).fill(8);
 
         OrreryCluster.eventually("refused rows", () -> refusesRows(cluster, leader));
-        assertThat(cluster.ask(first, "SELECT sum(balance) FROM accounts")).containsExactly("1100");
+        assertThat(cluster.answer(first, "SELECT sum(balance) FROM accounts"))
+            .containsExactly("1100");
 
         for (SmallVolume volume : volumes) {
           volume.free();

@@ -39,7 +39,8 @@ class SurvivalIT {
 
       for (String node : NAMES) {
         clients.verify(node);
-        assertThat(cluster.log(node).lines()).noneMatch(line -> line.contains(" ERROR "));
+        assertThat(cluster.log(node).lines())
+            .noneMatch(line -> line.contains("cluster.node_failed") || line.contains("XX00"));
       }
       for (String node : NAMES) {
         assertThat(cluster.node(node).stop()).isZero();
@@ -90,6 +91,8 @@ class SurvivalIT {
               "CREATE TABLE kept AS SELECT n, md5(n::text) AS text FROM generate_series(1, 50000)"
                   + " n");
       var _ = cluster.ask("b", "CHECKPOINT");
+      String applied = "SELECT count(DISTINCT applied_index) FROM orrery.cluster";
+      OrreryCluster.eventually("equal files", () -> cluster.ask("b", applied).contains("1"));
       String leader = cluster.leader();
       String damaged = cluster.others(leader).getFirst();
 

@@ -13,6 +13,7 @@ import org.orrery.cluster.raft.Member;
 import org.orrery.cluster.raft.Members;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
+import org.orrery.cluster.replica.ClusterMember;
 import org.orrery.cluster.replica.NodeDescription;
 import org.orrery.server.cluster.Survey.Answer;
 import org.orrery.storage.api.NodeStatus;
@@ -68,9 +69,7 @@ final class MemberChanges {
   private void await(long term, BooleanSupplier holds) {
     while (!holds.getAsBoolean()) {
       if (node.view().term() != term || !node.view().isLeading()) {
-        throw OrreryException.of(
-            SqlState.ADMIN_SHUTDOWN,
-            "terminating connection because this node no longer leads the cluster");
+        throw ClusterMember.deposed();
       }
       pause();
     }

@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
+import org.orrery.cluster.replica.ClusterMember;
 import org.orrery.cluster.replica.SwitchedFiles;
 import org.orrery.pgwire.port.ClientPort;
 import org.orrery.pgwire.spi.Arrival;
@@ -201,8 +202,23 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
     return name.isEmpty() ? UNNAMED : name;
   }
 
+  /** For SQL: a node that has just ceased to lead knows too little to answer. */
   @Override
   public List<NodeStatus> nodes() {
+    List<NodeStatus> nodes = statuses();
+    if (nodes.stream()
+        .anyMatch(
+            node ->
+                node.name().equals(name())
+                    && node.role() != NodeStatus.Role.LEADER
+                    && node.role() != NodeStatus.Role.ALONE)) {
+      throw ClusterMember.deposed();
+    }
+    return nodes;
+  }
+
+  /** The nodes that this one knows about, itself included. */
+  public List<NodeStatus> statuses() {
     ClusterNode node = cluster;
     if (node != null) {
       return node.statuses();
