@@ -1,6 +1,6 @@
 /**
  * Simulated twins of the seams, seeded and on virtual time, for every module's tests: files that
- * crash, networks that lose, threads that one seed orders.
+ * crash, threads that one seed orders.
  */
 @NullMarked
 package org.orrery.base.seam.sim;
