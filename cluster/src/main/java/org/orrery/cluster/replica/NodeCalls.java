@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import org.orrery.cluster.raft.Peer;
 
 /** Requests to other nodes, each with a deadline. Any thread. */
@@ -12,14 +13,35 @@ public interface NodeCalls {
   /** What a node can be asked. */
   enum Service {
     /** Asks for the node's {@link NodeDescription}. Every version answers every other. */
-    DESCRIBE,
+    DESCRIBE("orrery.Nodes/Describe", 2_000),
     /** To begin a copy of its files. */
-    LIST_FILES,
+    LIST_FILES("orrery.Files/List", 15_000),
     /** For a piece of a file. */
-    READ_FILE
+    READ_FILE("orrery.Files/Read", 15_000);
+
+    private final String method;
+    private final long deadlineMillis;
+
+    Service(String method, long deadlineMillis) {
+      this.method = method;
+      this.deadlineMillis = deadlineMillis;
+    }
+
+    /** The call's name between nodes. A node that does not know the name refuses the call. */
+    public String method() {
+      return method;
+    }
+
+    /** How long a caller waits for the answer. */
+    public long deadlineMillis() {
+      return deadlineMillis;
+    }
   }
 
-  /** Asks a node. The answer fails when the node refuses, or does not answer in time. */
+  /**
+   * Asks a node. The answer fails when the node refuses, or does not answer in time. Cancelling the
+   * answer ends the call.
+   */
   CompletableFuture<byte[]> call(Peer peer, Service service, byte[] request);
 
   /** Waits for an answer; the message of a failure says why there is none. */
@@ -34,5 +56,13 @@ public interface NodeCalls {
   /** Answers requests. May wait. */
   interface Responder {
     byte[] answer(Service service, byte[] request) throws IOException;
+  }
+
+  /** Answers the requests of one service. May wait. */
+  interface Handler {
+    /**
+     * The answer; long work asks {@code isAbandoned} now and then whether the caller still waits.
+     */
+    byte[] answer(byte[] request, BooleanSupplier isAbandoned) throws IOException;
   }
 }

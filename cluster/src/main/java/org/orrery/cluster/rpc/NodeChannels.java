@@ -34,8 +34,8 @@ final class NodeChannels implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 2_000;
 
-  /** A list of millions of files. */
-  private static final int ANSWER_BYTES_MAX = 256 << 20;
+  /** Of a request or an answer: a list of millions of files. */
+  static final int MESSAGE_BYTES_MAX = 256 << 20;
 
   private final EventLoopGroup loops;
   private final @Nullable NodeTls tls;
@@ -70,7 +70,7 @@ final class NodeChannels implements AutoCloseable {
         .disableServiceConfigLookUp()
         .proxyDetector(_ -> null)
         .flowControlWindow(WINDOW_BYTES)
-        .maxInboundMessageSize(ANSWER_BYTES_MAX)
+        .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
         .build();

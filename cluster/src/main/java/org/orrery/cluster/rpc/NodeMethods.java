@@ -11,6 +11,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.orrery.cluster.replica.NodeCalls;
 
 /** The calls between nodes, and their headers. A received body is the whole of its array. */
@@ -32,23 +36,16 @@ final class NodeMethods {
   static final MethodDescriptor<ByteBuffer, ByteBuffer> RELAY =
       method(MethodType.BIDI_STREAMING, "orrery.Nodes/Relay");
 
-  private static final MethodDescriptor<ByteBuffer, ByteBuffer> DESCRIBE =
-      method(MethodType.UNARY, "orrery.Nodes/Describe");
-
-  private static final MethodDescriptor<ByteBuffer, ByteBuffer> LIST =
-      method(MethodType.UNARY, "orrery.Files/List");
-
-  private static final MethodDescriptor<ByteBuffer, ByteBuffer> READ =
-      method(MethodType.UNARY, "orrery.Files/Read");
+  private static final Map<NodeCalls.Service, MethodDescriptor<ByteBuffer, ByteBuffer>> CALLS =
+      Arrays.stream(NodeCalls.Service.values())
+          .collect(
+              Collectors.toMap(
+                  service -> service, service -> method(MethodType.UNARY, service.method())));
 
   private NodeMethods() {}
 
   static MethodDescriptor<ByteBuffer, ByteBuffer> of(NodeCalls.Service service) {
-    return switch (service) {
-      case DESCRIBE -> DESCRIBE;
-      case LIST_FILES -> LIST;
-      case READ_FILE -> READ;
-    };
+    return Objects.requireNonNull(CALLS.get(service));
   }
 
   /** The bytes of a body that was received. */

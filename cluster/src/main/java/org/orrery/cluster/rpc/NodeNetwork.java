@@ -8,6 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -20,8 +21,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -41,8 +47,6 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private static final int EVENT_LOOPS_MAX = 4;
-  private static final long DESCRIBE_MILLIS = 2_000;
-  private static final long FILE_MILLIS = 15_000;
 
   /** What answers other nodes. Called on a thread for each call, and may wait. */
   public interface Host extends NodeCalls.Responder {
@@ -62,6 +66,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   private final EventLoopGroup loops;
   private final NodeChannels channels;
   private final RaftLinks links;
+  private final Map<Service, Handler> handlers = new ConcurrentHashMap<>();
   private volatile String name = "";
   private volatile @Nullable Server server;
 
@@ -89,17 +94,6 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   /** Opens the port, as the node of that name. */
   public void listen(String node, InetSocketAddress address, Host host) throws IOException {
     name = node;
-    ServerServiceDefinition nodes =
-        ServerServiceDefinition.builder("orrery.Nodes")
-            .addMethod(NodeMethods.of(Service.DESCRIBE), responder(Service.DESCRIBE, host))
-            .addMethod(NodeMethods.AGREE, links)
-            .addMethod(NodeMethods.RELAY, (call, headers) -> admit(call, headers, host))
-            .build();
-    ServerServiceDefinition files =
-        ServerServiceDefinition.builder("orrery.Files")
-            .addMethod(NodeMethods.of(Service.LIST_FILES), responder(Service.LIST_FILES, host))
-            .addMethod(NodeMethods.of(Service.READ_FILE), responder(Service.READ_FILE, host))
-            .build();
     try {
       server =
           NettyServerBuilder.forAddress(
@@ -109,19 +103,43 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
               .channelType(NioServerSocketChannel.class)
               .withOption(ChannelOption.SO_REUSEADDR, true)
               .directExecutor()
+              .maxInboundMessageSize(NodeChannels.MESSAGE_BYTES_MAX)
               .flowControlWindow(NodeChannels.WINDOW_BYTES)
               .keepAliveTime(NodeChannels.PING_SECONDS, TimeUnit.SECONDS)
               .keepAliveTimeout(NodeChannels.PING_ANSWER_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveTime(1, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
               .intercept(new Callers(version))
-              .addService(nodes)
-              .addService(files)
+              .addServices(services(host))
               .build()
               .start();
     } catch (IllegalArgumentException e) {
       throw new IOException("the node's key cannot be read", e);
     }
+  }
+
+  /** Lets a handler answer a service in place of the {@link Host}. */
+  public void serve(Service service, Handler handler) {
+    handlers.put(service, handler);
+  }
+
+  private List<ServerServiceDefinition> services(Host host) {
+    var methods = new ArrayList<ServerMethodDefinition<ByteBuffer, ByteBuffer>>();
+    methods.add(ServerMethodDefinition.create(NodeMethods.AGREE, links));
+    methods.add(
+        ServerMethodDefinition.create(
+            NodeMethods.RELAY, (call, headers) -> admit(call, headers, host)));
+    for (Service service : Service.values()) {
+      methods.add(ServerMethodDefinition.create(NodeMethods.of(service), responder(service, host)));
+    }
+    var services = new HashMap<String, ServerServiceDefinition.Builder>();
+    for (ServerMethodDefinition<ByteBuffer, ByteBuffer> method : methods) {
+      services
+          .computeIfAbsent(
+              method.getMethodDescriptor().getServiceName(), ServerServiceDefinition::builder)
+          .addMethod(method);
+    }
+    return services.values().stream().map(ServerServiceDefinition.Builder::build).toList();
   }
 
   private ServerCall.Listener<ByteBuffer> admit(
@@ -138,17 +156,19 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
       return new ServerCall.Listener<>() {
         @Override
         public void onMessage(ByteBuffer request) {
-          var _ = scheduler.spawn("node-call", () -> respond(call, service, request, host));
+          Handler handler =
+              handlers.getOrDefault(service, (bytes, _) -> host.answer(service, bytes));
+          var _ = scheduler.spawn("node-call", () -> respond(call, request, handler));
         }
       };
     };
   }
 
   private static void respond(
-      ServerCall<ByteBuffer, ByteBuffer> call, Service service, ByteBuffer request, Host host) {
+      ServerCall<ByteBuffer, ByteBuffer> call, ByteBuffer request, Handler handler) {
     Status end = Status.INTERNAL;
     try {
-      byte[] answer = host.answer(service, NodeMethods.bytes(request));
+      byte[] answer = handler.answer(NodeMethods.bytes(request), call::isCancelled);
       call.sendHeaders(new Metadata());
       call.sendMessage(ByteBuffer.wrap(answer));
       end = Status.OK;
@@ -171,7 +191,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
 
   @Override
   public CompletableFuture<byte[]> call(Peer peer, Service service, byte[] request) {
-    long millis = service == Service.DESCRIBE ? DESCRIBE_MILLIS : FILE_MILLIS;
+    long millis = service.deadlineMillis();
     MethodDescriptor<ByteBuffer, ByteBuffer> method = NodeMethods.of(service);
     ClientCall<ByteBuffer, ByteBuffer> call =
         channels.call(
@@ -195,6 +215,13 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     call.request(2);
     call.sendMessage(ByteBuffer.wrap(request));
     call.halfClose();
+    var _ =
+        answer.whenComplete(
+            (_, _) -> {
+              if (answer.isCancelled()) {
+                call.cancel("the caller has given up", null);
+              }
+            });
     return answer;
   }
 
