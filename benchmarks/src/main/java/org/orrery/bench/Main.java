@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       TsbsCommand.class,
       FlightsCommand.class,
+      TpchCommand.class,
       ChangesCommand.class,
       RestartCommand.class,
       ChunksCommand.class,

@@ -43,6 +43,8 @@ public final class Answer {
           case OffsetDateTime time -> key.append(time.toInstant()).append('|');
           case LocalDateTime time -> key.append(time.toInstant(ZoneOffset.UTC)).append('|');
           case Instant time -> key.append(time).append('|');
+          // Some databases pad char(n) and others do not.
+          case String text -> key.append(text.stripTrailing()).append('|');
           case Object other -> key.append(other).append('|');
         }
       }

@@ -4,11 +4,13 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.orrery.bench.target.Dialect;
 import org.orrery.bench.target.Target;
 
 /** Runs the same questions on several targets: first for their answers, then for time. */
@@ -31,6 +33,18 @@ public final class Measurement implements AutoCloseable {
     this.repetition = repetition;
     for (Target target : targets) {
       sessions.put(target, target.connect());
+    }
+  }
+
+  /** Lets later queries fail after a time, on the targets that have {@code statement_timeout}. */
+  public void limit(Duration time) throws SQLException {
+    for (var session : sessions.entrySet()) {
+      Dialect dialect = session.getKey().dialect();
+      if (dialect == Dialect.POSTGRES || dialect == Dialect.TIMESCALE) {
+        try (Statement statement = session.getValue().createStatement()) {
+          statement.execute("SET statement_timeout = " + time.toMillis());
+        }
+      }
     }
   }
 

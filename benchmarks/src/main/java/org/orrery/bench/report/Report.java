@@ -33,6 +33,16 @@ public final class Report {
     queries.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(target, timings);
   }
 
+  /** Adds a line with the sum of each target's medians. */
+  public void addSum() {
+    Map<String, Double> millis = new LinkedHashMap<>();
+    for (Map<String, Timings> query : queries.values()) {
+      query.forEach((target, runs) -> millis.merge(target, runs.medianMillis(), Double::sum));
+    }
+    millis.forEach(
+        (target, sum) -> query("sum", target, new Timings(new long[] {(long) (sum * 1e6)})));
+  }
+
   /** The figures for people. */
   public String table() {
     var text = new StringBuilder(title).append('\n');
