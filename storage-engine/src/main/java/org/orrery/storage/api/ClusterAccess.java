@@ -13,6 +13,11 @@ public interface ClusterAccess {
   /** All nodes by name, as this node knows them. A server that is alone has one row: itself. */
   List<NodeStatus> nodes();
 
+  /** Which nodes keep which chunks. */
+  default ChunkPlacement placement() {
+    return new EverywherePlacement(() -> nodes().stream().map(NodeStatus::name).toList());
+  }
+
   /**
    * Copies all data to nodes that were started with empty directories, and makes them members.
    *
