@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.it.harness.RowSet;
 
 /** Background jobs and policies: what they do by themselves, and what clients are told of them. */
@@ -140,6 +142,57 @@ class JobsIT extends HypertableSession {
         "policy refresh window too small",
         "SELECT add_continuous_aggregate_policy('days', '1 day', '1 hour', interval '1 hour')");
     execute("DROP MATERIALIZED VIEW days");
+    assertThat(jobs()).isEmpty();
+  }
+
+  private static final String WAITING = "SELECT count(*) FROM pg_locks WHERE NOT granted";
+
+  /**
+   * Leaves a refresh policy that holds the source and waits for the thresholds. The open
+   * transaction holds the thresholds, so whatever now wants the source closes a cycle.
+   */
+  private void blockRefreshPolicy() throws SQLException {
+    execute(
+        "CREATE MATERIALIZED VIEW days WITH (timescaledb.continuous) AS SELECT time_bucket('1"
+            + " day', time) AS day, count(*) AS n FROM readings GROUP BY 1 WITH NO DATA",
+        "BEGIN",
+        "SET LOCAL deadlock_timeout = '1ms'",
+        "LOCK _timescaledb_catalog.continuous_aggs_invalidation_threshold IN EXCLUSIVE MODE");
+    try (Connection other = subject().connect();
+        Statement statement = other.createStatement()) {
+      statement.execute("SELECT add_continuous_aggregate_policy('days', NULL, NULL, '1 hour')");
+    }
+    await(WAITING, "1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "TRUNCATE readings",
+        "ALTER TABLE readings ADD COLUMN note text",
+        "SELECT drop_chunks('readings', interval '5 days')",
+        "LOCK readings"
+      })
+  void aPolicyGivesWayToAStatementAndBeginsAgain(String sql) throws SQLException {
+    blockRefreshPolicy();
+
+    execute(sql, "COMMIT");
+
+    await(
+        "SELECT last_run_status || total_runs || total_failures FROM"
+            + " timescaledb_information.job_stats WHERE job_id >= 1000",
+        "Success10");
+    assertThat(value("SELECT coalesce(sum(n), 0) FROM days"))
+        .isEqualTo(value("SELECT count(*) FROM readings"));
+  }
+
+  @Test
+  void aHypertableIsDroppedUnderItsRunningPolicy() throws SQLException {
+    blockRefreshPolicy();
+
+    execute("DROP TABLE readings CASCADE", "COMMIT");
+
+    await(WAITING, "0");
     assertThat(jobs()).isEmpty();
   }
 

@@ -3,6 +3,7 @@ package org.orrery.cluster.txn;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -26,7 +28,9 @@ import org.orrery.storage.api.SessionLocks;
  * applications name. Waiters queue in PostgreSQL's order: behind those who came first, unless that
  * would be a deadlock with locks already held. After the deadlock timeout a waiter looks for a
  * cycle of waits through itself, once, and gives up if there is one; it gives up at once when it
- * and another who queues for the same thing hold what the other wants.
+ * and another who queues for the same thing hold what the other wants. A cycle through a session
+ * that {@linkplain LockWaits#givesWay gives way} is broken when it closes, and only that session
+ * fails.
  *
  * <p>One mutex guards everything; it is held for look-ups only, never while anyone waits.
  */
@@ -49,6 +53,10 @@ public final class LockTable implements LockSpace {
   @GuardedBy("mutex")
   private final Map<LockSession, Waiter> waiting = new HashMap<>();
 
+  /** How many of the waiters give way. While none does, a new wait looks for no cycle. */
+  @GuardedBy("mutex")
+  private int waitersGivingWay;
+
   /** A session that waits. Guarded by the table's mutex. */
   static final class Waiter {
     final LockSession session;
@@ -61,6 +69,9 @@ public final class LockTable implements LockSpace {
     final long sinceMicros;
     final Condition ready;
     boolean isDone;
+
+    /** The deadlock that another waiter has ended this wait for. */
+    @Nullable OrreryException refusal;
 
     Waiter(
         LockSession session,
@@ -204,20 +215,57 @@ public final class LockTable implements LockSpace {
     var waiter =
         new Waiter(session, queue.tag(), mode, isPassing, clock.wallMicros(), mutex.newCondition());
     Waiter opponent = queue.opponent(waiter);
-    if (opponent != null) {
+    if (opponent != null && !opponent.session.waits().givesWay()) {
       throw Deadlocks.error(List.of(waiter, opponent));
     }
     queue.enqueue(waiter);
     waiting.put(session, waiter);
+    waitersGivingWay += session.waits().givesWay() ? 1 : 0;
     try {
+      if (waitersGivingWay > 0) {
+        // A cycle of clients alone has until the deadlock timeout, as in PostgreSQL.
+        List<Waiter> _ = cycleOfClients(waiter);
+      }
       awaitGrant(waiter);
     } finally {
+      waitersGivingWay -= session.waits().givesWay() ? 1 : 0;
       waiting.remove(session);
       if (!waiter.isDone) {
-        queue.leave(waiter);
-        tidy(queue);
+        leave(waiter);
       }
     }
+    if (waiter.refusal != null) {
+      throw waiter.refusal;
+    }
+  }
+
+  @GuardedBy("mutex")
+  private void leave(Waiter waiter) {
+    LockQueue queue = queue(waiter.tag);
+    queue.leave(waiter);
+    tidy(queue);
+  }
+
+  /**
+   * Breaks the cycles through {@code waiter} in which a session gives way, by ending that session's
+   * wait. Returns a cycle that cannot be broken so; empty when there is none.
+   */
+  @GuardedBy("mutex")
+  private List<Waiter> cycleOfClients(Waiter waiter) {
+    while (!waiter.isDone) {
+      List<Waiter> cycle = cycle(waiter);
+      Waiter victim =
+          cycle.stream().filter(each -> each.session.waits().givesWay()).findFirst().orElse(null);
+      if (victim == null) {
+        return cycle;
+      }
+      Collections.rotate(cycle, -cycle.indexOf(victim));
+      victim.refusal = Deadlocks.error(cycle);
+      victim.isDone = true;
+      victim.ready.signal();
+      leave(victim);
+    }
+    return List.of();
   }
 
   @GuardedBy("mutex")
@@ -235,10 +283,11 @@ public final class LockTable implements LockSpace {
       }
       if (waited >= deadlockTimeout) {
         deadlockTimeout = Long.MAX_VALUE;
-        List<Waiter> cycle = cycle(waiter);
+        List<Waiter> cycle = cycleOfClients(waiter);
         if (!cycle.isEmpty()) {
           throw Deadlocks.error(cycle);
         }
+        continue;
       }
       long left = Math.min(lockTimeout, deadlockTimeout);
       left = left == Long.MAX_VALUE ? left : left - waited;

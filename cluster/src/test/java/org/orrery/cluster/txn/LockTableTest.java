@@ -33,6 +33,7 @@ class LockTableTest {
     private final int processId;
     private long lockTimeout;
     private boolean isCancelled;
+    private boolean givesWay;
 
     Settings(int processId) {
       this.processId = processId;
@@ -56,6 +57,11 @@ class LockTableTest {
     @Override
     public long nanosLeft() {
       return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean givesWay() {
+      return givesWay;
     }
 
     @Override
@@ -234,6 +240,93 @@ class LockTableTest {
 
     assertThat(events).containsExactly("second 40P01");
     assertThat(clock.nanos()).isLessThan(SECOND);
+  }
+
+  private SessionLocks background(int processId) {
+    var settings = new Settings(processId);
+    settings.givesWay = true;
+    return table.open(settings);
+  }
+
+  /** Begins a wait, after which the session's transaction ends either way. */
+  private void startWait(int processId, SessionLocks locks, LockTag tag, LockMode mode) {
+    int before = events.size();
+    spawn(
+        "p" + processId,
+        () -> {
+          try {
+            await(locks, tag, mode);
+          } finally {
+            locks.releaseTransaction();
+          }
+        });
+    scheduler.runUntil(() -> !table.blockers(processId).isEmpty() || events.size() > before);
+  }
+
+  @Test
+  void backgroundWorkLosesACycleAtOnceWhereverItStandsInIt() {
+    for (int job = 0; job < 3; job++) {
+      events.clear();
+      long start = clock.nanos();
+      var sessions = new ArrayList<SessionLocks>();
+      for (int i = 0; i < 3; i++) {
+        sessions.add(i == job ? background(i) : session(i));
+        take(sessions.get(i), new LockTag.Relation(5, i), LockMode.EXCLUSIVE);
+      }
+
+      for (int i = 0; i < 3; i++) {
+        startWait(i, sessions.get(i), new LockTag.Relation(5, (i + 1) % 3), LockMode.EXCLUSIVE);
+      }
+      scheduler.runUntil(() -> events.size() == 3);
+
+      assertThat(events).filteredOn(e -> !e.endsWith("done")).containsExactly("p" + job + " 40P01");
+      assertThat(clock.nanos() - start).isLessThan(SECOND);
+      assertThat(table.isEmpty()).isTrue();
+    }
+  }
+
+  @Test
+  void backgroundWorkGivesWayToAClientThatStrengthensTheSameLock() {
+    SessionLocks job = background(1);
+    SessionLocks client = session(2);
+    take(job, A, LockMode.SHARE);
+    take(client, A, LockMode.SHARE);
+
+    startWait(1, job, A, LockMode.EXCLUSIVE);
+    startWait(2, client, A, LockMode.EXCLUSIVE);
+    scheduler.run();
+
+    assertThat(events).containsExactlyInAnyOrder("p1 40P01", "p2 done");
+  }
+
+  @Test
+  void oneWaitBreaksTheCyclesThroughSeveralJobs() {
+    SessionLocks client = session(3);
+    take(client, A, LockMode.ACCESS_EXCLUSIVE);
+    for (int i = 1; i <= 2; i++) {
+      SessionLocks job = background(i);
+      take(job, B, LockMode.ACCESS_SHARE);
+      startWait(i, job, A, LockMode.ACCESS_SHARE);
+    }
+
+    startWait(3, client, B, LockMode.ACCESS_EXCLUSIVE);
+    scheduler.runUntil(() -> events.size() == 3);
+
+    assertThat(events).containsExactlyInAnyOrder("p1 40P01", "p2 40P01", "p3 done");
+    assertThat(clock.nanos()).isLessThan(SECOND);
+  }
+
+  @Test
+  void backgroundWorkThatOnlyWaitsKeepsItsPlace() {
+    SessionLocks client = session(1);
+    take(client, A, LockMode.EXCLUSIVE);
+    startWait(2, background(2), A, LockMode.EXCLUSIVE);
+    startWait(3, session(3), A, LockMode.EXCLUSIVE);
+
+    client.close();
+    scheduler.run();
+
+    assertThat(events).containsExactlyInAnyOrder("p2 done", "p3 done");
   }
 
   @Test

@@ -22,13 +22,13 @@ CREATE TABLE watched (time timestamptz NOT NULL);
 CREATE TRIGGER r AFTER INSERT ON watched REFERENCING NEW TABLE AS n FOR EACH ROW EXECUTE FUNCTION f();
 SELECT created FROM create_hypertable('watched', 'time');
 --> ERROR | 0A000 | ROW triggers with transition tables are not supported on hypertables
-SELECT add_retention_policy('m', interval '1 day', initial_start => '2100-01-01') > 0 AS made;
+SELECT add_retention_policy('m', interval '1 day') > 0 AS made;
 --> (made bool)
 --> t
 SELECT add_retention_policy('m', interval '2 days');
 --> ERROR | 42710 | retention policy already exists for hypertable "m"
 --> hint: Set option "if_not_exists" to true to avoid error.
-SELECT add_continuous_aggregate_policy('d', NULL, interval '1 day', interval '1 hour', initial_start => '2100-01-01') > 0 AS made;
+SELECT add_continuous_aggregate_policy('d', NULL, interval '1 day', interval '1 hour') > 0 AS made;
 --> (made bool)
 --> t
 SELECT add_continuous_aggregate_policy('d', NULL, interval '2 days', interval '1 hour');

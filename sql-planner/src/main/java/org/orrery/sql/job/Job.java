@@ -151,4 +151,9 @@ public record Job(Fields<Column> fields) {
     ZoneOffsets zone = TimeZones.named(name);
     return zone != null ? zone : ZoneAbbreviations.DEFAULT.find(name);
   }
+
+  /** Whether the job runs a procedure of the server's own, as policies do. */
+  public boolean isBuiltIn() {
+    return requiredText(Column.PROC_SCHEMA).equals(JobFunctions.INTERNAL);
+  }
 }

@@ -197,11 +197,7 @@ public final class JobStore {
    * must not run with the rights of somebody else.
    */
   public void givePolicies(int hypertableId, int ownerOid) {
-    give(
-        job ->
-            job.hypertableId() == hypertableId
-                && job.requiredText(Job.Column.PROC_SCHEMA).equals(JobFunctions.INTERNAL),
-        ownerOid);
+    give(job -> job.hypertableId() == hypertableId && job.isBuiltIn(), ownerOid);
   }
 
   /** Gives jobs to another owner. */

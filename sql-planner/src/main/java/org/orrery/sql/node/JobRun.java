@@ -28,6 +28,9 @@ final class JobRun {
   /** How long a job waits of whose run nothing could be written down. */
   private static final long UNRECORDED_NANOS = 60 * NANOS_PER_SECOND;
 
+  /** How often one run of a policy begins before a deadlock counts as its failure. */
+  private static final int POLICY_ATTEMPTS_MAX = 10;
+
   private static final int MONTH_DAYS = 30;
 
   private final SqlNode node;
@@ -100,7 +103,7 @@ final class JobRun {
               node, database, access -> new JobOutcome(access, node).begin(job.id()));
       if (current.isPresent()) {
         long start = node.clock().wallMicros();
-        OrreryException failure = execute(current.get());
+        OrreryException failure = attempts(current.get());
         JobScheduler.transact(
             node,
             database,
@@ -122,6 +125,23 @@ final class JobRun {
             node.scheduler().after(UNRECORDED_NANOS, job.name(), () -> onEnd.accept(this));
       }
     }
+  }
+
+  /**
+   * Runs the job; how that failed, or null. A policy that has given way to a client's locks begins
+   * again, since it finds by itself what is left to do. A user's job might do its work twice.
+   */
+  private @Nullable OrreryException attempts(Job current) {
+    OrreryException failure = execute(current);
+    for (int i = 1; i < POLICY_ATTEMPTS_MAX && current.isBuiltIn() && isDeadlock(failure); i++) {
+      LOG.info("job.gave_way job={}", current.id());
+      failure = execute(current);
+    }
+    return failure;
+  }
+
+  private static boolean isDeadlock(@Nullable OrreryException failure) {
+    return failure != null && failure.state() == SqlState.DEADLOCK_DETECTED;
   }
 
   /** Does what the job says; how that failed, or null. */

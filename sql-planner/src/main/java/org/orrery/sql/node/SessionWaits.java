@@ -4,7 +4,8 @@ import org.orrery.base.setting.SessionSettings;
 import org.orrery.storage.api.LockWaits;
 
 /** How a session waits for locks: as its settings say, until its statement is cancelled. */
-record SessionWaits(int processId, SessionSettings settings, Cancellation cancellation)
+record SessionWaits(
+    int processId, SessionSettings settings, Cancellation cancellation, boolean givesWay)
     implements LockWaits {
 
   private static final long NANOS_PER_MILLI = 1_000_000;

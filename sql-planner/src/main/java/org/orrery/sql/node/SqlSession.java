@@ -87,7 +87,11 @@ public final class SqlSession implements BackendSession {
     initial.apply();
     this.cancellation = new Cancellation(node.clock());
     this.locks =
-        node.tables().locks().open(new SessionWaits(client.processId(), settings, cancellation));
+        node.tables()
+            .locks()
+            .open(
+                new SessionWaits(
+                    client.processId(), settings, cancellation, client.isBackground()));
     this.channels =
         new SessionChannels(node.sessions().channels(database), client.processId(), client::wake);
     this.counters = node.statistics().database(database.oid());

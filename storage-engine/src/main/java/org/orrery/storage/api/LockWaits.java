@@ -47,4 +47,12 @@ public interface LockWaits {
 
   /** Throws {@code 57014} when the running statement was cancelled or timed out. */
   void checkCancelled();
+
+  /**
+   * Whether the session does background work that can be done again. Such a session loses every
+   * deadlock that it is part of, at once, so that no client's statement fails for it.
+   */
+  default boolean givesWay() {
+    return false;
+  }
 }

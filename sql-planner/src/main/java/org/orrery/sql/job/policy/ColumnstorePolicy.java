@@ -144,10 +144,16 @@ public final class ColumnstorePolicy {
           session.snapshot());
       return true;
     } catch (OrreryException e) {
-      if (e.state() == SqlState.QUERY_CANCELED || e.state() == SqlState.ADMIN_SHUTDOWN) {
+      if (e.state() == SqlState.QUERY_CANCELED
+          || e.state() == SqlState.ADMIN_SHUTDOWN
+          || e.state() == SqlState.DEADLOCK_DETECTED) {
         throw e;
       }
       session.runner().nextTransaction(false);
+      if (session.catalog().relation(chunk.oid()) == null) {
+        // Somebody has dropped or rewritten the chunk meanwhile.
+        return true;
+      }
       context.notice(
           Notice.warning(
                   SqlState.WARNING,
