@@ -109,6 +109,26 @@ public final class BytesVector extends Vector {
     return ByteArrays.copy(data, offsets[row], lengths[row]);
   }
 
+  /**
+   * Whether a row has the very bytes of the row before it, as in a run of a dictionary's value.
+   * Equal values may lie apart, too.
+   */
+  public boolean repeats(int row) {
+    return offsets[row] == offsets[row - 1] && lengths[row] == lengths[row - 1];
+  }
+
+  /** Copies rows, none of which is NULL; a value that {@link #repeats} is copied once. */
+  public void copyRows(BytesVector source, int from, int at, int count) {
+    for (int i = 0; i < count; i++) {
+      if (i > 0 && source.repeats(from + i)) {
+        offsets[at + i] = offsets[at + i - 1];
+        lengths[at + i] = lengths[at + i - 1];
+      } else {
+        setBytes(at + i, source.data, source.offsets[from + i], source.lengths[from + i]);
+      }
+    }
+  }
+
   /** Compares two values as unsigned bytes, which for UTF-8 is code-point order. */
   public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
     return Arrays.compareUnsigned(

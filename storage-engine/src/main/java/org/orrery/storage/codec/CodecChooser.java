@@ -22,6 +22,9 @@ final class CodecChooser {
   /** Streams of fewer bytes are not worth a look for a factor. */
   private static final int FACTOR_BYTES_MIN = 64;
 
+  /** A line is first tried on every so many values; a prime, which no period of the data hides. */
+  private static final int LINE_SAMPLE_STEP = 23;
+
   private final boolean isPart;
   private final PackWindow plain = new PackWindow();
   private final PackWindow differences = new PackWindow();
@@ -96,11 +99,12 @@ final class CodecChooser {
       codec = IntegerCodec.CONST;
       return;
     }
-    plain.choose(values, 0, count, min, max);
+    plain.choose(values, 0, count, extent, Integer.MAX_VALUE);
     codec = IntegerCodec.FOR;
     int best = plain.bytes();
-    chooseDifferences(values, count);
-    if ((long) differences.bytes() * DELTA_GAIN_DENOMINATOR <= (long) best * DELTA_GAIN_NUMERATOR) {
+    int deltaBytesMax = best * DELTA_GAIN_NUMERATOR / DELTA_GAIN_DENOMINATOR;
+    chooseDifferences(values, count, deltaBytesMax);
+    if (differences.bytes() <= deltaBytesMax) {
       codec = IntegerCodec.DELTA_FOR;
       best = differences.bytes();
     }
@@ -121,10 +125,9 @@ final class CodecChooser {
     }
   }
 
-  private void chooseDifferences(long[] values, int count) {
+  private void chooseDifferences(long[] values, int count, int bytesMax) {
     subtractNeighbours(values, count, deltas);
-    Extent extent = Extent.of(deltas, 1, count);
-    differences.choose(deltas, 1, count, extent.min(), extent.max());
+    differences.choose(deltas, 1, count, Extent.of(deltas, 1, count), bytesMax);
   }
 
   private static void subtractNeighbours(long[] values, int count, long[] target) {
@@ -135,23 +138,39 @@ final class CodecChooser {
 
   private int chooseLine(long[] values, int count, int best) {
     Line candidate = Line.along(values, count);
-    candidate.distances(values, count, distances);
-    Extent extent = Extent.of(distances, 0, count);
-    long least = extent.min();
-    long greatest = extent.max();
-    int width = Long.SIZE - Long.numberOfLeadingZeros(greatest - least);
-    int bytes = PackWindow.packedBytes(count, width);
-    boolean isWorth =
-        codec == IntegerCodec.FOR
-            ? bytes * LINE_GAIN_DENOMINATOR <= best * LINE_GAIN_NUMERATOR
-            : bytes <= best;
-    if (greatest - least < 0 || !isWorth) {
+    if (!isWorthALine(sampleDistances(candidate, values, count), count, best)) {
       return best;
     }
-    residuals.choose(distances, 0, count, least, greatest);
+    candidate.distances(values, count, distances);
+    Extent extent = Extent.of(distances, 0, count);
+    if (!isWorthALine(extent, count, best)) {
+      return best;
+    }
+    residuals.choose(distances, 0, count, extent, Integer.MAX_VALUE);
     line = candidate;
     codec = IntegerCodec.LINEAR_FOR;
     return residuals.bytes();
+  }
+
+  /** The extent of a few distances from a line; the extent of all is no narrower. */
+  private static Extent sampleDistances(Line line, long[] values, int count) {
+    long least = 0;
+    long greatest = 0;
+    for (int i = 0; i < count; i += LINE_SAMPLE_STEP) {
+      long distance = values[i] - line.at(i);
+      least = Math.min(least, distance);
+      greatest = Math.max(greatest, distance);
+    }
+    return new Extent(least, greatest);
+  }
+
+  private boolean isWorthALine(Extent distances, int count, int best) {
+    long range = distances.max() - distances.min();
+    int bytes = PackWindow.packedBytes(count, Long.SIZE - Long.numberOfLeadingZeros(range));
+    return range >= 0
+        && (codec == IntegerCodec.FOR
+            ? bytes * LINE_GAIN_DENOMINATOR <= best * LINE_GAIN_NUMERATOR
+            : bytes <= best);
   }
 
   private void chooseFactor(long[] values, int count) {

@@ -70,6 +70,7 @@ public final class ColumnEncoder {
   private final long[] longs = new long[BlockLimits.BLOCK_ROWS_MAX];
   private final double[] doubles = new double[BlockLimits.BLOCK_ROWS_MAX];
   private int decimalExponent = Decimalizer.NOT_DECIMAL;
+  private boolean hasMantissas;
 
   /** The byte that stands for a kind on disk. */
   static int kindCode(PhysicalKind kind) {
@@ -93,6 +94,7 @@ public final class ColumnEncoder {
         rows > 0 && rows <= BlockLimits.BLOCK_ROWS_MAX && from + rows <= vector.capacity(),
         "rows of a block");
     decimalExponent = Decimalizer.NOT_DECIMAL;
+    hasMantissas = false;
     target.putByte(kindCode(vector.kind()));
     target.putVarint(rows);
     long[] nulls = vector.nulls();
@@ -122,6 +124,14 @@ public final class ColumnEncoder {
    */
   public int decimalExponent() {
     return decimalExponent;
+  }
+
+  /**
+   * After a DOUBLE block: the mantissas of all its rows under {@link #decimalExponent}, from index
+   * 0, until the next block; null when some row has none or they are not at hand.
+   */
+  public long @Nullable [] mantissas() {
+    return hasMantissas ? longs : null;
   }
 
   private BlockCodec encodeLongs(
@@ -185,6 +195,7 @@ public final class ColumnEncoder {
     if (exponent != Decimalizer.NOT_DECIMAL) {
       BlockCodec codec = encodeDecimals(exponent, rows, target);
       if (target.size() - start <= 1 + rows * Double.BYTES) {
+        hasMantissas = nulls == null && decimalExponent != Decimalizer.NOT_DECIMAL;
         return codec;
       }
       target.truncate(start);

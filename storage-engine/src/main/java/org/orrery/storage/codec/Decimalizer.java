@@ -33,6 +33,7 @@ public final class Decimalizer {
 
   private final int[] votes = new int[EXPONENT_MAX + 1];
   private final int[] positions = new int[BlockLimits.BLOCK_ROWS_MAX];
+  private final double[] restored = new double[BlockLimits.BLOCK_ROWS_MAX];
   private int exceptionCount;
 
   /** Exceptions of the last {@link #toMantissas}. */
@@ -109,6 +110,11 @@ public final class Decimalizer {
   }
 
   private void collectExceptions(double[] values, int count, double power, long[] mantissas) {
+    restore(mantissas, count, power, restored);
+    exceptionCount = 0;
+    if (Arrays.equals(values, 0, count, restored, 0, count) && areSmall(mantissas, count)) {
+      return;
+    }
     int exceptions = 0;
     for (int i = 0; i < count; i++) {
       if (!isExact(values[i], power)) {
@@ -120,6 +126,26 @@ public final class Decimalizer {
       int at = positions[e];
       mantissas[at] = at == 0 ? firstExact(count, mantissas) : mantissas[at - 1];
     }
+  }
+
+  /** As a decoder does; in loops of vector instructions, which {@link #isExact} is not made for. */
+  private static void restore(long[] mantissas, int count, double power, double[] target) {
+    for (int i = 0; i < count; i++) {
+      target[i] = (double) mantissas[i];
+    }
+    if (power != 1) {
+      for (int i = 0; i < count; i++) {
+        target[i] /= power;
+      }
+    }
+  }
+
+  private static boolean areSmall(long[] mantissas, int count) {
+    long magnitudes = 0;
+    for (int i = 0; i < count; i++) {
+      magnitudes |= mantissas[i] ^ (mantissas[i] >> (Long.SIZE - 1));
+    }
+    return magnitudes < (long) MANTISSA_MAX;
   }
 
   private long firstExact(int count, long[] mantissas) {

@@ -63,7 +63,7 @@ final class DoubleSplit {
       min = Math.min(min, part[i]);
       max = Math.max(max, part[i]);
     }
-    window.choose(part, 0, count, min, max);
+    window.choose(part, 0, count, new Extent(min, max), Integer.MAX_VALUE);
     return window.bytes();
   }
 

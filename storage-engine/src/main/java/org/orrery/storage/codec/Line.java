@@ -18,29 +18,38 @@ record Line(long first, long step, int fraction) {
    */
   static Line along(long[] values, int count) {
     int half = count / 2;
-    double low = 0;
-    double high = 0;
-    for (int i = 0; i < half; i++) {
-      low += values[i] - values[0];
-      high += values[count - half + i] - values[0];
-    }
-    double slope = (high - low) / half / (count - half);
+    // The difference is wrong only for values more than 2^54 apart, and any line is a valid one.
+    double rise = sum(values, count - half, count) - sum(values, 0, half);
+    double slope = rise / half / (count - half);
     double whole = Math.floor(slope);
     int fraction = (int) ((slope - whole) * (1 << FRACTION_BITS));
     return new Line(values[0], (long) whole, Math.clamp(fraction, 0, (1 << FRACTION_BITS) - 1));
   }
 
+  private static long sum(long[] values, int from, int end) {
+    long sum = 0;
+    for (int i = from; i < end; i++) {
+      sum += values[i];
+    }
+    return sum;
+  }
+
+  /** The line's value at an index. */
+  long at(int index) {
+    return first + step * index + (((long) fraction * index) >> FRACTION_BITS);
+  }
+
   /** Writes {@code values[i] − line(i)} to {@code target}. */
   void distances(long[] values, int count, long[] target) {
     for (int i = 0; i < count; i++) {
-      target[i] = values[i] - (first + step * i + (((long) fraction * i) >> FRACTION_BITS));
+      target[i] = values[i] - at(i);
     }
   }
 
   /** Adds {@code line(i)} to {@code target[at + i]}. */
   void addTo(long[] target, int at, int count) {
     for (int i = 0; i < count; i++) {
-      target[at + i] += first + step * i + (((long) fraction * i) >> FRACTION_BITS);
+      target[at + i] += at(i);
     }
   }
 }

@@ -1,31 +1,23 @@
 package org.orrery.storage.codec;
 
-import java.util.Arrays;
-
 /**
  * Finds the window [base, base + 2^width) that packs a run of integers in the fewest bytes when
  * values outside of it are patched in as exceptions. Arithmetic wraps, so any range of longs works.
  * Not thread-safe.
  *
- * <p>Three windows are costed from bit-length histograms, in one pass each: upwards from the
- * minimum (outliers above), upwards from the least non-negative value (a difference that falls at a
- * series boundary), and symmetric about a sampled median (outliers on both sides).
+ * <p>Three kinds of window are costed: upwards from the minimum (outliers above), symmetric about a
+ * sampled median (outliers on both sides), and upwards from the least non-negative value (a
+ * difference that falls at a series boundary). A narrower window of a kind has no fewer exceptions,
+ * so most widths are ruled out without a look. A look is one loop of vector instructions, a
+ * fifteenth of the time that a histogram of bit lengths takes.
  */
 final class PackWindow {
 
-  private static final int SAMPLES = 15;
-  private static final int BUCKETS = Long.SIZE + 1;
+  private static final int SAMPLES = 9;
 
-  /** Where windows lie, in the order in which they are costed. */
-  private enum Place {
-    FROM_MIN,
-    FROM_LEAST_NON_NEGATIVE,
-    AROUND_MEDIAN
-  }
+  /** An exception's position, and one byte of its distance. */
+  private static final int EXCEPTION_BYTES_MIN = Short.BYTES + 1;
 
-  private static final Place[] PLACES = Place.values();
-
-  private final int[] histogram = new int[BUCKETS];
   private final long[] samples = new long[SAMPLES];
 
   private long base;
@@ -60,40 +52,54 @@ final class PackWindow {
   /**
    * Chooses for {@code values[from..count)}; the packed form has {@code count} slots.
    *
-   * @param min least of the values
-   * @param max greatest of the values
+   * @param extent of the values
+   * @param bytesMax larger windows are of no use to the caller, so the smallest of them is not
+   *     looked for
    */
-  void choose(long[] values, int from, int count, long min, long max) {
+  void choose(long[] values, int from, int count, Extent extent, int bytesMax) {
+    long min = extent.min();
+    int rangeWidth = Long.SIZE - Long.numberOfLeadingZeros(extent.max() - min);
     bytes = Integer.MAX_VALUE;
-    int rangeWidth = Long.SIZE - Long.numberOfLeadingZeros(max - min);
     take(min, rangeWidth, 0, 0, packedBytes(count, rangeWidth));
     if (rangeWidth == 0) {
       return;
     }
+    int taken = sample(values, from, count);
+    long median = samples[taken / 2];
+    long reach = (samples[taken - 1 - taken / 8] - median) | (median - samples[taken / 8]);
+    int guess = reach == 0 ? 0 : Long.SIZE + 1 - Long.numberOfLeadingZeros(reach);
+    if (guess < rangeWidth - 1) {
+      // With a good window at hand, few others need a look.
+      long low = lowEnd(median, guess, true);
+      cost(count, low, guess, outside(values, from, count, low, guess), extent);
+    }
+    int kinds = min < 0 && extent.max() > 0 ? 3 : 2;
     // A loop instead of three calls, into each of which the JVM would compile all that they call.
-    for (Place place : PLACES) {
-      if (place == Place.FROM_LEAST_NON_NEGATIVE && (min >= 0 || max <= 0)) {
-        continue;
-      }
-      long anchor = anchor(place, values, from, count, min);
-      boolean isCentred = place == Place.AROUND_MEDIAN;
-      if (isHopeless(values, from, count, anchor, rangeWidth, isCentred)) {
-        continue;
-      }
-      if (isCentred) {
-        around(anchor, values, from, count, min, max);
-      } else {
-        upwards(values, from, count, anchor, min, max);
+    for (int kind = 0; kind < kinds; kind++) {
+      long anchor = kind == 0 ? min : kind == 1 ? median : leastNonNegative(values, from, count);
+      int exceptions = 0;
+      int widerBytes = Integer.MAX_VALUE;
+      for (int bits = rangeWidth - 1; bits >= 0; bits--) {
+        int packed = packedBytes(count, bits);
+        int least = packed + exceptions * EXCEPTION_BYTES_MIN;
+        if (packed < widerBytes && least < bytes && least <= bytesMax) {
+          long low = lowEnd(anchor, bits, kind == 1);
+          exceptions = outside(values, from, count, low, bits);
+          cost(count, low, bits, exceptions, extent);
+          widerBytes = packed;
+        }
       }
     }
   }
 
-  private long anchor(Place place, long[] values, int from, int count, long min) {
-    return switch (place) {
-      case FROM_MIN -> min;
-      case FROM_LEAST_NON_NEGATIVE -> leastNonNegative(values, from, count);
-      case AROUND_MEDIAN -> sampledMedian(values, from, count);
-    };
+  private static long lowEnd(long anchor, int bits, boolean isCentred) {
+    return isCentred && bits > 0 ? anchor - (1L << (bits - 1)) : anchor;
+  }
+
+  private void cost(int count, long low, int bits, int exceptions, Extent extent) {
+    int perException = exceptions == 0 ? 0 : distanceBytes(low, extent.min(), extent.max());
+    int total = packedBytes(count, bits) + exceptions * (Short.BYTES + perException);
+    take(low, bits, exceptions, perException, total);
   }
 
   /** Bytes of the packed words alone. */
@@ -113,70 +119,14 @@ final class PackWindow {
     }
   }
 
-  /**
-   * Whether exceptions alone make every narrower window of a kind larger than what was found. The
-   * narrower, the more exceptions it has: a look at two widths, in loops that the JVM makes vector
-   * instructions of, spares most streams the histogram.
-   *
-   * @param width of the whole range, at least 1
-   * @param isCentred whether the windows have {@code anchor} in the middle, not at the lower end
-   */
-  private boolean isHopeless(
-      long[] values, int from, int count, long anchor, int width, boolean isCentred) {
-    int half = width / 2;
-    return packedBytes(count, half) + 3 * outside(values, from, count, anchor, width - 1, isCentred)
-            >= bytes
-        && (half == 0 || 3 * outside(values, from, count, anchor, half - 1, isCentred) >= bytes);
-  }
-
-  /** How many values are not in the window of {@code bits} bits, 0 to 63, at an anchor. */
-  private static int outside(
-      long[] values, int from, int count, long anchor, int bits, boolean isCentred) {
-    long low = isCentred && bits > 0 ? anchor - (1L << (bits - 1)) : anchor;
+  /** How many values are not in the window of {@code bits} bits, 0 to 63, from {@code low} on. */
+  private static int outside(long[] values, int from, int count, long low, int bits) {
     long outside = 0;
     for (int i = from; i < count; i++) {
       long beyond = (values[i] - low) >>> bits;
       outside += (beyond | -beyond) >>> (Long.SIZE - 1);
     }
     return (int) outside;
-  }
-
-  private void upwards(long[] values, int from, int count, long low, long min, long max) {
-    int[] counts = histogram;
-    Arrays.fill(counts, 0);
-    for (int i = from; i < count; i++) {
-      counts[Long.SIZE - Long.numberOfLeadingZeros(values[i] - low)]++;
-    }
-    int exceptions = count - from;
-    for (int bits = 0; bits < Long.SIZE; bits++) {
-      exceptions -= counts[bits];
-      cost(count, low, bits, exceptions, min, max);
-    }
-  }
-
-  private void around(long middle, long[] values, int from, int count, long min, long max) {
-    int[] counts = histogram;
-    Arrays.fill(counts, 0);
-    for (int i = from; i < count; i++) {
-      long distance = values[i] - middle;
-      int bits = Long.SIZE + 1 - Long.numberOfLeadingZeros(distance ^ (distance >> 63));
-      counts[distance == 0 ? 0 : bits]++;
-    }
-    int exceptions = count - from - counts[0];
-    cost(count, middle, 0, exceptions, min, max);
-    for (int bits = 1; bits < Long.SIZE; bits++) {
-      exceptions -= counts[bits];
-      cost(count, middle - (1L << (bits - 1)), bits, exceptions, min, max);
-    }
-  }
-
-  private void cost(int count, long low, int bits, int exceptions, long min, long max) {
-    int packed = packedBytes(count, bits);
-    if (packed + exceptions * 3L >= bytes) {
-      return;
-    }
-    int perException = exceptions == 0 ? 0 : distanceBytes(low, min, max);
-    take(low, bits, exceptions, perException, packed + exceptions * (2 + perException));
   }
 
   private static int distanceBytes(long low, long min, long max) {
@@ -200,7 +150,8 @@ final class PackWindow {
     return least;
   }
 
-  private long sampledMedian(long[] values, int from, int count) {
+  /** Fills {@link #samples} in ascending order and returns how many there are. */
+  private int sample(long[] values, int from, int count) {
     int step = Math.max(1, (count - from) / SAMPLES);
     int taken = 0;
     for (int i = from; i < count && taken < SAMPLES; i += step) {
@@ -211,6 +162,6 @@ final class PackWindow {
       }
       samples[at] = value;
     }
-    return samples[taken / 2];
+    return taken;
   }
 }

@@ -1,6 +1,7 @@
 package org.orrery.storage.segment;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -30,7 +31,8 @@ record ExtremeRows(int least, int greatest, int nulls) {
     return compared(vector, from, end);
   }
 
-  private static ExtremeRows of(long[] values, int from, int end) {
+  /** The extremes of {@code values[from, end)}, which is not empty. */
+  static ExtremeRows of(long[] values, int from, int end) {
     Extent extent = Extent.of(values, from, end);
     int least = from;
     while (values[least] != extent.min()) {
@@ -75,12 +77,18 @@ record ExtremeRows(int least, int greatest, int nulls) {
       } else if (least < 0) {
         least = i;
         greatest = i;
-      } else if (ValueOrder.compare(vector, i, vector, least) < 0) {
-        least = i;
-      } else if (ValueOrder.compare(vector, i, vector, greatest) > 0) {
-        greatest = i;
+      } else if (!isRepeated(vector, i)) {
+        if (ValueOrder.compare(vector, i, vector, least) < 0) {
+          least = i;
+        } else if (ValueOrder.compare(vector, i, vector, greatest) > 0) {
+          greatest = i;
+        }
       }
     }
     return new ExtremeRows(least, greatest, nulls);
+  }
+
+  private static boolean isRepeated(Vector vector, int row) {
+    return vector instanceof BytesVector bytes && !bytes.isNull(row - 1) && bytes.repeats(row);
   }
 }

@@ -11,6 +11,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -177,6 +178,8 @@ public final class SegmentWriter implements AutoCloseable {
       System.arraycopy(longs.values(), from, ((LongVector) target).values(), at, count);
     } else if (!source.mayHaveNulls() && source instanceof DoubleVector doubles) {
       System.arraycopy(doubles.values(), from, ((DoubleVector) target).values(), at, count);
+    } else if (!source.mayHaveNulls() && source instanceof BytesVector bytes) {
+      ((BytesVector) target).copyRows(bytes, from, at, count);
     } else {
       for (int i = 0; i < count; i++) {
         target.copyFrom(source, from + i, at + i);
@@ -196,8 +199,7 @@ public final class SegmentWriter implements AutoCloseable {
       int crc = Crc.of(buffer.array(), start, buffer.size() - start);
       ColumnStatistics statistics = directory.column(c);
       int entry = directory.entry();
-      StatisticsCollector.collect(
-          vectors[c], from, count, encoder.decimalExponent(), statistics, entry);
+      StatisticsCollector.collect(vectors[c], from, count, encoder, statistics, entry);
       statistics.setCodec(entry, codec);
       statistics.setLocation(entry, start, length, crc);
     }

@@ -7,6 +7,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.Decimalizer;
 import org.orrery.storage.kernel.SumKernels;
 import org.orrery.storage.kernel.WideSum;
@@ -26,6 +27,36 @@ final class StatisticsCollector {
       Vector vector, int from, int rows, int decimalExponent, ColumnStatistics target, int entry) {
     int end = from + rows;
     ExtremeRows extremes = ExtremeRows.of(vector, from, end);
+    setValues(vector, from, end, extremes, target, entry);
+    target.setSum(
+        entry, extremes.least() < 0 ? Sum.ABSENT : sum(vector, from, end, decimalExponent));
+  }
+
+  /**
+   * The same of rows that {@code encoder} has just encoded, whose mantissas are quicker to read.
+   */
+  static void collect(
+      Vector vector,
+      int from,
+      int rows,
+      ColumnEncoder encoder,
+      ColumnStatistics target,
+      int entry) {
+    long[] mantissas = encoder.mantissas();
+    if (mantissas == null) {
+      collect(vector, from, rows, encoder.decimalExponent(), target, entry);
+      return;
+    }
+    ExtremeRows found = ExtremeRows.of(mantissas, 0, rows);
+    var extremes = new ExtremeRows(from + found.least(), from + found.greatest(), 0);
+    setValues(vector, from, from + rows, extremes, target, entry);
+    var sum = new WideSum();
+    SumKernels.sum(mantissas, 0, rows, sum);
+    target.setSum(entry, new Sum(encoder.decimalExponent(), sum.high(), sum.low(), null));
+  }
+
+  private static void setValues(
+      Vector vector, int from, int end, ExtremeRows extremes, ColumnStatistics target, int entry) {
     int least = extremes.least();
     target.setNullCount(entry, extremes.nulls());
     long flags = 0;
@@ -43,7 +74,6 @@ final class StatisticsCollector {
       target.maxima().setNull(entry);
     }
     target.setFlags(entry, flags);
-    target.setSum(entry, least < 0 ? Sum.ABSENT : sum(vector, from, end, decimalExponent));
   }
 
   /** Copies a value (row -1: NULL); false when it is too long to keep. */
