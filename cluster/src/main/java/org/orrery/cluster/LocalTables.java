@@ -18,6 +18,7 @@ import org.orrery.cluster.txn.PreparedEnds;
 import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
+import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.LockSpace;
 import org.orrery.storage.api.PreparedTransactions;
@@ -33,6 +34,7 @@ import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.HeldSegments;
 import org.orrery.storage.chunk.Quarantine;
 import org.orrery.storage.chunk.SegmentIndexes;
 import org.orrery.storage.kernel.PartitionHash;
@@ -333,13 +335,22 @@ final class LocalTables implements TableAccess {
 
   @Override
   public ScanCursor open(ScanRequest request, Split split) {
+    return chunk(split).cursor(request);
+  }
+
+  @Override
+  public @Nullable HeldScan hold(ScanRequest request, Split split) {
+    return HeldSegments.of(chunk(split), request);
+  }
+
+  private Chunk chunk(Split split) {
     ChunkPlace place = context.meta().place(split.chunk().chunkId());
     Chunk chunk = place == null ? retired(split) : chunk(place);
     if (chunk == null) {
       // Dropped since the scan was planned.
       throw OwnerErrors.concurrentUpdate();
     }
-    return chunk.cursor(request);
+    return chunk;
   }
 
   private @Nullable Chunk chunk(ChunkPlace place) {

@@ -76,6 +76,14 @@ public interface ScanCursor extends AutoCloseable {
     return null;
   }
 
+  /**
+   * Takes the sealed blocks that nobody has begun away from this cursor and those that have joined
+   * it. Any thread; null when the cursor keeps all.
+   */
+  default @Nullable HeldScan handOver() {
+    return null;
+  }
+
   @Override
   void close();
 

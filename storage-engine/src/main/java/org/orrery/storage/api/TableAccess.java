@@ -41,6 +41,15 @@ public interface TableAccess extends ChunkLookup {
   ScanCursor open(ScanRequest request, Split split);
 
   /**
+   * Holds a split in place of opening it, which touches no file.
+   *
+   * @return null when only {@link #open} can read the split
+   */
+  default @Nullable HeldScan hold(ScanRequest request, Split split) {
+    return null;
+  }
+
+  /**
    * Builds the indexes of a table's schema, which no transaction may have committed yet, for the
    * rows that are sealed. Others follow when they are sealed, or in the background.
    */

@@ -2,12 +2,12 @@ package org.orrery.storage.chunk;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
+import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 
@@ -28,7 +28,7 @@ final class ChunkCursor implements ScanCursor {
   private final long[] rowIds;
   private final Object naming;
   private final Stripes stripes;
-  private final Supplier<? extends @Nullable ScanCursor> sibling;
+  private final @Nullable Sharing sharing;
   private int nextSource;
 
   /** Stripes of the containers before the next one. */
@@ -43,12 +43,23 @@ final class ChunkCursor implements ScanCursor {
   private int rowCount;
   private int visibleCount;
 
+  /** How others get a share of a cursor's stripes. Both give null when a segment was let go. */
+  interface Sharing {
+    /** Opens one more cursor over the same containers. */
+    @Nullable ScanCursor join();
+
+    /** See {@link ScanCursor#handOver}. */
+    default @Nullable HeldScan handOver() {
+      return null;
+    }
+  }
+
   /**
    * A cursor over some containers.
    *
    * @param naming by what the rows are called
    * @param stripes of these containers, shared by all who read them together
-   * @param sibling opens one more cursor over them; null from it when they were let go
+   * @param sharing null when this cursor has to read them alone
    */
   ChunkCursor(
       ScanRequest request,
@@ -56,10 +67,10 @@ final class ChunkCursor implements ScanCursor {
       int vectorRows,
       Object naming,
       Stripes stripes,
-      Supplier<? extends @Nullable ScanCursor> sibling) {
+      @Nullable Sharing sharing) {
     this.naming = naming;
     this.stripes = stripes;
-    this.sibling = sibling;
+    this.sharing = sharing;
     this.vectorRows = vectorRows;
     this.sources = sources;
     this.visibility = new BlockVisibility(vectorRows);
@@ -118,7 +129,12 @@ final class ChunkCursor implements ScanCursor {
 
   @Override
   public @Nullable ScanCursor join() {
-    return stripes.hasMore() ? sibling.get() : null;
+    return sharing != null && stripes.hasMore() ? sharing.join() : null;
+  }
+
+  @Override
+  public @Nullable HeldScan handOver() {
+    return sharing != null && stripes.hasMore() ? sharing.handOver() : null;
   }
 
   private BlockSource current() {

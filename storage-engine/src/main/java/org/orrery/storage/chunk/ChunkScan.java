@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.mvcc.DeleteSet;
@@ -67,18 +69,102 @@ final class ChunkScan {
         isWhole &= source.isWhole();
         vectorRows = Math.max(vectorRows, source.vectorRows());
       }
-      boolean isShared = isWhole;
       return new ChunkCursor(
           request,
           sources,
           vectorRows,
           version.translations(),
           stripes,
-          () -> isShared ? open(version, request.whole(), null, stripes) : null);
+          isWhole ? new Shared(version, request, stripes) : null);
     } catch (RuntimeException e) {
       sources.forEach(BlockSource::close);
       throw e;
     }
+  }
+
+  private record Shared(ChunkVersion version, ScanRequest request, Stripes stripes)
+      implements ChunkCursor.Sharing {
+    @Override
+    public @Nullable ScanCursor join() {
+      return open(version, request.whole(), null, stripes);
+    }
+
+    @Override
+    public @Nullable HeldScan handOver() {
+      return HeldSegments.ofUnread(version, request, stripes);
+    }
+  }
+
+  /**
+   * A cursor over some stripes of a segment; null when the segment was let go.
+   *
+   * @param hidden all rows that are not visible
+   */
+  static @Nullable ScanCursor open(
+      SealedRows rows, ScanRequest request, SealedPiece piece, @Nullable DeletedRows hidden) {
+    return open(rows, request, piece, hidden, new Stripes(piece.firstStripe(), piece.endStripe()));
+  }
+
+  private static @Nullable ScanCursor open(
+      SealedRows rows,
+      ScanRequest request,
+      SealedPiece piece,
+      @Nullable DeletedRows hidden,
+      Stripes stripes) {
+    SealedRows.Reader reader = rows.open();
+    if (reader == null) {
+      return null;
+    }
+    try {
+      RowLookup lookup = RowLookup.of(request);
+      WantedRows found = lookup == null ? null : lookup.in(rows, reader);
+      long first = RowIds.sealed(piece.container(), 0);
+      var source =
+          new SegmentSource(
+              rows,
+              null,
+              first,
+              reader,
+              Long.MAX_VALUE,
+              request.schema(),
+              request.ranges(),
+              hidden,
+              found);
+      return new ChunkCursor(
+          request,
+          List.of(source),
+          Batch.ROWS_MAX,
+          rows,
+          stripes,
+          found == null ? () -> open(rows, request, piece, hidden, stripes) : null);
+    } catch (RuntimeException e) {
+      reader.close();
+      throw e;
+    }
+  }
+
+  /** All rows of a segment that a snapshot does not see; null for none. */
+  static @Nullable DeletedRows hidden(
+      ChunkVersion version, SegmentView segment, Snapshot snapshot) {
+    StagedRows own = version.stagedOf(snapshot);
+    long readTimestamp = snapshot.readTimestamp();
+    DeletedRows deleted =
+        hidden(
+            segment.deletes(),
+            readTimestamp,
+            null,
+            own == null ? StagedDeletes.EMPTY : own.deletes(),
+            RowIds.sealed(segment.file().container(), 0),
+            segment.file().rowCount());
+    RowVersions versions = segment.versions();
+    if (versions == null || segment.file().maxCsn() <= readTimestamp) {
+      return deleted;
+    }
+    RoaringBitmap unseen = versions.committedAfter(readTimestamp, segment.file().rowCount());
+    if (deleted != null) {
+      unseen.or(deleted.rows());
+    }
+    return new DeletedRows(unseen);
   }
 
   private static BlockSource sealed(
@@ -186,7 +272,7 @@ final class ChunkScan {
         Math.min(Batch.ROWS_MAX, staged.rowCount() - staged.sealedRows()),
         staged,
         new Stripes(sources),
-        () -> null);
+        null);
   }
 
   private static @Nullable DeletedRows hidden(

@@ -5,6 +5,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SegmentMeta;
@@ -29,6 +30,12 @@ final class OnDemandRows implements SealedRows {
   private volatile @Nullable SegmentMeta meta;
 
   private volatile boolean isReleased;
+
+  /** Scans that may still want the rows without having opened them. Under the lock. */
+  private int holds;
+
+  /** What lets the rows go once nobody holds them. Under the lock. */
+  private @Nullable Runnable deferred;
 
   /** Whether somebody wanted the rows since {@link #tryClose} last looked. */
   private volatile boolean isUsed;
@@ -129,6 +136,20 @@ final class OnDemandRows implements SealedRows {
     }
   }
 
+  /** The segment from one stripe on. */
+  SealedPiece piece(byte[] hidden, int firstStripe) {
+    return new SealedPiece(
+        chunkId,
+        files.path(file.fileName()).toString(),
+        file.container(),
+        rowCount(),
+        file.bytes(),
+        file.crc(),
+        hidden,
+        firstStripe,
+        SealedPiece.stripesOf(rowCount()));
+  }
+
   @Override
   public int rowCount() {
     return file.rowCount();
@@ -216,9 +237,43 @@ final class OnDemandRows implements SealedRows {
     letGo(true);
   }
 
+  /** Keeps the file until {@link #endHold}, and does not open it; false when it was let go. */
+  boolean hold() {
+    lock.lock();
+    try {
+      if (isReleased || deferred != null) {
+        return false;
+      }
+      holds++;
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Ends one {@link #hold}. */
+  void endHold() {
+    Runnable due;
+    lock.lock();
+    try {
+      due = --holds == 0 ? deferred : null;
+    } finally {
+      lock.unlock();
+    }
+    if (due != null) {
+      due.run();
+    }
+  }
+
   private void letGo(boolean isRemoved) {
     lock.lock();
     try {
+      if (holds > 0) {
+        if (deferred == null || isRemoved) {
+          deferred = () -> letGo(isRemoved);
+        }
+        return;
+      }
       SealedRows known = opened;
       if (known == null) {
         if (isRemoved && !isReleased) {

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import java.util.Arrays;
 import org.orrery.data.Batch;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Commits of a young segment's rows, kept until every snapshot sees them all. Immutable.
@@ -41,5 +42,16 @@ public record RowVersions(long[] csns, int[] indexes, long[] newest) {
         mask[(row - from) >> 6] |= 1L << (row - from);
       }
     }
+  }
+
+  /** The rows that were committed after {@code readTimestamp}. */
+  RoaringBitmap committedAfter(long readTimestamp, int rowCount) {
+    var later = new RoaringBitmap();
+    for (int row = 0; row < rowCount; row++) {
+      if (csnOf(row) > readTimestamp) {
+        later.add(row);
+      }
+    }
+    return later;
   }
 }

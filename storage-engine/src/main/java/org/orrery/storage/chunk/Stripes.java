@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.orrery.storage.api.SealedPiece;
 
 /**
  * Deals the blocks of a chunk out to the cursors that read it together, {@value #BLOCKS} of one
@@ -9,8 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Stripes {
 
-  /** Enough that asking costs nothing, few enough that readers end at about the same time. */
-  static final int BLOCKS = 32;
+  static final int BLOCKS = SealedPiece.STRIPE_BLOCKS;
 
   private final int count;
   private final AtomicInteger taken = new AtomicInteger();
@@ -24,18 +24,30 @@ final class Stripes {
     this.count = stripes;
   }
 
+  /** The stripes from {@code first} to before {@code end}. */
+  Stripes(int first, int end) {
+    this.count = end;
+    taken.set(first);
+  }
+
   /** How many stripes a container has. */
   static int of(BlockSource source) {
     return Math.ceilDiv(source.blockCount(), BLOCKS);
   }
 
-  /** The next stripe, counted through all containers; the number of all at the end. */
+  /** The next stripe, counted through all containers; beyond any at the end. */
   int take() {
-    return Math.min(count, taken.getAndIncrement());
+    int stripe = taken.getAndIncrement();
+    return stripe < count ? stripe : Integer.MAX_VALUE;
   }
 
   /** Whether there is something left to take. */
   boolean hasMore() {
     return taken.get() < count;
+  }
+
+  /** Takes all that are left before {@code end}; returns the first stripe that was not taken. */
+  int takeUpTo(int end) {
+    return taken.getAndAccumulate(end, Math::max);
   }
 }

@@ -1,0 +1,142 @@
+package org.orrery.storage.chunk;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
+import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.chunk.Tables.Row;
+
+/** Scans in pieces give the rows of a plain scan, here and on a node that has only the files. */
+class HeldScanTest {
+  private static final Snapshot NOW = new Snapshot(100, 0);
+
+  private final SimFileStore store = new SimFileStore();
+  private final ShardDouble shard = new ShardDouble(store, new TreeMap<>());
+  private final PieceFiles elsewhere = new PieceFiles(store, new OpenSegments(8, 1 << 20));
+
+  /** Two segments, of which the second has two commits; hot rows; deletes at 40 in all three. */
+  @BeforeEach
+  void fill() {
+    append(0, 100_000, 10);
+    shard.seal(10);
+    append(100_000, 140_000, 20);
+    append(140_000, 150_000, 30);
+    shard.seal(30);
+    append(150_000, 160_000, 35);
+    var names = new ArrayList<Long>();
+    try (ScanCursor all = shard.chunk.cursor(Tables.request(NOW))) {
+      while (all.next()) {
+        names.add(all.rowIds()[7]);
+      }
+    }
+    long[] deleted = names.stream().mapToLong(Long::longValue).toArray();
+    shard.apply((chunk, index) -> chunk.applyDelete(index, 40, deleted));
+  }
+
+  private void append(int from, int to, long csn) {
+    for (int first = from; first < to; first += 10_000) {
+      var batch =
+          Tables.batch(
+              IntStream.range(first, first + 10_000)
+                  .mapToObj(i -> new Row(i, "tag" + i % 7, (double) i))
+                  .toList());
+      shard.apply((chunk, index) -> chunk.applyAppend(index, csn, batch));
+    }
+  }
+
+  private static List<Long> times(@Nullable ScanCursor opened, int blocksMax) {
+    var times = new ArrayList<Long>();
+    for (int block = 0; opened != null && block < blocksMax && opened.next(); block++) {
+      int[] visible = opened.visible();
+      for (int i = 0; i < opened.visibleCount(); i++) {
+        times.add((Long) opened.column(0).get(visible == null ? i : visible[i]));
+      }
+    }
+    return times;
+  }
+
+  private static List<Long> times(@Nullable ScanCursor opened) {
+    try (opened) {
+      return times(opened, Integer.MAX_VALUE);
+    }
+  }
+
+  /** Cuts each piece at random, and reads each part here or elsewhere. */
+  private List<Long> inPieces(HeldScan held, ScanRequest request, SplittableRandom random) {
+    List<Long> times = times(held.openRest());
+    for (SealedPiece piece : held.pieces()) {
+      int parts = 1 + random.nextInt(piece.stripes());
+      for (int part = 0; part < parts; part++) {
+        SealedPiece cut = piece.part(part, parts);
+        times.addAll(times(random.nextBoolean() ? held.open(cut) : elsewhere.open(request, cut)));
+      }
+    }
+    return times;
+  }
+
+  private static void assertSame(List<Long> actual, List<Long> expected) {
+    assertThat(actual.stream().sorted().toList()).isEqualTo(expected.stream().sorted().toList());
+  }
+
+  @Test
+  void piecesHoldWhatEachSnapshotSees() {
+    var random = new SplittableRandom(1);
+    for (long timestamp : new long[] {5, 10, 25, 30, 39, 40}) {
+      ScanRequest request = Tables.request(new Snapshot(timestamp, 0));
+      try (HeldScan held = requireNonNull(HeldSegments.of(shard.chunk, request))) {
+        assertSame(inPieces(held, request, random), times(shard.chunk.cursor(request)));
+      }
+    }
+  }
+
+  @Test
+  void cursorHandsOverWhatItHasNotBegun() {
+    var random = new SplittableRandom(2);
+    ScanRequest request = Tables.request(NOW);
+    List<Long> all = times(shard.chunk.cursor(request));
+    for (int blocks : new int[] {0, 1, 32, 33, 97, 99, 130}) {
+      ScanCursor cursor = shard.chunk.cursor(request);
+      List<Long> times = times(cursor, blocks);
+      try (HeldScan held = requireNonNull(cursor.handOver())) {
+        times.addAll(times(cursor));
+        times.addAll(inPieces(held, request, random));
+      }
+      assertSame(times, all);
+    }
+  }
+
+  @Test
+  void heldSegmentsOutliveTheirMerge() {
+    ScanRequest request = Tables.request(NOW);
+    List<Long> all = times(shard.chunk.cursor(request));
+    HeldScan held = requireNonNull(HeldSegments.of(shard.chunk, request));
+    SealedPiece first = held.pieces().getFirst();
+    shard.horizon.advance(50);
+    assertThat(shard.compactFully(CompactionLimits.DEFAULT, 100)).isTrue();
+
+    assertSame(inPieces(held, request, new SplittableRandom(3)), all);
+    assertThat(shard.files.exists(Path.of(first.path()))).isTrue();
+    held.close();
+    assertThat(shard.files.exists(Path.of(first.path()))).isFalse();
+
+    assertThat(elsewhere.closeIdle()).isTrue();
+    assertThat(elsewhere.closeIdle()).isFalse();
+    assertThatThrownBy(() -> elsewhere.open(request, first)).isInstanceOf(OrreryException.class);
+  }
+}
