@@ -6,9 +6,11 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Counter;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /** {@code count(*)} and {@code count(x)}. */
-final class CountAccumulator implements Counter {
+final class CountAccumulator implements Counter, PortableAccumulator {
 
   private final boolean countsRows;
   private long[] counts = new long[16];
@@ -74,6 +76,11 @@ final class CountAccumulator implements Counter {
     for (int i = 0; i < groups.length && i < more.length; i++) {
       counts[groups[i]] += more[i];
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
   }
 
   @Override

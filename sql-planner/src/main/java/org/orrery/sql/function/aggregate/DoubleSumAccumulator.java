@@ -7,9 +7,11 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /** {@code sum} and {@code avg} of float4 and float8. */
-final class DoubleSumAccumulator extends ColumnAccumulator {
+final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private final boolean isAverage;
   private final boolean isSingle;
@@ -98,6 +100,13 @@ final class DoubleSumAccumulator extends ColumnAccumulator {
       sums.merge(from.sums, i, groups[i]);
       counts[groups[i]] += from.counts[i];
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    sums.transfer(states);
+    sawInfinity = states.number(sawInfinity ? 1 : 0) != 0;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * Sums of doubles that do not depend on the order of addition when the doubles are decimal numbers
@@ -219,6 +220,13 @@ final class DoubleSums {
       addCompensated(group, other.others[otherGroup]);
     }
     errors[group] += other.errors[otherGroup];
+  }
+
+  void transfer(StateTransfer states) {
+    scale = states.number(scale);
+    mantissas.transfer(states);
+    states.doubles(others, 1);
+    states.doubles(errors, 1);
   }
 
   /** The sum, rounded once; infinite when it is past the doubles. */

@@ -8,6 +8,8 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Extreme;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.storage.kernel.MinMaxKernels;
 
 /** {@code min} and {@code max} of types that compare as longs or doubles. */
@@ -16,7 +18,7 @@ public final class ExtremeAccumulator {
   private ExtremeAccumulator() {}
 
   /** {@code min} or {@code max} of longs. */
-  static final class OfLongs extends ColumnAccumulator implements Extreme {
+  static final class OfLongs extends ColumnAccumulator implements Extreme, PortableAccumulator {
 
     private final boolean isMax;
     private long[] values = new long[0];
@@ -94,6 +96,12 @@ public final class ExtremeAccumulator {
     }
 
     @Override
+    public void transfer(StateTransfer states) {
+      states.longs(values);
+      states.flags(isSet);
+    }
+
+    @Override
     public void results(int firstGroup, int count, Vector target) {
       long[] output = ((LongVector) target).values();
       for (int row = 0; row < count; row++) {
@@ -111,7 +119,7 @@ public final class ExtremeAccumulator {
   }
 
   /** {@code min} or {@code max} of doubles; NaN is above all numbers. */
-  static final class OfDoubles extends ColumnAccumulator implements Extreme {
+  static final class OfDoubles extends ColumnAccumulator implements Extreme, PortableAccumulator {
 
     private final boolean isMax;
     private double[] values = new double[0];
@@ -207,6 +215,12 @@ public final class ExtremeAccumulator {
     }
 
     @Override
+    public void transfer(StateTransfer states) {
+      states.doubles(values, 1);
+      states.flags(isSet);
+    }
+
+    @Override
     public void results(int firstGroup, int count, Vector target) {
       double[] output = ((DoubleVector) target).values();
       for (int row = 0; row < count; row++) {
@@ -230,7 +244,7 @@ public final class ExtremeAccumulator {
   }
 
   /** {@code min} or {@code max} of other types; holds one object per group. */
-  static final class OfRows extends ColumnAccumulator {
+  static final class OfRows extends ColumnAccumulator implements PortableAccumulator {
 
     private final boolean isMax;
     private final PhysicalKind kind;
@@ -289,6 +303,23 @@ public final class ExtremeAccumulator {
         Vector value = from.best[i];
         if (value != null) {
           offer(value, 0, groups[i]);
+        }
+      }
+    }
+
+    @Override
+    public void transfer(StateTransfer states) {
+      var values = new @Nullable Object[states.groups()];
+      for (int group = 0; group < values.length; group++) {
+        Vector known = best[group];
+        values[group] = known == null ? null : known.get(0);
+      }
+      states.objects(values);
+      for (int group = 0; states.isReading() && group < values.length; group++) {
+        if (values[group] != null) {
+          Vector read = Vector.allocate(kind, 1);
+          read.set(0, values[group]);
+          best[group] = read;
         }
       }
     }

@@ -6,12 +6,14 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * Aggregates that fold longs or booleans by an associative operator: {@code bool_and}, {@code
  * bit_or}.
  */
-final class FoldAccumulator extends ColumnAccumulator {
+final class FoldAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private final LongBinaryOperator operator;
   private final long neutral;
@@ -65,6 +67,12 @@ final class FoldAccumulator extends ColumnAccumulator {
         fold(groups[i], from.values[i]);
       }
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(values);
+    states.flags(isSet);
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.orrery.sql.function.aggregate;
 
 import java.math.BigInteger;
 import java.util.Arrays;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * Sums of longs that cannot overflow: the sum is {@code low + high × 2^64}, where {@code high}
@@ -60,6 +61,11 @@ final class Int128Sums {
   void set(int group, BigInteger value) {
     low[group] = value.longValue();
     high[group] = value.subtract(BigInteger.valueOf(low[group])).shiftRight(64).longValueExact();
+  }
+
+  void transfer(StateTransfer states) {
+    states.longs(low);
+    states.longs(high);
   }
 
   long retainedBytes() {

@@ -8,10 +8,12 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
 
 /** {@code sum} and {@code avg} of integers: sums of 128 bits, results bigint or numeric. */
-final class IntegerSumAccumulator extends ColumnAccumulator {
+final class IntegerSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   /** What comes out. */
   enum Result {
@@ -82,6 +84,12 @@ final class IntegerSumAccumulator extends ColumnAccumulator {
       sums.add(groups[i], from.sums, i);
       counts[groups[i]] += from.counts[i];
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    sums.transfer(states);
   }
 
   @Override

@@ -6,10 +6,12 @@ import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.TimeArithmetic;
 
 /** {@code sum} and {@code avg} of intervals, part by part. */
-final class IntervalSumAccumulator extends ColumnAccumulator {
+final class IntervalSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private static final Interval ZERO = new Interval(0, 0, 0);
 
@@ -61,6 +63,12 @@ final class IntervalSumAccumulator extends ColumnAccumulator {
     for (int i = 0; i < groups.length && i < from.counts.length; i++) {
       addValue(groups[i], from.sums[i], from.counts[i]);
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    states.objects(sums);
   }
 
   @Override

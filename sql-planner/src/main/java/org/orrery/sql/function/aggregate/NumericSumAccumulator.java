@@ -7,13 +7,15 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
 
 /**
  * {@code sum} and {@code avg} of numeric. Mantissas of the scale that a group began with are summed
  * as 128-bit integers; everything else goes to a numeric per group.
  */
-final class NumericSumAccumulator extends ColumnAccumulator {
+final class NumericSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private static final int NO_SCALE = -1;
 
@@ -110,6 +112,14 @@ final class NumericSumAccumulator extends ColumnAccumulator {
         addOther(group, rest);
       }
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    states.ints(scales);
+    sums.transfer(states);
+    states.objects(others);
   }
 
   @Override

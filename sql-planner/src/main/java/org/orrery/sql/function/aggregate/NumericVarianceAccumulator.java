@@ -9,12 +9,14 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
 
 /**
  * Exact variance and standard deviation of integers and numerics, from sums and sums of squares.
  */
-final class NumericVarianceAccumulator extends ColumnAccumulator {
+final class NumericVarianceAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private final boolean isSample;
   private final boolean isDeviation;
@@ -90,6 +92,15 @@ final class NumericVarianceAccumulator extends ColumnAccumulator {
         addOther(group, sum, squares);
       }
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    sums.transfer(states);
+    squareSums.transfer(states);
+    states.objects(otherSums);
+    states.objects(otherSquares);
   }
 
   @Override

@@ -6,6 +6,8 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -15,7 +17,7 @@ import org.orrery.sql.function.kernel.Errors;
  *
  * @see VarianceAccumulator
  */
-final class RegressionAccumulator extends ColumnAccumulator {
+final class RegressionAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   /** What is made of the sums. */
   enum Result {
@@ -146,6 +148,11 @@ final class RegressionAccumulator extends ColumnAccumulator {
       states[target + Y] += from[source + Y];
       states[target + N] = n;
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer transfer) {
+    transfer.doubles(states, WIDTH);
   }
 
   @Override

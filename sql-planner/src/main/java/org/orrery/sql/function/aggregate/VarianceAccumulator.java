@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * Variance and standard deviation of doubles: count, sum and sum of squared differences from the
@@ -13,7 +15,7 @@ import org.orrery.sql.function.Accumulator;
  * @see <a href="https://doi.org/10.2307/1267176">Youngs and Cramer, Some Results Relevant to Choice
  *     of Sum and Sum-of-Product Algorithms</a>
  */
-final class VarianceAccumulator extends ColumnAccumulator {
+final class VarianceAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private final boolean isSample;
   private final boolean isDeviation;
@@ -85,6 +87,13 @@ final class VarianceAccumulator extends ColumnAccumulator {
       sums[group] += from.sums[i];
       counts[group] += more;
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.longs(counts);
+    states.doubles(sums, 1);
+    states.doubles(squares, 1);
   }
 
   @Override

@@ -7,13 +7,15 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * {@code first(value, time)} and {@code last(value, time)}: the value of the row with the least or
  * greatest time. Rows whose time is NULL count only while there is no other; of equal times the
  * first row seen stays. The value may be NULL.
  */
-public final class FirstLastAccumulator implements Accumulator {
+public final class FirstLastAccumulator implements PortableAccumulator {
 
   private final int sign;
   private final boolean isTimeLong;
@@ -130,6 +132,13 @@ public final class FirstLastAccumulator implements Accumulator {
         times.set(group, from.times, i);
       }
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.flags(isSet);
+    values.transfer(states);
+    times.transfer(states);
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.sql.function.StateTransfer;
 
 /** One value or NULL per group, of any kind. Longs and doubles are kept without objects. */
 final class GroupValues {
@@ -99,6 +100,15 @@ final class GroupValues {
       case Interval interval -> interval.compareTo((Interval) Objects.requireNonNull(b));
       default -> throw Invariant.broken("a value of an unknown class");
     };
+  }
+
+  void transfer(StateTransfer states) {
+    states.flags(isNull);
+    switch (kind) {
+      case LONG -> states.longs(longs);
+      case DOUBLE -> states.doubles(doubles, 1);
+      case BYTES, NUMERIC, INTERVAL -> states.objects(objects);
+    }
   }
 
   long retainedBytes() {

@@ -11,12 +11,14 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * {@code histogram(value, min, max, nbuckets)}: how many values lie below {@code min}, in each of
  * {@code nbuckets} equal parts, and at or above {@code max}.
  */
-public final class HistogramAccumulator implements Accumulator {
+public final class HistogramAccumulator implements PortableAccumulator {
 
   private int[][] counts = new int[0][];
 
@@ -125,6 +127,11 @@ public final class HistogramAccumulator implements Accumulator {
         target[bucket] += source[bucket];
       }
     }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    states.objects(counts);
   }
 
   @Override

@@ -92,6 +92,7 @@ final class Extremes implements Summary<Extremes> {
         summary,
         (_, types, _) ->
             new SummaryAccumulator<Extremes>(
+                functions.decode(),
                 (known, a, row) -> {
                   Extremes extremes =
                       known == null

@@ -1,16 +1,20 @@
 package org.orrery.sql.timeseries.toolkit;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.StateTransfer;
 
 /**
  * Aggregates rows, or summaries of the same kind, to one summary for each group. Rows with a NULL
  * do not count; a group without others is NULL.
  */
-final class SummaryAccumulator<S extends Summary<S>> implements Accumulator {
+final class SummaryAccumulator<S extends Summary<S>> implements PortableAccumulator {
 
   private static final int EMPTY_BYTES = 8;
 
@@ -21,10 +25,12 @@ final class SummaryAccumulator<S extends Summary<S>> implements Accumulator {
   }
 
   private final Step<S> step;
+  private final Function<ByteBuffer, S> decode;
   private final List<@Nullable S> groups = new ArrayList<>();
   private long bytes;
 
-  SummaryAccumulator(Step<S> step) {
+  SummaryAccumulator(Function<ByteBuffer, S> decode, Step<S> step) {
+    this.decode = decode;
     this.step = step;
   }
 
@@ -78,6 +84,23 @@ final class SummaryAccumulator<S extends Summary<S>> implements Accumulator {
         bytes -= known.retainedBytes();
         known.merge(more);
         bytes += known.retainedBytes();
+      }
+    }
+  }
+
+  @Override
+  public void transfer(StateTransfer states) {
+    var encoded = new @Nullable Object[states.groups()];
+    for (int group = 0; group < encoded.length; group++) {
+      S summary = groups.get(group);
+      encoded[group] = summary == null ? null : summary.encode();
+    }
+    states.objects(encoded);
+    for (int group = 0; states.isReading() && group < encoded.length; group++) {
+      if (encoded[group] instanceof byte[] read) {
+        S summary = decode.apply(ByteBuffer.wrap(read));
+        groups.set(group, summary);
+        bytes += summary.retainedBytes();
       }
     }
   }

@@ -51,7 +51,7 @@ record SummaryFunctions<S extends Summary<S>>(
           reader.add(summary, arguments, row);
           return summary;
         };
-    list.aggregate(name, types, type, (_, _, _) -> new SummaryAccumulator<>(step));
+    list.aggregate(name, types, type, (_, _, _) -> new SummaryAccumulator<>(decode, step));
   }
 
   /** {@code rollup}, which puts summaries together. */
@@ -70,7 +70,7 @@ record SummaryFunctions<S extends Summary<S>>(
           known.merge(more);
           return known;
         };
-    list.aggregate(name, List.of(type), type, (_, _, _) -> new SummaryAccumulator<>(step));
+    list.aggregate(name, List.of(type), type, (_, _, _) -> new SummaryAccumulator<>(decode, step));
   }
 
   private S at(BytesVector values, int row) {
