@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.inheritance.TableTree;
@@ -94,11 +95,7 @@ final class InsertBinder {
             target.columns().get(index).name());
       }
       if (before >= 0 && !areParts) {
-        throw OrreryException.of(
-                SqlState.DUPLICATE_COLUMN,
-                "column \"%s\" specified more than once",
-                column.column())
-            .at(column.position());
+        throw ColumnErrors.repeated(column.column()).at(column.position());
       }
       columns.add(index);
     }

@@ -13,6 +13,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
@@ -101,11 +102,7 @@ public final class TypeResolver {
         return new TypeReference(declared == null ? column.type() : declared, column.typmod());
       }
     }
-    throw OrreryException.of(
-        SqlState.UNDEFINED_COLUMN,
-        "column \"%s\" of relation \"%s\" does not exist",
-        name.name(),
-        relation.name());
+    throw ColumnErrors.undefined(name.name(), relation.name());
   }
 
   /** {@code 3F000}, at a place, when a name is qualified by a schema that is not there. */

@@ -20,6 +20,7 @@ import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -329,12 +330,6 @@ final class ViewTarget {
     return view.columns().get(column).number();
   }
 
-  /** Place in the table's row of the column of a name; -1 for none. */
-  int placeOf(String name) {
-    int column = view.columns().stream().map(ColumnEntry::name).toList().indexOf(name);
-    return column < 0 ? -1 : place(column);
-  }
-
   /** Place of a column's value in the table's row; -1 for one that is computed. */
   private int place(int column) {
     RelNode rows = new RelationBinder(analysis).scan(table(), false);
@@ -373,12 +368,7 @@ final class ViewTarget {
         return place;
       }
     }
-    throw OrreryException.of(
-            SqlState.UNDEFINED_COLUMN,
-            "column \"%s\" of relation \"%s\" does not exist",
-            target.column(),
-            view.name())
-        .at(target.position());
+    throw ColumnErrors.undefined(target.column(), view.name()).at(target.position());
   }
 
   /** Refuses to write a computed column, as {@link #places} names it. */

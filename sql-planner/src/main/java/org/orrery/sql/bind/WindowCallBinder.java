@@ -99,6 +99,10 @@ final class WindowCallBinder {
               CallBinder.name(call))
           .at(call.position());
     }
+    refuseDistinctAndOrder(call);
+  }
+
+  private static void refuseDistinctAndOrder(FunctionCall call) {
     if (call.distinct()) {
       throw OrreryException.notSupported("DISTINCT is not implemented for window functions")
           .at(call.position());
@@ -118,15 +122,7 @@ final class WindowCallBinder {
               CallBinder.name(call))
           .at(call.position());
     }
-    if (call.distinct()) {
-      throw OrreryException.notSupported("DISTINCT is not implemented for window functions")
-          .at(call.position());
-    }
-    if (!call.orderBy().isEmpty()) {
-      throw OrreryException.notSupported(
-              "aggregate ORDER BY is not implemented for window functions")
-          .at(call.position());
-    }
+    refuseDistinctAndOrder(call);
     if (call.filter() != null) {
       throw OrreryException.notSupported(
               "FILTER is not implemented for non-aggregate window functions")

@@ -30,6 +30,7 @@ import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -334,12 +335,7 @@ final class WriteTarget {
       throw OrreryException.notSupported("cannot assign to system column \"%s\"", target.column())
           .at(target.position());
     }
-    throw OrreryException.of(
-            SqlState.UNDEFINED_COLUMN,
-            "column \"%s\" of relation \"%s\" does not exist",
-            target.column(),
-            relation.name())
-        .at(target.position());
+    throw ColumnErrors.undefined(target.column(), relation.name()).at(target.position());
   }
 
   /**

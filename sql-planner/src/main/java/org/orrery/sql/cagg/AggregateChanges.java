@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -243,14 +243,10 @@ public final class AggregateChanges {
     TableEntry table = aggregate.table();
     ColumnEntry column = table.column(name);
     if (column == null || view.columns().stream().noneMatch(each -> each.name().equals(name))) {
-      throw OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+      throw ColumnErrors.undefined(name);
     }
     if (table.column(newName) != null) {
-      throw OrreryException.of(
-          SqlState.DUPLICATE_COLUMN,
-          "column \"%s\" of relation \"%s\" already exists",
-          newName,
-          view.name());
+      throw ColumnErrors.exists(newName, view.name());
     }
     TableEntry renamed = table.withColumn(column.withName(newName)).nextVersion();
     var change = new CatalogChange(session.catalog()).put(renamed);

@@ -1,5 +1,8 @@
 package org.orrery.sql.catalog;
 
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+
 /**
  * That {@code attach_tablespace} has named the one tablespace for a hypertable's chunks. They are
  * there in any case.
@@ -36,5 +39,11 @@ public record AttachedTablespaceEntry(int oid) implements ObjectEntry {
   @Override
   public int namespace() {
     return oid;
+  }
+
+  /** The error for a name that no tablespace has. */
+  public static OrreryException undefined(String tablespace) {
+    return OrreryException.of(
+        SqlState.UNDEFINED_OBJECT, "tablespace \"%s\" does not exist", tablespace);
   }
 }

@@ -80,32 +80,16 @@ public record ColumnEntry(
 
   /** The same under another name. */
   public ColumnEntry withName(String newName) {
-    return new ColumnEntry(
-        number,
-        newName,
-        type,
-        typmod,
-        isNotNull,
-        defaultSql,
-        isGenerated,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.name = newName;
+    return copy.build();
   }
 
   /** The same as a column of another table. */
   public ColumnEntry withNumber(int newNumber) {
-    return new ColumnEntry(
-        newNumber,
-        name,
-        type,
-        typmod,
-        isNotNull,
-        defaultSql,
-        isGenerated,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.number = newNumber;
+    return copy.build();
   }
 
   /** The same declared with another type, which may be a domain. */
@@ -116,91 +100,72 @@ public record ColumnEntry(
 
   /** The same of another version of its type. */
   ColumnEntry relinked(SqlType newVersion) {
-    return new ColumnEntry(
-        number,
-        name,
-        newVersion,
-        typmod,
-        isNotNull,
-        defaultSql,
-        isGenerated,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.type = newVersion;
+    return copy.build();
   }
 
   /** The same, refusing NULL or not. */
   public ColumnEntry withNotNull(boolean refusesNull) {
-    return new ColumnEntry(
-        number,
-        name,
-        type,
-        typmod,
-        refusesNull,
-        defaultSql,
-        isGenerated,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.isNotNull = refusesNull;
+    return copy.build();
   }
 
   /** The same with another DEFAULT, null for none. */
   public ColumnEntry withDefault(@Nullable String sql) {
-    return new ColumnEntry(
-        number,
-        name,
-        type,
-        typmod,
-        isNotNull,
-        sql,
-        isGenerated,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.defaultSql = sql;
+    return copy.build();
   }
 
   /** The same with another value in older rows, null for NULL. */
   public ColumnEntry withMissing(@Nullable String text) {
-    return new ColumnEntry(
-        number,
-        name,
-        type,
-        typmod,
-        isNotNull,
-        defaultSql,
-        isGenerated,
-        text,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.missingText = text;
+    return copy.build();
   }
 
   /** The same computed by its expression, or not: then it has no DEFAULT either. */
   public ColumnEntry asGenerated(@Nullable String sql) {
-    return new ColumnEntry(
-        number,
-        name,
-        type,
-        typmod,
-        isNotNull,
-        sql,
-        sql != null,
-        missingText,
-        domainOid,
-        collationOid);
+    var copy = new Copy();
+    copy.defaultSql = sql;
+    copy.isGenerated = sql != null;
+    return copy.build();
   }
 
   /** The same of another collation. */
   public ColumnEntry withCollation(int oid) {
-    return new ColumnEntry(
-        number,
-        name,
-        type,
-        typmod,
-        isNotNull,
-        defaultSql,
-        isGenerated,
-        missingText,
-        domainOid,
-        oid);
+    var copy = new Copy();
+    copy.collationOid = oid;
+    return copy.build();
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int number = ColumnEntry.this.number;
+    String name = ColumnEntry.this.name;
+    SqlType type = ColumnEntry.this.type;
+    int typmod = ColumnEntry.this.typmod;
+    boolean isNotNull = ColumnEntry.this.isNotNull;
+    @Nullable String defaultSql = ColumnEntry.this.defaultSql;
+    boolean isGenerated = ColumnEntry.this.isGenerated;
+    @Nullable String missingText = ColumnEntry.this.missingText;
+    int domainOid = ColumnEntry.this.domainOid;
+    int collationOid = ColumnEntry.this.collationOid;
+
+    ColumnEntry build() {
+      return new ColumnEntry(
+          number,
+          name,
+          type,
+          typmod,
+          isNotNull,
+          defaultSql,
+          isGenerated,
+          missingText,
+          domainOid,
+          collationOid);
+    }
   }
 }

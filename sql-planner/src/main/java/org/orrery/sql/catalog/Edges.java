@@ -7,8 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Dependency.Kind;
-import org.orrery.storage.api.CatalogStore;
 
 /**
  * Collects the objects that one entry holds and what they need. {@link #object} names an object;
@@ -126,7 +126,7 @@ public final class Edges {
     if (classOid == SystemClasses.PG_TYPE && RowTypes.isOid(oid)) {
       return isPinned(ObjectAddress.relation(RowTypes.relationOid(oid)));
     }
-    return Integer.compareUnsigned(oid, CatalogStore.OID_FIRST) < 0
+    return Oids.isBuiltIn(oid)
         && switch (classOid) {
           case SystemClasses.PG_NAMESPACE ->
               oid != SystemSchemas.PUBLIC && !SystemSchemas.isTimescaledb(oid);

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.AclItem;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Dependency.Kind;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.privilege.Acl;
-import org.orrery.storage.api.CatalogStore;
 
 /** The edges that follow from each sort of entry, as PostgreSQL records them. */
 final class EntryEdges {
@@ -377,8 +377,7 @@ final class EntryEdges {
     for (Relation relation : catalog.relations()) {
       boolean isMember =
           SystemSchemas.isTimescaledb(relation.schemaOid())
-              ? available == AvailableExtension.TIMESCALEDB
-                  && Integer.compareUnsigned(relation.oid(), CatalogStore.OID_FIRST) < 0
+              ? available == AvailableExtension.TIMESCALEDB && Oids.isBuiltIn(relation.oid())
               : available != null && AvailableExtension.ofBuiltIn(relation.oid()) == available;
       if (isMember) {
         members.add(ObjectAddress.relation(relation.oid()));

@@ -106,78 +106,33 @@ public record IndexEntry(
 
   /** The same under another name or in another schema. */
   public IndexEntry withPlace(int newSchemaOid, String newName) {
-    return new IndexEntry(
-        oid,
-        newSchemaOid,
-        newName,
-        tableOid,
-        method,
-        keys,
-        included,
-        predicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        exclusion,
-        parameters);
+    var copy = new Copy();
+    copy.schemaOid = newSchemaOid;
+    copy.name = newName;
+    return copy.build();
   }
 
   /** The same as that of a PRIMARY KEY or UNIQUE constraint, which it gets the name of. */
   public IndexEntry withConstraint(String newName, boolean isOfPrimary, int newConstraintOid) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        newName,
-        tableOid,
-        method,
-        keys,
-        included,
-        predicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isOfPrimary,
-        newConstraintOid,
-        exclusion,
-        parameters);
+    var copy = new Copy();
+    copy.name = newName;
+    copy.isPrimary = isOfPrimary;
+    copy.constraintOid = newConstraintOid;
+    return copy.build();
   }
 
   /** The same with a constraint that is checked in another way. */
   public IndexEntry withExclusion(@Nullable RowExclusion newExclusion) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        name,
-        tableOid,
-        method,
-        keys,
-        included,
-        predicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        newExclusion,
-        parameters);
+    var copy = new Copy();
+    copy.exclusion = newExclusion;
+    return copy.build();
   }
 
   /** The same with other parameters. */
   public IndexEntry withParameters(List<String> newParameters) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        name,
-        tableOid,
-        method,
-        keys,
-        included,
-        predicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        exclusion,
-        newParameters);
+    var copy = new Copy();
+    copy.parameters = newParameters;
+    return copy.build();
   }
 
   /** Whether it is that of an EXCLUDE constraint. */
@@ -192,59 +147,24 @@ public record IndexEntry(
 
   /** The same with columns that INCLUDE names. */
   public IndexEntry withIncluded(List<Integer> numbers) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        name,
-        tableOid,
-        method,
-        keys,
-        numbers,
-        predicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        exclusion,
-        parameters);
+    var copy = new Copy();
+    copy.included = numbers;
+    return copy.build();
   }
 
   /** The same with NULLs equal to each other or not. */
   public IndexEntry withNullsNotDistinct(boolean newNullsNotDistinct) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        name,
-        tableOid,
-        method,
-        keys,
-        included,
-        predicateSql,
-        isUnique,
-        newNullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        exclusion,
-        parameters);
+    var copy = new Copy();
+    copy.nullsNotDistinct = newNullsNotDistinct;
+    return copy.build();
   }
 
   /** The same with other keys and another condition. */
   public IndexEntry withKeys(List<Key> newKeys, @Nullable String newPredicateSql) {
-    return new IndexEntry(
-        oid,
-        schemaOid,
-        name,
-        tableOid,
-        method,
-        newKeys,
-        included,
-        newPredicateSql,
-        isUnique,
-        nullsNotDistinct,
-        isPrimary,
-        constraintOid,
-        exclusion,
-        parameters);
+    var copy = new Copy();
+    copy.keys = newKeys;
+    copy.predicateSql = newPredicateSql;
+    return copy.build();
   }
 
   /** The same with its expressions and condition changed. */
@@ -334,66 +254,97 @@ public record IndexEntry(
 
     /** The same whose values, or their sort keys, storage keeps. */
     public Key bySortKey(boolean isSo) {
-      return new Key(
-          column,
-          expressionSql,
-          type,
-          operatorClass,
-          isDescending,
-          nullsFirst,
-          storedAs,
-          collation,
-          isSo,
-          classOid,
-          classOptions);
+      var copy = new KeyCopy();
+      copy.isBySortKey = isSo;
+      return copy.build();
     }
 
     /** The same of a column with another number. */
     public Key withColumn(int number) {
-      return new Key(
-          number,
-          expressionSql,
-          type,
-          operatorClass,
-          isDescending,
-          nullsFirst,
-          storedAs,
-          collation,
-          isBySortKey,
-          classOid,
-          classOptions);
+      var copy = new KeyCopy();
+      copy.column = number;
+      return copy.build();
     }
 
     /** The same kept under the number of a storage column. */
     public Key withStoredAs(int number) {
-      return new Key(
-          column,
-          expressionSql,
-          type,
-          operatorClass,
-          isDescending,
-          nullsFirst,
-          number,
-          collation,
-          isBySortKey,
-          classOid,
-          classOptions);
+      var copy = new KeyCopy();
+      copy.storedAs = number;
+      return copy.build();
     }
 
     /** The same by another expression, or by one of another type. */
     public Key withExpression(String sql, @Nullable SqlType newType) {
-      return new Key(
-          column,
-          sql,
-          newType,
-          operatorClass,
-          isDescending,
-          nullsFirst,
-          storedAs,
-          collation,
-          isBySortKey,
-          classOid,
-          classOptions);
+      var copy = new KeyCopy();
+      copy.expressionSql = sql;
+      copy.type = newType;
+      return copy.build();
+    }
+
+    /** The components, of which a method changes some before it builds the copy. */
+    private final class KeyCopy {
+      int column = Key.this.column;
+      @Nullable String expressionSql = Key.this.expressionSql;
+      @Nullable SqlType type = Key.this.type;
+      @Nullable String operatorClass = Key.this.operatorClass;
+      boolean isDescending = Key.this.isDescending;
+      boolean nullsFirst = Key.this.nullsFirst;
+      int storedAs = Key.this.storedAs;
+      @Nullable String collation = Key.this.collation;
+      boolean isBySortKey = Key.this.isBySortKey;
+      int classOid = Key.this.classOid;
+      List<String> classOptions = Key.this.classOptions;
+
+      Key build() {
+        return new Key(
+            column,
+            expressionSql,
+            type,
+            operatorClass,
+            isDescending,
+            nullsFirst,
+            storedAs,
+            collation,
+            isBySortKey,
+            classOid,
+            classOptions);
+      }
+    }
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = IndexEntry.this.oid;
+    int schemaOid = IndexEntry.this.schemaOid;
+    String name = IndexEntry.this.name;
+    int tableOid = IndexEntry.this.tableOid;
+    String method = IndexEntry.this.method;
+    List<Key> keys = IndexEntry.this.keys;
+    List<Integer> included = IndexEntry.this.included;
+    @Nullable String predicateSql = IndexEntry.this.predicateSql;
+    boolean isUnique = IndexEntry.this.isUnique;
+    boolean nullsNotDistinct = IndexEntry.this.nullsNotDistinct;
+    boolean isPrimary = IndexEntry.this.isPrimary;
+    int constraintOid = IndexEntry.this.constraintOid;
+    @Nullable RowExclusion exclusion = IndexEntry.this.exclusion;
+    List<String> parameters = IndexEntry.this.parameters;
+
+    IndexEntry build() {
+      return new IndexEntry(
+          oid,
+          schemaOid,
+          name,
+          tableOid,
+          method,
+          keys,
+          included,
+          predicateSql,
+          isUnique,
+          nullsNotDistinct,
+          isPrimary,
+          constraintOid,
+          exclusion,
+          parameters);
     }
   }
 }

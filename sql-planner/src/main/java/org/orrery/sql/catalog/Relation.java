@@ -1,6 +1,8 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 
 /** What can stand in FROM: a table, a chunk of one, a view, or a built-in relation. */
 public sealed interface Relation
@@ -17,4 +19,27 @@ public sealed interface Relation
 
   /** Live columns, by attribute number. */
   List<ColumnEntry> columns();
+
+  /** The column of a name; null when there is none. */
+  default @Nullable ColumnEntry column(String columnName) {
+    for (ColumnEntry column : columns()) {
+      if (column.name().equals(columnName)) {
+        return column;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * The column of a name.
+   *
+   * @throws OrreryException {@code 42703} when there is none
+   */
+  default ColumnEntry requireColumn(String columnName) {
+    ColumnEntry column = column(columnName);
+    if (column == null) {
+      throw ColumnErrors.undefined(columnName, name());
+    }
+    return column;
+  }
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.type.Oids;
 import org.orrery.storage.api.CatalogObject;
-import org.orrery.storage.api.CatalogStore;
 
 /**
  * What dropping objects does to the entries of a catalog. An entry goes with the object that it
@@ -44,7 +44,7 @@ public final class Removal {
   private static boolean isBuiltIn(ObjectAddress object) {
     boolean isRowType = object.classOid() == SystemClasses.PG_TYPE && RowTypes.isOid(object.oid());
     int oid = isRowType ? RowTypes.relationOid(object.oid()) : object.oid();
-    return oid != SystemSchemas.PUBLIC && Integer.compareUnsigned(oid, CatalogStore.OID_FIRST) < 0;
+    return oid != SystemSchemas.PUBLIC && Oids.isBuiltIn(oid);
   }
 
   private static List<Integer> relationsOf(CatalogEntry entry) {

@@ -129,32 +129,18 @@ public record RoutineEntry(
 
   /** The same with other objects for its types. */
   public RoutineEntry withTypes(UnaryOperator<SqlType> types) {
-    return new RoutineEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        isProcedure,
-        language,
+    var copy = new Copy();
+    copy.parameters =
         parameters.stream()
             .map(
                 each ->
                     new Parameter(
                         each.mode(), each.name(), types.apply(each.type()), each.defaultSql()))
-            .toList(),
-        types.apply(returnType),
-        returnsSet,
-        volatility,
-        isStrict,
-        isSecurityDefiner,
-        isLeakproof,
-        parallel,
-        cost,
-        rows,
-        settings,
-        source,
-        body,
-        aggregate == null ? null : aggregate.withStateType(types.apply(aggregate.stateType())));
+            .toList();
+    copy.returnType = types.apply(returnType);
+    copy.aggregate =
+        aggregate == null ? null : aggregate.withStateType(types.apply(aggregate.stateType()));
+    return copy.build();
   }
 
   /** What callers of a function give. */
@@ -216,51 +202,65 @@ public record RoutineEntry(
 
   /** The same with a body of SQL's own. */
   public RoutineEntry withBody(String newBody) {
-    return new RoutineEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        isProcedure,
-        language,
-        parameters,
-        returnType,
-        returnsSet,
-        volatility,
-        isStrict,
-        isSecurityDefiner,
-        isLeakproof,
-        parallel,
-        cost,
-        rows,
-        settings,
-        source,
-        newBody,
-        aggregate);
+    var copy = new Copy();
+    copy.body = newBody;
+    return copy.build();
   }
 
   /** The same in another place, under another name or of another owner. */
   public RoutineEntry with(int newSchema, String newName, int newOwner) {
-    return new RoutineEntry(
-        oid,
-        newSchema,
-        newName,
-        newOwner,
-        isProcedure,
-        language,
-        parameters,
-        returnType,
-        returnsSet,
-        volatility,
-        isStrict,
-        isSecurityDefiner,
-        isLeakproof,
-        parallel,
-        cost,
-        rows,
-        settings,
-        source,
-        body,
-        aggregate);
+    var copy = new Copy();
+    copy.schemaOid = newSchema;
+    copy.name = newName;
+    copy.ownerOid = newOwner;
+    return copy.build();
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = RoutineEntry.this.oid;
+    int schemaOid = RoutineEntry.this.schemaOid;
+    String name = RoutineEntry.this.name;
+    int ownerOid = RoutineEntry.this.ownerOid;
+    boolean isProcedure = RoutineEntry.this.isProcedure;
+    String language = RoutineEntry.this.language;
+    List<Parameter> parameters = RoutineEntry.this.parameters;
+    SqlType returnType = RoutineEntry.this.returnType;
+    boolean returnsSet = RoutineEntry.this.returnsSet;
+    Volatility volatility = RoutineEntry.this.volatility;
+    boolean isStrict = RoutineEntry.this.isStrict;
+    boolean isSecurityDefiner = RoutineEntry.this.isSecurityDefiner;
+    boolean isLeakproof = RoutineEntry.this.isLeakproof;
+    char parallel = RoutineEntry.this.parallel;
+    float cost = RoutineEntry.this.cost;
+    float rows = RoutineEntry.this.rows;
+    List<Setting> settings = RoutineEntry.this.settings;
+    String source = RoutineEntry.this.source;
+    @Nullable String body = RoutineEntry.this.body;
+    @Nullable AggregateParts aggregate = RoutineEntry.this.aggregate;
+
+    RoutineEntry build() {
+      return new RoutineEntry(
+          oid,
+          schemaOid,
+          name,
+          ownerOid,
+          isProcedure,
+          language,
+          parameters,
+          returnType,
+          returnsSet,
+          volatility,
+          isStrict,
+          isSecurityDefiner,
+          isLeakproof,
+          parallel,
+          cost,
+          rows,
+          settings,
+          source,
+          body,
+          aggregate);
+    }
   }
 }

@@ -69,99 +69,72 @@ public record SequenceEntry(
 
   /** The same under another name or in another schema. */
   public SequenceEntry withPlace(int newSchemaOid, String newName) {
-    return new SequenceEntry(
-        oid,
-        newSchemaOid,
-        newName,
-        ownerOid,
-        type,
-        start,
-        first,
-        increment,
-        min,
-        max,
-        cache,
-        isCycling,
-        storageId,
-        tableOid,
-        column,
-        identity);
+    var copy = new Copy();
+    copy.schemaOid = newSchemaOid;
+    copy.name = newName;
+    return copy.build();
   }
 
   /** The same with its position elsewhere. */
   public SequenceEntry withStorage(long newStorageId) {
-    return new SequenceEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        type,
-        start,
-        first,
-        increment,
-        min,
-        max,
-        cache,
-        isCycling,
-        newStorageId,
-        tableOid,
-        column,
-        identity);
+    var copy = new Copy();
+    copy.storageId = newStorageId;
+    return copy.build();
   }
 
   /** The same of another owner. */
   public SequenceEntry withOwner(int newOwner) {
-    return new SequenceEntry(
-        oid, schemaOid, name, newOwner, type, start, first, increment, min, max, cache, isCycling,
-        storageId, tableOid, column, identity);
+    var copy = new Copy();
+    copy.ownerOid = newOwner;
+    return copy.build();
   }
 
   /** The same owned by another column, or by none when {@code newTable} is 0. */
   public SequenceEntry ownedBy(int newTable, int newColumn) {
-    return new SequenceEntry(
-        oid, schemaOid, name, ownerOid, type, start, first, increment, min, max, cache, isCycling,
-        storageId, newTable, newColumn, identity);
+    var copy = new Copy();
+    copy.tableOid = newTable;
+    copy.column = newColumn;
+    return copy.build();
   }
 
   /** The same of an identity column of the other sort. */
   public SequenceEntry withIdentity(char newIdentity) {
-    return new SequenceEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        type,
-        start,
-        first,
-        increment,
-        min,
-        max,
-        cache,
-        isCycling,
-        storageId,
-        tableOid,
-        column,
-        newIdentity);
+    var copy = new Copy();
+    copy.identity = newIdentity;
+    return copy.build();
   }
 
   /** The same begun anew at a value. */
   public SequenceEntry restarted(long value, long newStorageId) {
-    return new SequenceEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        type,
-        start,
-        value,
-        increment,
-        min,
-        max,
-        cache,
-        isCycling,
-        newStorageId,
-        tableOid,
-        column,
-        identity);
+    var copy = new Copy();
+    copy.first = value;
+    copy.storageId = newStorageId;
+    return copy.build();
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = SequenceEntry.this.oid;
+    int schemaOid = SequenceEntry.this.schemaOid;
+    String name = SequenceEntry.this.name;
+    int ownerOid = SequenceEntry.this.ownerOid;
+    SqlType type = SequenceEntry.this.type;
+    long start = SequenceEntry.this.start;
+    long first = SequenceEntry.this.first;
+    long increment = SequenceEntry.this.increment;
+    long min = SequenceEntry.this.min;
+    long max = SequenceEntry.this.max;
+    long cache = SequenceEntry.this.cache;
+    boolean isCycling = SequenceEntry.this.isCycling;
+    long storageId = SequenceEntry.this.storageId;
+    int tableOid = SequenceEntry.this.tableOid;
+    int column = SequenceEntry.this.column;
+    char identity = SequenceEntry.this.identity;
+
+    SequenceEntry build() {
+      return new SequenceEntry(
+          oid, schemaOid, name, ownerOid, type, start, first, increment, min, max, cache, isCycling,
+          storageId, tableOid, column, identity);
+    }
   }
 }

@@ -2,14 +2,13 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.function.FunctionDef.Volatility;
 
 /** Functions that PostgreSQL has in every database, written in its languages. */
 final class StandardRoutines {
-
-  private static final int DEFINED_OID_FIRST = 16_384;
 
   /** Leaves updates out that change nothing. */
   private static final RoutineEntry SUPPRESS_REDUNDANT_UPDATES =
@@ -102,7 +101,7 @@ final class StandardRoutines {
 
   /** Whether a routine is in every database. */
   static boolean isOne(RoutineEntry routine) {
-    return Integer.compareUnsigned(routine.oid(), DEFINED_OID_FIRST) < 0;
+    return Oids.isBuiltIn(routine.oid());
   }
 
   private static RoutineEntry trigger(int oid, String name, String source) {

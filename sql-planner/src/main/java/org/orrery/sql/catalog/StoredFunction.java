@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -13,13 +14,11 @@ import org.orrery.sql.parser.ast.OperatorName;
  */
 public final class StoredFunction {
 
-  private static final int DEFINED_OID_FIRST = 16_384;
-
   private StoredFunction() {}
 
   /** The name of a user's function in stored text; null for functions that are built in. */
   public static @Nullable List<String> name(FunctionDef function) {
-    return Integer.compareUnsigned(function.oid(), DEFINED_OID_FIRST) < 0
+    return Oids.isBuiltIn(function.oid())
         ? null
         : List.of(qualifier(function.oid()), function.name());
   }

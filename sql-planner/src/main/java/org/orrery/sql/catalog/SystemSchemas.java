@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.Set;
+import org.orrery.data.type.Oids;
 
 /**
  * OIDs of the objects that every database has from its first start. PostgreSQL's own are those of
@@ -86,7 +87,7 @@ public final class SystemSchemas {
 
   /** Whether a schema is the system's, so that it cannot be dropped. */
   public static boolean isSystem(int schemaOid) {
-    return schemaOid != PUBLIC && schemaOid > 0 && schemaOid < 16_384;
+    return schemaOid != PUBLIC && schemaOid > 0 && schemaOid < Oids.FIRST_OF_USERS;
   }
 
   /** Whether a relation came with the extension {@code timescaledb}. */

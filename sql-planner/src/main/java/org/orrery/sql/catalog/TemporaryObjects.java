@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.function.Predicate;
+import org.orrery.data.type.Oids;
 
 /**
  * Temporary tables, views, sequences and functions: ordinary entries in a schema that a session has
@@ -29,7 +30,7 @@ public final class TemporaryObjects {
 
   /** Whether a relation or index is in a session's schema. */
   public static boolean isTemporary(Catalog catalog, int schemaOid) {
-    SchemaEntry schema = schemaOid < 16_384 ? null : catalog.schema(schemaOid);
+    SchemaEntry schema = schemaOid < Oids.FIRST_OF_USERS ? null : catalog.schema(schemaOid);
     return schema != null && isTemporary(schema);
   }
 

@@ -1,6 +1,6 @@
 package org.orrery.sql.catalog;
 
-import org.orrery.storage.api.CatalogStore;
+import org.orrery.data.type.Oids;
 
 /**
  * A collation, or an object of text search: it has a schema and an owner, and some are built in.
@@ -39,6 +39,6 @@ public sealed interface TextObjectEntry extends NamedEntry
 
   /** Whether it is a part of the server or of an extension, which no statement changes. */
   default boolean isBuiltIn() {
-    return Integer.compareUnsigned(oid(), CatalogStore.OID_FIRST) < 0;
+    return Oids.isBuiltIn(oid());
   }
 }

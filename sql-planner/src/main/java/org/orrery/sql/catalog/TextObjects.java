@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.parser.Deparser;
-import org.orrery.storage.api.CatalogStore;
 
 /**
  * Finds the collations, the text search configurations or the dictionaries of a database: those
@@ -109,7 +109,7 @@ public final class TextObjects<T extends TextObjectEntry> {
 
   /** The object of an OID, or null. */
   public @Nullable T find(Catalog catalog, int oid) {
-    if (Integer.compareUnsigned(oid, CatalogStore.OID_FIRST) >= 0) {
+    if (!Oids.isBuiltIn(oid)) {
       return catalog.find(sort, oid);
     }
     T found = builtIn().byOid.get(oid);

@@ -109,106 +109,81 @@ public record TriggerEntry(
 
   /** The same under another name. */
   public TriggerEntry withName(String newName) {
-    return new TriggerEntry(
-        oid,
-        newName,
-        tableOid,
-        functionOid,
-        timing,
-        isForEachRow,
-        events,
-        columns,
-        whenSql,
-        arguments,
-        enabled,
-        oldTable,
-        newTable,
-        constraint,
-        parentOid);
+    var copy = new Copy();
+    copy.name = newName;
+    return copy.build();
   }
 
   /** The same enabled in another way. */
   public TriggerEntry withEnabled(char newEnabled) {
-    return new TriggerEntry(
-        oid,
-        name,
-        tableOid,
-        functionOid,
-        timing,
-        isForEachRow,
-        events,
-        columns,
-        whenSql,
-        arguments,
-        newEnabled,
-        oldTable,
-        newTable,
-        constraint,
-        parentOid);
+    var copy = new Copy();
+    copy.enabled = newEnabled;
+    return copy.build();
   }
 
   /** The same under another OID, on another relation whose columns may have other numbers. */
   public TriggerEntry on(int newOid, int relationOid, List<Integer> newColumns) {
-    return new TriggerEntry(
-        newOid,
-        name,
-        relationOid,
-        functionOid,
-        timing,
-        isForEachRow,
-        events,
-        newColumns,
-        whenSql,
-        arguments,
-        enabled,
-        oldTable,
-        newTable,
-        constraint,
-        parentOid);
+    var copy = new Copy();
+    copy.oid = newOid;
+    copy.tableOid = relationOid;
+    copy.columns = newColumns;
+    return copy.build();
   }
 
   /** The same with its condition written otherwise. */
   public TriggerEntry withCondition(String newSql) {
-    return new TriggerEntry(
-        oid,
-        name,
-        tableOid,
-        functionOid,
-        timing,
-        isForEachRow,
-        events,
-        columns,
-        newSql,
-        arguments,
-        enabled,
-        oldTable,
-        newTable,
-        constraint,
-        parentOid);
+    var copy = new Copy();
+    copy.whenSql = newSql;
+    return copy.build();
   }
 
   /** The same as a copy of another trigger. */
   public TriggerEntry withParent(int newParentOid) {
-    return new TriggerEntry(
-        oid,
-        name,
-        tableOid,
-        functionOid,
-        timing,
-        isForEachRow,
-        events,
-        columns,
-        whenSql,
-        arguments,
-        enabled,
-        oldTable,
-        newTable,
-        constraint,
-        newParentOid);
+    var copy = new Copy();
+    copy.parentOid = newParentOid;
+    return copy.build();
   }
 
   /** Whether it has a transition table. */
   public boolean hasTransitions() {
     return oldTable != null || newTable != null;
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = TriggerEntry.this.oid;
+    String name = TriggerEntry.this.name;
+    int tableOid = TriggerEntry.this.tableOid;
+    int functionOid = TriggerEntry.this.functionOid;
+    Timing timing = TriggerEntry.this.timing;
+    boolean isForEachRow = TriggerEntry.this.isForEachRow;
+    Set<Event> events = TriggerEntry.this.events;
+    List<Integer> columns = TriggerEntry.this.columns;
+    @Nullable String whenSql = TriggerEntry.this.whenSql;
+    List<String> arguments = TriggerEntry.this.arguments;
+    char enabled = TriggerEntry.this.enabled;
+    @Nullable String oldTable = TriggerEntry.this.oldTable;
+    @Nullable String newTable = TriggerEntry.this.newTable;
+    @Nullable Constraint constraint = TriggerEntry.this.constraint;
+    int parentOid = TriggerEntry.this.parentOid;
+
+    TriggerEntry build() {
+      return new TriggerEntry(
+          oid,
+          name,
+          tableOid,
+          functionOid,
+          timing,
+          isForEachRow,
+          events,
+          columns,
+          whenSql,
+          arguments,
+          enabled,
+          oldTable,
+          newTable,
+          constraint,
+          parentOid);
+    }
   }
 }

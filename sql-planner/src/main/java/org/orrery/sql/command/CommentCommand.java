@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
@@ -300,11 +301,7 @@ final class CommentCommand {
           return new Target(SystemClasses.PG_CLASS, composite.relationOid(), field.number(), type);
         }
       }
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          name.name(),
-          type.name());
+      throw ColumnErrors.undefined(name.name(), type.name());
     }
     Relation relation = Names.findLocked(session, owner, LockMode.SHARE_UPDATE_EXCLUSIVE);
     if (relation == null) {
@@ -320,11 +317,7 @@ final class CommentCommand {
         return part(ObjectKind.COLUMN, relation, column.number());
       }
     }
-    throw OrreryException.of(
-        SqlState.UNDEFINED_COLUMN,
-        "column \"%s\" of relation \"%s\" does not exist",
-        name.name(),
-        relation.name());
+    throw ColumnErrors.undefined(name.name(), relation.name());
   }
 
   private Target constraint(String name, QualifiedName owner) {

@@ -21,68 +21,52 @@ final class HstoreRecords {
   private HstoreRecords() {}
 
   /** {@code hstore(record)}: the texts of fields by their names. */
-  record Reading(SqlType type) implements ScalarKernel {
+  record Reading(SqlType type) implements ScalarKernel.ByRow {
 
     @Override
-    public void evaluate(
-        EvaluationContext context,
-        Vector[] arguments,
-        int @Nullable [] selection,
-        int count,
-        Vector result) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        RecordValue record = RecordValue.read((BytesVector) arguments[0], row).named(type);
-        var value = new Hstore();
-        for (int field = 0; field < record.types().size(); field++) {
-          Vector fieldValue = record.values().get(field);
-          String text = null;
-          if (!fieldValue.isNull(0)) {
-            var sink = new ByteSink(32);
-            record.types().get(field).codec().formatText(fieldValue, 0, context.format(), sink);
-            text = sink.toString();
-          }
-          List<String> names = record.names();
-          value.pairs().put(names.isEmpty() ? "f" + (field + 1) : names.get(field), text);
+    public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
+      RecordValue record = RecordValue.read((BytesVector) arguments[0], row).named(type);
+      var value = new Hstore();
+      for (int field = 0; field < record.types().size(); field++) {
+        Vector fieldValue = record.values().get(field);
+        String text = null;
+        if (!fieldValue.isNull(0)) {
+          var sink = new ByteSink(32);
+          record.types().get(field).codec().formatText(fieldValue, 0, context.format(), sink);
+          text = sink.toString();
         }
-        HstoreFunctions.store(value, result, row);
+        List<String> names = record.names();
+        value.pairs().put(names.isEmpty() ? "f" + (field + 1) : names.get(field), text);
       }
+      HstoreFunctions.store(value, result, row);
     }
   }
 
   /** {@code populate_record}: a row with the fields that an hstore has texts of. */
-  record Populating(SqlType type) implements ScalarKernel {
+  record Populating(SqlType type) implements ScalarKernel.ByRow {
 
     @Override
-    public void evaluate(
-        EvaluationContext context,
-        Vector[] arguments,
-        int @Nullable [] selection,
-        int count,
-        Vector result) {
+    public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
       List<SqlType.Attribute> columns = type.attributes();
       if (columns.isEmpty()) {
         throw OrreryException.of(SqlState.DATATYPE_MISMATCH, "first argument must be a rowtype");
       }
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        if (arguments[1].isNull(row)) {
-          result.copyFrom(arguments[0], row, row);
-          continue;
-        }
-        RecordValue base =
-            arguments[0].isNull(row) ? null : RecordValue.read((BytesVector) arguments[0], row);
-        Hstore texts = HstoreFunctions.read((BytesVector) arguments[1], row);
-        var values = new ArrayList<Vector>();
-        for (int at = 0; at < columns.size(); at++) {
-          values.add(field(context, columns.get(at), at, texts, base));
-        }
-        var sink = new ByteSink(64);
-        RecordValue.write(columns.stream().map(SqlType.Attribute::type).toList(), values, 0, sink);
-        RecordValue.writeNames(columns.stream().map(SqlType.Attribute::name).toList(), sink);
-        result.setNotNull(row);
-        ((BytesVector) result).setBytes(row, sink.array(), 0, sink.length());
+      if (arguments[1].isNull(row)) {
+        result.copyFrom(arguments[0], row, row);
+        return;
       }
+      RecordValue base =
+          arguments[0].isNull(row) ? null : RecordValue.read((BytesVector) arguments[0], row);
+      Hstore texts = HstoreFunctions.read((BytesVector) arguments[1], row);
+      var values = new ArrayList<Vector>();
+      for (int at = 0; at < columns.size(); at++) {
+        values.add(field(context, columns.get(at), at, texts, base));
+      }
+      var sink = new ByteSink(64);
+      RecordValue.write(columns.stream().map(SqlType.Attribute::type).toList(), values, 0, sink);
+      RecordValue.writeNames(columns.stream().map(SqlType.Attribute::name).toList(), sink);
+      result.setNotNull(row);
+      ((BytesVector) result).setBytes(row, sink.array(), 0, sink.length());
     }
 
     private static Vector field(

@@ -120,38 +120,19 @@ public record FunctionDef(
               new Implementation.Scalar(kernel.forRow(columns));
           default -> implementation;
         };
-    return new FunctionDef(
-        oid,
-        schema,
-        name,
-        argumentTypes,
-        argumentNames,
-        defaults,
-        isVariadic,
-        type,
-        columns.stream().map(each -> new OutputColumn(each.name(), each.type())).toList(),
-        isStrict,
-        volatility,
-        isLeakproof,
-        made);
+    var copy = new Copy();
+    copy.returnType = type;
+    copy.outputs =
+        columns.stream().map(each -> new OutputColumn(each.name(), each.type())).toList();
+    copy.implementation = made;
+    return copy.build();
   }
 
   /** The same for a call that has told what its polymorphic OUT columns are. */
   public FunctionDef withOutputs(List<OutputColumn> actual) {
-    return new FunctionDef(
-        oid,
-        schema,
-        name,
-        argumentTypes,
-        argumentNames,
-        defaults,
-        isVariadic,
-        returnType,
-        actual,
-        isStrict,
-        volatility,
-        isLeakproof,
-        implementation);
+    var copy = new Copy();
+    copy.outputs = actual;
+    return copy.build();
   }
 
   /**
@@ -164,38 +145,17 @@ public record FunctionDef(
     }
     // Only format() goes on with an array that is NULL.
     var spread = new SpreadArguments(kernel, name.equals("format"), List.of(), null);
-    return new FunctionDef(
-        oid,
-        schema,
-        name,
-        argumentTypes,
-        argumentNames,
-        defaults,
-        isVariadic,
-        returnType,
-        outputs,
-        isStrict,
-        volatility,
-        isLeakproof,
-        new Implementation.Scalar(spread));
+    var copy = new Copy();
+    copy.implementation = new Implementation.Scalar(spread);
+    return copy.build();
   }
 
   /** The same function with another implementation, which its name tells from the usual one. */
   public FunctionDef variant(String newName, Implementation newImplementation) {
-    return new FunctionDef(
-        oid,
-        schema,
-        newName,
-        argumentTypes,
-        argumentNames,
-        defaults,
-        isVariadic,
-        returnType,
-        outputs,
-        isStrict,
-        volatility,
-        isLeakproof,
-        newImplementation);
+    var copy = new Copy();
+    copy.name = newName;
+    copy.implementation = newImplementation;
+    return copy.build();
   }
 
   /** {@code pg_proc.prokind}. */
@@ -235,5 +195,39 @@ public record FunctionDef(
   public boolean hasEffects() {
     return volatility == Volatility.VOLATILE
         && !(schema.equals("pg_catalog") && OF_CHANCE.contains(name));
+  }
+
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = FunctionDef.this.oid;
+    String schema = FunctionDef.this.schema;
+    String name = FunctionDef.this.name;
+    List<SqlType> argumentTypes = FunctionDef.this.argumentTypes;
+    List<String> argumentNames = FunctionDef.this.argumentNames;
+    List<String> defaults = FunctionDef.this.defaults;
+    boolean isVariadic = FunctionDef.this.isVariadic;
+    SqlType returnType = FunctionDef.this.returnType;
+    List<OutputColumn> outputs = FunctionDef.this.outputs;
+    boolean isStrict = FunctionDef.this.isStrict;
+    Volatility volatility = FunctionDef.this.volatility;
+    boolean isLeakproof = FunctionDef.this.isLeakproof;
+    Implementation implementation = FunctionDef.this.implementation;
+
+    FunctionDef build() {
+      return new FunctionDef(
+          oid,
+          schema,
+          name,
+          argumentTypes,
+          argumentNames,
+          defaults,
+          isVariadic,
+          returnType,
+          outputs,
+          isStrict,
+          volatility,
+          isLeakproof,
+          implementation);
+    }
   }
 }

@@ -32,6 +32,25 @@ public interface ScalarKernel {
       int count,
       Vector result);
 
+  /** A kernel that takes its rows one by one, at the price of a call for each. */
+  interface ByRow extends ScalarKernel {
+
+    /** Computes one position of {@code result}. */
+    void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result);
+
+    @Override
+    default void evaluate(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        Vector result) {
+      for (int i = 0; i < count; i++) {
+        evaluate(context, arguments, selection == null ? i : selection[i], result);
+      }
+    }
+  }
+
   /** Whether it runs statements of its session, so that only the session's thread may call it. */
   default boolean runsStatements() {
     return false;

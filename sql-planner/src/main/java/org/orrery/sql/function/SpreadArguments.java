@@ -18,7 +18,7 @@ import org.orrery.data.type.SqlType;
  */
 record SpreadArguments(
     ScalarKernel kernel, boolean takesNull, List<SqlType> types, @Nullable SqlType resultType)
-    implements ScalarKernel {
+    implements ScalarKernel.ByRow {
 
   @Override
   public ScalarKernel forTypes(List<SqlType> argumentTypes, SqlType newResultType) {
@@ -26,19 +26,7 @@ record SpreadArguments(
   }
 
   @Override
-  public void evaluate(
-      EvaluationContext context,
-      Vector[] arguments,
-      int @Nullable [] selection,
-      int count,
-      Vector result) {
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      evaluate(context, arguments, row, result);
-    }
-  }
-
-  private void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
+  public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
     int fixed = arguments.length - 1;
     SqlType element = types.getLast().element();
     if (element == null || resultType == null || (arguments[fixed].isNull(row) && !takesNull)) {

@@ -27,11 +27,16 @@ public class NoRows implements ResultSink {
 
   @Override
   public CopyInput copyIn(boolean isBinary, int columnCount) {
-    throw OrreryException.notSupported("COPY FROM STDIN is not possible here");
+    throw noCopy("COPY FROM STDIN");
   }
 
   @Override
   public CopyOutput copyOut(boolean isBinary, int columnCount) {
-    throw OrreryException.notSupported("COPY TO STDOUT is not possible here");
+    throw noCopy("COPY TO STDOUT");
+  }
+
+  /** The error for a COPY that would need a client. */
+  OrreryException noCopy(String statement) {
+    return OrreryException.notSupported("%s is not possible here", statement);
   }
 }

@@ -3,9 +3,8 @@ package org.orrery.sql.parser;
 import static org.orrery.sql.parser.PgKeyword.*;
 
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SequenceOptions;
 import org.orrery.sql.parser.ast.TypeName;
@@ -139,8 +138,7 @@ final class SequenceParser {
 
     private <T> T once(boolean first, T value, int position) {
       if (!first) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(position);
+        throw Option.conflict().at(position);
       }
       return value;
     }

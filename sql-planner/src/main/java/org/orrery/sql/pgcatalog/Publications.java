@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.PublicationEntry;
@@ -22,7 +23,6 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.role.SecuredObject;
-import org.orrery.storage.api.CatalogStore;
 
 /** Which tables a publication has, and what that demands of their replica identity. */
 public final class Publications {
@@ -45,7 +45,7 @@ public final class Publications {
     if (!noun.equals("table")) {
       return noun + "s";
     }
-    if (Integer.compareUnsigned(relation.oid(), CatalogStore.OID_FIRST) < 0) {
+    if (Oids.isBuiltIn(relation.oid())) {
       return "system tables";
     }
     char persistence =

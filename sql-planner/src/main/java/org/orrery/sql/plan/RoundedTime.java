@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
 import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
@@ -23,9 +24,6 @@ import org.orrery.sql.function.OperatorDef;
  *     null when nobody knows
  */
 record RoundedTime(Expr time, Expr.@Nullable Constant width) {
-
-  /** Functions above are users'. */
-  private static final int DEFINED_OID_FIRST = 16_384;
 
   /** By what local days and hours may be longer than others. */
   private static final Interval LOCAL = new Interval(0, 1, 0);
@@ -48,7 +46,7 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width) {
     if (!(expression instanceof Expr.Call(FunctionDef function, List<Expr> arguments, var _))) {
       return null;
     }
-    if (Integer.compareUnsigned(function.oid(), DEFINED_OID_FIRST) >= 0) {
+    if (!Oids.isBuiltIn(function.oid())) {
       return null;
     }
     return switch (function.name()) {

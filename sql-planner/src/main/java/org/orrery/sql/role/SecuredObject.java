@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.AclItem;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.AclEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkPrivileges;
@@ -45,8 +46,6 @@ import org.orrery.sql.privilege.Privilege;
  */
 public record SecuredObject(
     Grantable kind, int classOid, int oid, int owner, String noun, String name) {
-
-  private static final int FIRST_USER_OID = 16_384;
 
   private static final Map<String, Integer> LANGUAGES =
       Map.of("internal", 12, "c", 13, "sql", 14, "plpgsql", 13_563);
@@ -302,7 +301,7 @@ public record SecuredObject(
   }
 
   private static boolean isBuiltIn(int oid) {
-    return oid > 0 && oid < FIRST_USER_OID;
+    return oid > 0 && oid < Oids.FIRST_OF_USERS;
   }
 
   /** Whether the system itself keeps a function from everybody. */

@@ -3,6 +3,7 @@ package org.orrery.sql.routine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.FunctionDef;
@@ -28,7 +29,7 @@ public final class BuiltInBodies {
       List<SqlType> own = routine.inputTypes();
       boolean fits =
           function.schema().equals("pg_catalog")
-              && Integer.compareUnsigned(function.oid(), FIRST_USER_OID) < 0
+              && Oids.isBuiltIn(function.oid())
               && (function.implementation() instanceof Implementation.Scalar
                   || function.returnsSet())
               && function.returnsSet() == routine.returnsSet()
@@ -41,8 +42,6 @@ public final class BuiltInBodies {
     }
     return null;
   }
-
-  private static final int FIRST_USER_OID = 16_384;
 
   private static boolean isAlike(SqlType own, SqlType builtIn) {
     SqlType type = own.base();

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -138,7 +139,7 @@ public final class RoutineNames {
 
   private void refuseBuiltin(QualifiedName name, @Nullable List<SqlType> types, ObjectKind noun) {
     for (var function : session.catalog().functions().functions(name.name())) {
-      if (Integer.compareUnsigned(function.oid(), 16_384) < 0
+      if (Oids.isBuiltIn(function.oid())
           && types != null
           && function.argumentTypes().equals(types)
           && (name.schema() == null || name.schema().equals(function.schema()))) {

@@ -12,6 +12,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.function.collation.CollatedFunctions;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.session.PlannedStatement;
@@ -58,8 +59,7 @@ public final class NewColumns {
       ResultColumn result = results.get(i);
       String name = i < create.columns().size() ? create.columns().get(i) : result.name();
       if (!seen.add(name)) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_COLUMN, "column \"%s\" specified more than once", name);
+        throw ColumnErrors.repeated(name);
       }
       checkType(name, result.type());
       columns.add(

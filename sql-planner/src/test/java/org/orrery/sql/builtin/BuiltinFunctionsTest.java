@@ -3,6 +3,7 @@ package org.orrery.sql.builtin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.orrery.sql.function.Evaluation;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.pgcatalog.Resources;
 
 class BuiltinFunctionsTest {
 
@@ -26,6 +28,16 @@ class BuiltinFunctionsTest {
     assertThat(equal.name()).isEqualTo("=");
     assertThat(equal.function().oid()).isEqualTo(65);
     assertThat(cast.context()).isEqualTo(CastDef.Context.ASSIGNMENT);
+  }
+
+  @Test
+  void noFunctionHasTheOidOfAnotherThatOnlyTheCatalogsName() {
+    var names = new HashMap<Integer, String>();
+    BuiltinFunctions.create().allFunctions().forEach(each -> names.put(each.oid(), each.name()));
+
+    for (String[] row : Resources.rows("internal_proc.tsv")) {
+      assertThat(names.put(Integer.valueOf(row[0]), row[1])).as(row[0]).isIn(null, row[1]);
+    }
   }
 
   @Test

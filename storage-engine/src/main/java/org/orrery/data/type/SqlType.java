@@ -34,8 +34,6 @@ public final class SqlType {
     }
   }
 
-  private static final int DEFINED_OID_FIRST = 16_384;
-
   private final int oid;
   private final String name;
   private final Variety variety;
@@ -259,7 +257,7 @@ public final class SqlType {
 
   /** Whether users made it. */
   public boolean isDefined() {
-    return Integer.compareUnsigned(oid, DEFINED_OID_FIRST) >= 0;
+    return !Oids.isBuiltIn(oid);
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.orrery.storage.api;
 
 import java.util.List;
+import org.orrery.data.type.Oids;
 
 /**
  * The durable catalog: versioned objects that only {@code sql.catalog} can read. Thread-safe.
@@ -8,8 +9,8 @@ import java.util.List;
  */
 public interface CatalogStore {
 
-  /** The least OID handed out, PostgreSQL's FirstNormalObjectId: smaller ones are built in. */
-  int OID_FIRST = 16_384;
+  /** The least OID handed out. */
+  int OID_FIRST = Oids.FIRST_OF_USERS;
 
   /**
    * Registers the one listener. It is called at once with everything there is, then for each

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.session.SessionAccess;
@@ -36,8 +37,7 @@ record DatabaseOptions(
     for (Option option : options) {
       String text = option.text();
       if (!seen.add(option.name())) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(option.position());
+        throw Option.conflict().at(option.position());
       }
       switch (option.name().toLowerCase(Locale.ROOT)) {
         case "owner" -> owner = text;
@@ -106,7 +106,7 @@ record DatabaseOptions(
 
   private static void checkTablespace(@Nullable String name) {
     if (name != null && !name.equals("pg_default")) {
-      throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "tablespace \"%s\" does not exist", name);
+      throw AttachedTablespaceEntry.undefined(name);
     }
   }
 }

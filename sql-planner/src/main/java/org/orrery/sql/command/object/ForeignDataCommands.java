@@ -13,6 +13,7 @@ import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectStatement;
 import org.orrery.sql.parser.ast.ObjectStatement.OptionEdit;
 import org.orrery.sql.parser.ast.ObjectStatement.WrapperFunction;
+import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
@@ -81,8 +82,7 @@ final class ForeignDataCommands {
     var given = new HashSet<Boolean>();
     for (WrapperFunction clause : clauses) {
       if (!given.add(clause.isHandler())) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(clause.position());
+        throw Option.conflict().at(clause.position());
       }
       QualifiedName name = clause.function();
       if (!clause.isHandler()) {

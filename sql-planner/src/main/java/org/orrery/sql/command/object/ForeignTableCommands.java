@@ -9,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -124,11 +125,7 @@ public final class ForeignTableCommands {
       if (column == null) {
         throw RowFilter.SYSTEM_COLUMNS.contains(name)
             ? OrreryException.notSupported("cannot alter system column \"%s\"", name)
-            : OrreryException.of(
-                SqlState.UNDEFINED_COLUMN,
-                "column \"%s\" of relation \"%s\" does not exist",
-                name,
-                table.name());
+            : ColumnErrors.undefined(name, table.name());
       }
       columns.put(
           column.number(),

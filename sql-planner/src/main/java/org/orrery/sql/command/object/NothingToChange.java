@@ -45,8 +45,7 @@ public final class NothingToChange {
     List<String> tablespaces = List.of(move.from(), move.to());
     for (String name : tablespaces) {
       if (!name.equals(AttachedTablespaceEntry.TABLESPACE) && !name.equals(SHARED_TABLESPACE)) {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_OBJECT, "tablespace \"%s\" does not exist", name);
+        throw AttachedTablespaceEntry.undefined(name);
       }
     }
     if (tablespaces.contains(SHARED_TABLESPACE)) {

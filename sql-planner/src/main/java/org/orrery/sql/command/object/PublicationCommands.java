@@ -18,6 +18,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.PublicationEntry;
 import org.orrery.sql.catalog.PublishedSchemaEntry;
 import org.orrery.sql.catalog.PublishedTableEntry;
@@ -101,8 +102,7 @@ final class PublicationCommands {
     var given = new HashSet<String>();
     for (Option option : options) {
       if (!given.add(option.name())) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(option.position());
+        throw Option.conflict().at(option.position());
       }
       publication =
           switch (option.name()) {
@@ -404,11 +404,7 @@ final class PublicationCommands {
     ColumnEntry column =
         table.columns().stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
     if (column == null && !RowFilter.SYSTEM_COLUMNS.contains(name)) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          name,
-          table.name());
+      throw ColumnErrors.undefined(name, table.name());
     }
     if (column == null || column.isGenerated()) {
       throw OrreryException.of(

@@ -155,7 +155,7 @@ final class TextObjectCommands {
   }
 
   private static OrreryException conflicting() {
-    return OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+    return Option.conflict();
   }
 
   private CollationEntry collation(CreateTextObject create) {

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
@@ -346,11 +347,7 @@ final class GrantCommand {
         return column.number();
       }
     }
-    throw OrreryException.of(
-        SqlState.UNDEFINED_COLUMN,
-        "column \"%s\" of relation \"%s\" does not exist",
-        name,
-        relation.name());
+    throw ColumnErrors.undefined(name, relation.name());
   }
 
   private void put(SecuredObject object, Map<Integer, Acl> lists) {

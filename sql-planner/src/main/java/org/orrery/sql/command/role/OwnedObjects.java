@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.AclEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -41,7 +42,7 @@ final class OwnedObjects {
       if (!session.permissions().hasPrivilegesOf(role.oid())) {
         throw Roles.denied("permission denied to " + verb + " objects");
       }
-      if (role.oid() > 0 && role.oid() < RoleDependencies.FIRST_USER_OID) {
+      if (role.oid() > 0 && role.oid() < Oids.FIRST_OF_USERS) {
         throw OrreryException.of(
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
             "cannot %s objects owned by role %s because they are required by the database system",

@@ -24,6 +24,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.MembershipEntry;
@@ -167,8 +168,7 @@ public final class RoleCommands {
     var seen = new HashSet<String>();
     for (Option option : options) {
       if (!seen.add(option.name())) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(option.position());
+        throw Option.conflict().at(option.position());
       }
       changed =
           switch (option.name()) {
@@ -305,7 +305,7 @@ public final class RoleCommands {
     if (role.isSuperuser() && !current.isSuperuser()) {
       throw Roles.denied("must be superuser to drop superusers");
     }
-    if (role.oid() < RoleDependencies.FIRST_USER_OID && role.oid() > 0) {
+    if (role.oid() < Oids.FIRST_OF_USERS && role.oid() > 0) {
       throw OrreryException.of(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "cannot drop role %s because it is required by the database system",

@@ -17,8 +17,6 @@ import org.orrery.sql.session.SessionAccess;
 /** What keeps a role from being dropped: what it owns, and privileges that it has or gave. */
 final class RoleDependencies {
 
-  static final int FIRST_USER_OID = 16_384;
-
   private final SessionAccess session;
 
   RoleDependencies(SessionAccess session) {

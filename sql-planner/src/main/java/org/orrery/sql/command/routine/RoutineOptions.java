@@ -52,8 +52,7 @@ final class RoutineOptions {
         throw invalid("invalid attribute in procedure definition").at(option.position());
       }
       if (byName.put(option.name(), option) != null) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(option.position());
+        throw Option.conflict().at(option.position());
       }
       switch (option.name()) {
         case "transform", "support", "window" ->

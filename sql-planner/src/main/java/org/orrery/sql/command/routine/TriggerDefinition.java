@@ -13,6 +13,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -322,21 +323,9 @@ final class TriggerDefinition {
   private List<Integer> columns() {
     var numbers = new ArrayList<Integer>();
     for (String name : columnNames) {
-      int number =
-          table.columns().stream()
-              .filter(each -> each.name().equals(name))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      OrreryException.of(
-                          SqlState.UNDEFINED_COLUMN,
-                          "column \"%s\" of relation \"%s\" does not exist",
-                          name,
-                          table.name()))
-              .number();
+      int number = table.requireColumn(name).number();
       if (numbers.contains(number)) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_COLUMN, "column \"%s\" specified more than once", name);
+        throw ColumnErrors.repeated(name);
       }
       numbers.add(number);
     }

@@ -15,6 +15,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.RowExclusion;
@@ -214,7 +215,7 @@ final class IndexDefinition {
     if (column == null && NewColumns.SYSTEM_COLUMNS.contains(name)) {
       throw OrreryException.notSupported("index creation on system columns is not supported");
     } else if (column == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+      throw ColumnErrors.undefined(name);
     }
     return column;
   }

@@ -15,6 +15,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.CheckEntry;
 import org.orrery.sql.session.SessionAccess;
@@ -105,8 +106,7 @@ final class InheritedColumns {
       } else if (hasTypes) {
         columns.add(column);
       } else {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", column.name());
+        throw ColumnErrors.undefined(column.name());
       }
     }
     if (!withTwoDefaults.isEmpty()) {

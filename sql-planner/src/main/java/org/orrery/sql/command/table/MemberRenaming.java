@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
@@ -116,17 +117,13 @@ public final class MemberRenaming {
     if (relation.columns().stream().noneMatch(each -> each.name().equals(name))) {
       throw relation instanceof TableEntry && NewColumns.SYSTEM_COLUMNS.contains(name)
           ? OrreryException.notSupported("cannot rename system column \"%s\"", name)
-          : OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+          : ColumnErrors.undefined(name);
     }
     if (relation instanceof TableEntry) {
       NewColumns.checkName(newName);
     }
     if (relation.columns().stream().anyMatch(each -> each.name().equals(newName))) {
-      throw OrreryException.of(
-          SqlState.DUPLICATE_COLUMN,
-          "column \"%s\" of relation \"%s\" already exists",
-          newName,
-          relation.name());
+      throw ColumnErrors.exists(newName, relation.name());
     }
   }
 

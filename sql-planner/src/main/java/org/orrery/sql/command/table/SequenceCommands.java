@@ -15,6 +15,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RelationStorageEntry;
@@ -24,6 +25,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
+import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.Persistence;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SequenceOptions;
@@ -88,7 +90,7 @@ public final class SequenceCommands {
   SequenceEntry ofColumn(
       int schemaOid, String chosen, SqlType type, SequenceOptions options, char identity) {
     if (options.dataType() != null) {
-      throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+      throw Option.conflict();
     }
     String name = options.sequenceName() == null ? chosen : options.sequenceName().name();
     if (Names.isTaken(session.catalog(), schemaOid, name)) {
@@ -311,11 +313,7 @@ public final class SequenceCommands {
     }
     ColumnEntry column = table.column(owner.name());
     if (column == null) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          owner.name(),
-          table.name());
+      throw ColumnErrors.undefined(owner.name(), table.name());
     }
     return sequence.ownedBy(table.oid(), column.number());
   }

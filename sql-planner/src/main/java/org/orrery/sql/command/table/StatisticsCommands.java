@@ -15,6 +15,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.ObjectAddress;
@@ -184,7 +185,7 @@ public final class StatisticsCommands {
       throw OrreryException.notSupported("statistics creation on system columns is not supported");
     }
     if (column == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+      throw ColumnErrors.undefined(name);
     }
     return column;
   }

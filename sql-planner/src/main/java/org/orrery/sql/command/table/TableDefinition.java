@@ -19,6 +19,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.RowExclusion;
@@ -230,8 +231,7 @@ final class TableDefinition {
     NewColumns.checkCount(columns.size() + 1);
     for (ColumnEntry column : columns) {
       if (column.name().equals(name)) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_COLUMN, "column \"%s\" specified more than once", name);
+        throw ColumnErrors.repeated(name);
       }
     }
   }

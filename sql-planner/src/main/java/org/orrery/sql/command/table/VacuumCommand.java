@@ -138,17 +138,7 @@ public final class VacuumCommand {
   private static List<ColumnEntry> columns(TableEntry table, List<String> names) {
     var columns = new ArrayList<ColumnEntry>();
     for (String name : names) {
-      ColumnEntry column =
-          table.columns().stream()
-              .filter(each -> each.name().equals(name))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      OrreryException.of(
-                          SqlState.UNDEFINED_COLUMN,
-                          "column \"%s\" of relation \"%s\" does not exist",
-                          name,
-                          table.name()));
+      ColumnEntry column = table.requireColumn(name);
       if (columns.contains(column)) {
         throw OrreryException.of(
             SqlState.DUPLICATE_COLUMN,

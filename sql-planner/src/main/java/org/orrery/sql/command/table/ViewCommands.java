@@ -12,6 +12,7 @@ import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -71,8 +72,7 @@ public final class ViewCommands {
       ResultColumn result = results.get(i);
       String label = i < create.columns().size() ? create.columns().get(i) : result.name();
       if (!names.add(label)) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_COLUMN, "column \"%s\" specified more than once", label);
+        throw ColumnErrors.repeated(label);
       }
       // A replaced view keeps the defaults of its columns.
       String defaultSql =

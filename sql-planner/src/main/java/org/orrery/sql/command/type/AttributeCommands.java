@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ObjectAddress;
@@ -133,8 +134,7 @@ public final class AttributeCommands {
     var fields = new ArrayList<>(composite.fields());
     int at = indexOf(fields, rename.memberName());
     if (at < 0) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", rename.memberName());
+      throw ColumnErrors.undefined(rename.memberName());
     }
     requireFree(type, fields, rename.newName());
     var column = ObjectAddress.column(composite.relationOid(), fields.get(at).number());
@@ -212,21 +212,13 @@ public final class AttributeCommands {
 
   private static void requireFree(TypeEntry type, List<Field> fields, String name) {
     if (indexOf(fields, name) >= 0) {
-      throw OrreryException.of(
-          SqlState.DUPLICATE_COLUMN,
-          "column \"%s\" of relation \"%s\" already exists",
-          name,
-          type.name());
+      throw ColumnErrors.exists(name, type.name());
     }
   }
 
   private static void requireField(TypeEntry type, int index, String name) {
     if (index < 0) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          name,
-          type.name());
+      throw ColumnErrors.undefined(name, type.name());
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.CastEntry;
@@ -28,8 +29,6 @@ public final class CastCommands {
 
   /** What a cast's function may take: the value, its modifier, whether the cast is written. */
   private static final int ARGUMENTS_MAX = 3;
-
-  private static final int FIRST_USER_OID = 16_384;
 
   private final SessionAccess session;
 
@@ -205,6 +204,6 @@ public final class CastCommands {
   }
 
   private static boolean isUsers(CastDef cast) {
-    return Integer.compareUnsigned(cast.oid(), FIRST_USER_OID) >= 0;
+    return !Oids.isBuiltIn(cast.oid());
   }
 }

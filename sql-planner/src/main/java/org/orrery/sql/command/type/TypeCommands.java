@@ -14,6 +14,7 @@ import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TypeEntry;
@@ -47,8 +48,7 @@ public final class TypeCommands {
     var names = new HashSet<String>();
     for (TableElement.ColumnDefinition column : create.columns()) {
       if (!names.add(column.name())) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_COLUMN, "column \"%s\" specified more than once", column.name());
+        throw ColumnErrors.repeated(column.name());
       }
       TypeReference type = type(column);
       fields.add(
@@ -199,13 +199,6 @@ public final class TypeCommands {
           .withHint("Use ALTER TABLE instead.");
     }
     return TypeFinder.owned(session, name, LockMode.ACCESS_EXCLUSIVE);
-  }
-
-  /** {@code 42809} for a type that is no domain. */
-  public static void checkDomain(TypeEntry type) {
-    if (!(type.definition() instanceof TypeEntry.Domain)) {
-      throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a domain", type.name());
-    }
   }
 
   /** A type of one sort that the role may change; {@code sort} has its article. */

@@ -13,6 +13,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.DdlStatement.DefinitionItem;
+import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.session.SessionAccess;
@@ -26,8 +27,7 @@ final class TypeOptions {
     this.session = session;
     for (DefinitionItem item : all) {
       if (items.put(item.name(), item) != null) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-            .at(item.position());
+        throw Option.conflict().at(item.position());
       }
     }
   }

@@ -6,11 +6,11 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.storage.api.CatalogStore;
 
 /** Values in a hash table, which answers {@code x = ANY (values)}, maybe with NULL among them. */
 final class ValueSet {
@@ -28,7 +28,7 @@ final class ValueSet {
   /** Whether a set of one type answers the equality, or inequality, of a function. */
   static boolean answers(FunctionDef comparison, String suffix, SqlType operand, SqlType value) {
     return operand.category() != 'G'
-        && Integer.compareUnsigned(comparison.oid(), CatalogStore.OID_FIRST) < 0
+        && Oids.isBuiltIn(comparison.oid())
         && comparison.name().endsWith(suffix)
         && !comparison.name().contains("regex")
         && ScanOrder.isSame(operand, value);

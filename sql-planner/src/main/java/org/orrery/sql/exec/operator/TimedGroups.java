@@ -9,6 +9,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.Expr;
@@ -17,7 +18,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
@@ -127,7 +127,7 @@ final class TimedGroups implements Operator {
       case Expr.Input(int index, var _) -> timeOf(project.input(), index);
       case Expr.Call call
           when call.arguments().size() == 2
-              && Integer.compareUnsigned(call.function().oid(), CatalogStore.OID_FIRST) < 0
+              && Oids.isBuiltIn(call.function().oid())
               && (call.function().name().equals("date_trunc")
                   || call.function().name().equals("time_bucket"))
               && call.arguments().getFirst() instanceof Expr.Constant

@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
-import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.TableSchema;
 
@@ -156,7 +156,7 @@ public final class FirstOfKeys {
   public static Edge edge(AggregateCall call) {
     FunctionDef function = call.function();
     boolean isPlain = call.filter() < 0 && !call.isDistinct() && call.order().isEmpty();
-    boolean isUsers = Integer.compareUnsigned(function.oid(), CatalogStore.OID_FIRST) >= 0;
+    boolean isUsers = !Oids.isBuiltIn(function.oid());
     if (!isPlain || isUsers) {
       return NO_EDGE;
     }

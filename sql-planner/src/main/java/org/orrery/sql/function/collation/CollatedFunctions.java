@@ -253,25 +253,17 @@ public final class CollatedFunctions {
   }
 
   /** A record, so that an index on such a call and a query's call are equal. */
-  private record CaseChange(String function, Collation collation) implements ScalarKernel {
+  private record CaseChange(String function, Collation collation) implements ScalarKernel.ByRow {
 
     @Override
-    public void evaluate(
-        EvaluationContext context,
-        Vector[] arguments,
-        int @Nullable [] selection,
-        int count,
-        Vector result) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        String text = Kernels.textAt(arguments, 0, row);
-        ((BytesVector) result)
-            .setString(
-                row,
-                collation.letters() == Letters.ASCII
-                    ? inAscii(text)
-                    : collation.changeCase(function, text));
-      }
+    public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
+      String text = Kernels.textAt(arguments, 0, row);
+      ((BytesVector) result)
+          .setString(
+              row,
+              collation.letters() == Letters.ASCII
+                  ? inAscii(text)
+                  : collation.changeCase(function, text));
     }
 
     private String inAscii(String text) {

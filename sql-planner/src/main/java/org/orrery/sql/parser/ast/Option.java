@@ -39,4 +39,9 @@ public record Option(
               throw OrreryException.of(SqlState.SYNTAX_ERROR, "%s requires a Boolean value", name);
         };
   }
+
+  /** The error for an option that a statement gives twice, or with one that it contradicts. */
+  public static OrreryException conflict() {
+    return OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
+  }
 }

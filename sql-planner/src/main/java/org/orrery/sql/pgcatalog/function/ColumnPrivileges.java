@@ -7,11 +7,10 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.SessionInfo;
@@ -68,11 +67,7 @@ final class ColumnPrivileges {
       }
     }
     if (isName) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          textAt(arguments, 0, row),
-          relation.name());
+      throw ColumnErrors.undefined(textAt(arguments, 0, row), relation.name());
     }
     return null;
   }

@@ -16,6 +16,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.parser.Deparser;
@@ -230,11 +231,7 @@ final class ObjectAddresses {
             oid,
             names.getLast());
     if (number == null) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          names.getLast(),
-          String.join(".", owner));
+      throw ColumnErrors.undefined(names.getLast(), String.join(".", owner));
     }
     return ObjectAddress.column(oid, number.intValue());
   }

@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.NamedEntry;
@@ -112,7 +113,7 @@ enum PrivilegeTarget {
   /** OID of a tablespace that must exist. */
   static int tablespaceOid(String name) {
     if (tablespace(name) == 0) {
-      throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "tablespace \"%s\" does not exist", name);
+      throw AttachedTablespaceEntry.undefined(name);
     }
     return tablespace(name);
   }

@@ -18,9 +18,6 @@ import org.orrery.sql.pgcatalog.Resources;
  */
 final class TypeFacts {
 
-  /** Collation of a text type's values when nothing else is said. */
-  static final int DEFAULT_COLLATION = 100;
-
   /** Collation {@code C}, which the system catalogs use. */
   static final int C_COLLATION = 950;
 

@@ -10,6 +10,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.PartitioningFunction;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -88,7 +89,7 @@ final class DimensionAddition {
   static ColumnEntry column(TableEntry table, String name) {
     ColumnEntry column = table.column(name);
     if (column == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+      throw ColumnErrors.undefined(name);
     }
     return column;
   }

@@ -92,8 +92,7 @@ final class TablespaceFunctions {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid tablespace name");
     }
     if (!DEFAULT.equals(tablespace)) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT, "tablespace \"%s\" does not exist", tablespace);
+      throw AttachedTablespaceEntry.undefined(tablespace);
     }
   }
 

@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
@@ -29,6 +27,7 @@ import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -110,7 +109,7 @@ final class ColumnstoreDefaults {
     for (String name : names == null ? List.<String>of() : texts(names)) {
       ColumnEntry column = table.column(name);
       if (column == null) {
-        throw OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+        throw ColumnErrors.undefined(name);
       }
       segmentBy.add(column.number());
     }
