@@ -27,7 +27,7 @@ import org.orrery.pgwire.spi.ResultSink;
  * (rows of a number and a text), {@code echo $1}, {@code notice TEXT}, {@code status NAME VALUE},
  * {@code sleep} (until cancelled), {@code fail OFFSET}, {@code crash}, {@code recurse}, {@code
  * exhaust}, {@code copy in}, {@code copy bad} (fails at its first data) and {@code copy out N};
- * several are parted by semicolons.
+ * several are parted by semicolons. Each byte of a packed batch counts as 1,000 lines.
  */
 final class FakeSession implements BackendSession {
 
@@ -244,8 +244,11 @@ final class FakeSession implements BackendSession {
       sink.commandComplete("COPY " + rows);
       return;
     }
-    ResultSink.CopyInput input = sink.copyIn(false, 1);
+    ResultSink.CopyInput input = sink.copyIn(false, 1, () -> new byte[] {7});
     long lines = 0;
+    for (byte[] batch = input.nextPacked(); batch != null; batch = input.nextPacked()) {
+      lines += 1_000L * batch.length;
+    }
     for (byte[] piece = input.next(); piece != null; piece = input.next()) {
       if (words[1].equals("bad")) {
         throw OrreryException.of(SqlState.BAD_COPY_FILE_FORMAT, "missing data")

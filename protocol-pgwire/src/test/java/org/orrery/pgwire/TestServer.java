@@ -11,6 +11,7 @@ import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.base.seam.system.SystemScheduler;
 import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.spi.Arrival;
 
 /** A server over a {@link FakeBackend} on a free port. */
 final class TestServer implements AutoCloseable {
@@ -29,10 +30,20 @@ final class TestServer implements AutoCloseable {
   }
 
   TestServer(PgServerConfig config) throws IOException {
+    this(config, false);
+  }
+
+  /** A server that takes its clients for nodes which pack the data of COPY, if so told. */
+  TestServer(PgServerConfig config, boolean canPack) throws IOException {
     var rng = new SystemRng();
     backend = new FakeBackend(rng);
     server = new PgServer(config, backend, scheduler, new SystemClock(), rng, new byte[32]);
-    listener = new ClientPort(server::accept, scheduler, new SystemClock());
+    listener =
+        new ClientPort(
+            (socket, from) ->
+                server.accept(socket, new Arrival(from.peer(), from.own(), from.origin(), canPack)),
+            scheduler,
+            new SystemClock());
     port = listener.bind(InetAddress.ofLiteral("127.0.0.1"), 0);
   }
 

@@ -16,6 +16,10 @@ public abstract sealed class Vector
 
   private final int capacity;
   private long @Nullable [] nulls;
+  private @Nullable Block block;
+
+  /** A vector's first rows as storage encodes them. */
+  public record Block(int rowCount, byte[] bytes, int offset, int length) {}
 
   Vector(int capacity) {
     this.capacity = capacity;
@@ -112,8 +116,19 @@ public abstract sealed class Vector
 
   abstract void moveValues(int from, int to, int count);
 
+  /** The block that the values came from, if {@link #keep} was told of it. */
+  public final @Nullable Block block() {
+    return block;
+  }
+
+  /** Spares the log encoding the values again. They must not change before {@link #clear}. */
+  public final void keep(Block source) {
+    block = source;
+  }
+
   /** Forgets all NULLs and values, for reuse. */
   public void clear() {
+    block = null;
     if (nulls != null) {
       Arrays.fill(nulls, 0);
       nulls = null;

@@ -1,6 +1,7 @@
 package org.orrery.cluster.rpc;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -40,6 +41,11 @@ final class Splice implements AutoCloseable {
   private final Selector selector;
   private final SelectionKey key;
   private final Stream stream;
+  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+  private boolean isSocketOver;
+  private boolean isShut;
+  private boolean isOver;
+  private int discardedReads;
 
   /** What the socket had no room for. The next message is asked for once it is written. */
   private volatile @Nullable ByteBuffer pending;
@@ -91,10 +97,10 @@ final class Splice implements AutoCloseable {
   /**
    * The call will receive nothing more.
    *
-   * @param isOver whether it takes nothing more either
+   * @param takesNoMore whether it takes nothing more either
    */
-  void endInput(boolean isOver) {
-    isCallOver = isOver;
+  void endInput(boolean takesNoMore) {
+    isCallOver = takesNoMore;
     isInputOver = true;
     wake();
   }
@@ -109,14 +115,43 @@ final class Splice implements AutoCloseable {
     var _ = selector.wakeup();
   }
 
-  /** Runs until both ways are over. */
-  void run() throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-    boolean isSocketOver = false;
-    boolean isShut = false;
-    int discarded = 0;
+  /**
+   * Runs until both ways are over.
+   *
+   * @param pump moves the socket's bytes to the call
+   */
+  void run(Pump pump) throws IOException {
     stream.request();
-    while (!isCut) {
+    try {
+      pump.run(this::next, this::send);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    if (!isOver && (isCallOver || !stream.endOutput())) {
+      var _ = read();
+    }
+  }
+
+  private void send(ByteBuffer bytes) {
+    if (!isCallOver && !isCut) {
+      stream.send(bytes);
+    }
+  }
+
+  private @Nullable ByteBuffer next() {
+    try {
+      return isSocketOver || isOver ? null : read();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Waits for the socket's next bytes, and writes to the socket meanwhile. Null when the socket's
+   * bytes end, and when both ways are over.
+   */
+  private @Nullable ByteBuffer read() throws IOException {
+    while (!isCut && discardedReads <= DISCARDED_READS_MAX) {
       // Read before what is pending: the last message comes before the end.
       boolean mayShut = isInputOver;
       boolean isWritten = writePending();
@@ -126,7 +161,7 @@ final class Splice implements AutoCloseable {
       }
       boolean lingers = isShut && isCallOver;
       if (lingers && isSocketOver) {
-        return;
+        break;
       }
       waitsForStream = true;
       boolean reads = !isSocketOver && (isCallOver || stream.isReady());
@@ -134,21 +169,21 @@ final class Splice implements AutoCloseable {
       key.interestOps((reads ? SelectionKey.OP_READ : 0) | (isWritten ? 0 : SelectionKey.OP_WRITE));
       int readyCount = selector.select(_ -> {}, lingers ? LINGER_MILLIS : 0);
       if (readyCount == 0 && lingers) {
-        return;
+        break;
       }
       // Closing with unread bytes would reset the connection, and could lose the last words.
       int count = reads ? socket.read(buffer.clear()) : 0;
-      if (count > 0 && !isCallOver) {
-        stream.send(ByteBuffer.wrap(Arrays.copyOf(buffer.array(), count)));
-      } else if (count > 0 && ++discarded > DISCARDED_READS_MAX) {
-        return;
-      } else if (count < 0) {
+      if (count < 0) {
         isSocketOver = true;
-        if (!isCallOver && stream.endOutput()) {
-          return;
-        }
+        return null;
       }
+      if (count > 0 && !isCallOver) {
+        return ByteBuffer.wrap(Arrays.copyOf(buffer.array(), count));
+      }
+      discardedReads += count > 0 ? 1 : 0;
     }
+    isOver = true;
+    return null;
   }
 
   private boolean writePending() throws IOException {

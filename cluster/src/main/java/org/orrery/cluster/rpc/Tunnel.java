@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +32,13 @@ public final class Tunnel {
   /**
    * Offers the client to the leader, and passes bytes until the connection ends.
    *
+   * @param toLeader moves the client's bytes
+   * @param toClient makes of the leader's bytes what the client gets; runs on the event loop
    * @return false when the leader did not take the client; else the socket is closed
    */
-  public boolean carry(SocketChannel client) throws IOException {
-    call.start(new Events(), headers);
+  public boolean carry(SocketChannel client, Pump toLeader, UnaryOperator<ByteBuffer> toClient)
+      throws IOException {
+    call.start(new Events(toClient), headers);
     try {
       if (!isTaken.join()) {
         return false;
@@ -45,7 +49,7 @@ public final class Tunnel {
           running.endInput(true);
         }
         if (!isCut) {
-          running.run();
+          running.run(toLeader);
         }
       }
       return true;
@@ -65,6 +69,11 @@ public final class Tunnel {
   }
 
   private final class Events extends ClientCall.Listener<ByteBuffer> {
+    private final UnaryOperator<ByteBuffer> toClient;
+
+    Events(UnaryOperator<ByteBuffer> toClient) {
+      this.toClient = toClient;
+    }
 
     @Override
     public void onHeaders(Metadata ignored) {
@@ -73,7 +82,8 @@ public final class Tunnel {
 
     @Override
     public void onMessage(ByteBuffer message) {
-      Objects.requireNonNull(splice, "only the splice asks for messages").received(message);
+      Objects.requireNonNull(splice, "only the splice asks for messages")
+          .received(toClient.apply(message));
     }
 
     @Override

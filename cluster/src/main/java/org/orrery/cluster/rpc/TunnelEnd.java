@@ -42,7 +42,7 @@ final class TunnelEnd extends ServerCall.Listener<ByteBuffer> implements Runnabl
           splice = running;
           if (!isCancelled) {
             call.sendHeaders(new Metadata());
-            running.run();
+            running.run(Pump.PLAIN);
           }
         }
       }

@@ -238,6 +238,15 @@ public final class BackendEncoder {
     copyResponse('G', isBinary, columnCount);
   }
 
+  /** The message for a relaying node that precedes CopyInResponse. */
+  public void packingOffer(PackingOffer offer) {
+    int start = begin(PackingOffer.TAG);
+    sink.writeLong(offer.messageCount());
+    sink.writeBytes(offer.key(), 0, offer.key().length);
+    sink.writeBytes(offer.recipe(), 0, offer.recipe().length);
+    end(start);
+  }
+
   /** CopyOutResponse. */
   public void copyOutResponse(boolean isBinary, int columnCount) {
     copyResponse('H', isBinary, columnCount);

@@ -24,6 +24,7 @@ public final class FrameReader {
 
   private final ByteSource source;
   private final byte[] header = new byte[5];
+  private long messageCount;
 
   public FrameReader(ByteSource source) {
     this.source = source;
@@ -63,12 +64,18 @@ public final class FrameReader {
     if (length < 4 || length > Math.min(bytesMax, kind.bytesMax())) {
       throw OrreryException.of(SqlState.PROTOCOL_VIOLATION, "invalid message length");
     }
+    messageCount += PackingOffer.isCounted(tag) ? 1 : 0;
     try {
       byte[] body = body(length - 4);
       return body == null ? null : new Frame(kind, body, null);
     } catch (BodyRefused refused) {
       return skip(refused.rest) ? new Frame(kind, EMPTY, refused.reason) : null;
     }
+  }
+
+  /** See {@link PackingOffer#messageCount}. */
+  public long messageCount() {
+    return messageCount;
   }
 
   /** There is no room for a body, of which {@code rest} bytes are still to come. */

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,6 +18,7 @@ import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.ClientText;
 import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader;
+import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
@@ -332,6 +334,22 @@ public final class ClientConnection implements Runnable {
   String client() {
     InetSocketAddress peer = peer();
     return peer != null ? peer.getAddress().getHostAddress() + ":" + peer.getPort() : "[local]";
+  }
+
+  /**
+   * Asks the client's node to pack the data of the COPY that begins; null when it is not asked.
+   * That node cannot read an encrypted connection.
+   */
+  @Nullable PackingOffer offerPacking(Supplier<byte @Nullable []> recipes) {
+    byte[] recipe = arrival.canPack() && encryption() == null ? recipes.get() : null;
+    if (recipe == null) {
+      return null;
+    }
+    var key = new byte[PackingOffer.KEY_BYTES];
+    server.rng().secretBytes(key);
+    var offer = new PackingOffer(frames.messageCount(), key, recipe);
+    encoder.packingOffer(offer);
+    return offer;
   }
 
   /** Where the client is. */

@@ -1,6 +1,7 @@
 package org.orrery.pgwire.session;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -12,6 +13,7 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader.Frame;
 import org.orrery.pgwire.codec.FrontendDecoder;
 import org.orrery.pgwire.codec.FrontendMessage;
+import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.RowEncoder;
 import org.orrery.pgwire.codec.WireLimits;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -86,6 +88,50 @@ final class ClientResultSink implements ResultSink {
       byte[] piece = nextCopyData();
       return piece == null ? null : pieces.next(piece);
     };
+  }
+
+  @Override
+  public CopyInput copyIn(boolean isBinary, int columnCount, Supplier<byte @Nullable []> recipe) {
+    PackingOffer offer = connection.text() == null ? connection.offerPacking(recipe) : null;
+    CopyInput plain = copyIn(isBinary, columnCount);
+    return offer == null ? plain : new PackedInput(offer, plain);
+  }
+
+  /** Batches that the client's node has packed, and then the client's own data. */
+  private static final class PackedInput implements CopyInput {
+    private final PackingOffer offer;
+    private final CopyInput bodies;
+    private boolean isPlain;
+
+    /** The first body that was no batch, until it is read. */
+    private byte @Nullable [] firstPlain;
+
+    PackedInput(PackingOffer offer, CopyInput bodies) {
+      this.offer = offer;
+      this.bodies = bodies;
+    }
+
+    @Override
+    public byte @Nullable [] nextPacked() {
+      if (isPlain) {
+        return null;
+      }
+      byte[] body = bodies.next();
+      byte[] batch = body == null ? null : offer.batchOf(body);
+      if (batch == null) {
+        isPlain = true;
+        firstPlain = body;
+      }
+      return batch;
+    }
+
+    @Override
+    public byte @Nullable [] next() {
+      Invariant.check(isPlain, "packed batches are read first");
+      byte[] body = firstPlain;
+      firstPlain = null;
+      return body != null ? body : bodies.next();
+    }
   }
 
   private byte @Nullable [] nextCopyData() {

@@ -9,6 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param peer the client's address; null on a Unix-domain socket
  * @param own the address that it has reached; null on a Unix-domain socket
+ * @param canPack whether another node relays the client, and can be a {@link CopyPacker} for it
  */
 public record Arrival(
-    @Nullable InetSocketAddress peer, @Nullable InetSocketAddress own, Origin origin) {}
+    @Nullable InetSocketAddress peer,
+    @Nullable InetSocketAddress own,
+    Origin origin,
+    boolean canPack) {
+  /** A client of this node's own port. */
+  public Arrival(@Nullable InetSocketAddress peer, @Nullable InetSocketAddress own, Origin origin) {
+    this(peer, own, origin, false);
+  }
+}

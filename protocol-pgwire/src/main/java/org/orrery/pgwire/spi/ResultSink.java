@@ -1,6 +1,8 @@
 package org.orrery.pgwire.spi;
 
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.FormatSettings;
 
@@ -36,6 +38,16 @@ public interface ResultSink {
    */
   CopyInput copyIn(boolean isBinary, int columnCount);
 
+  /**
+   * Begins a COPY FROM STDIN whose data the client's node may pack.
+   *
+   * @param recipe asked only if that node can: what its {@link CopyPacker} needs, or null when the
+   *     data must come as they are
+   */
+  default CopyInput copyIn(boolean isBinary, int columnCount, Supplier<byte @Nullable []> recipe) {
+    return copyIn(isBinary, columnCount);
+  }
+
   /** Begins COPY TO STDOUT. */
   CopyOutput copyOut(boolean isBinary, int columnCount);
 
@@ -49,7 +61,15 @@ public interface ResultSink {
      * @throws org.orrery.base.error.OrreryException {@code 57014} on CopyFail, {@code 08P01} on any
      *     other message
      */
-    byte @org.jspecify.annotations.Nullable [] next();
+    byte @Nullable [] next();
+
+    /**
+     * The next batch of a {@link CopyPacker}; null when only {@link #next} has more. All batches
+     * come before the first piece. Errors as of {@link #next}.
+     */
+    default byte @Nullable [] nextPacked() {
+      return null;
+    }
   }
 
   /** Data to the client of a COPY TO STDOUT. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.raft.Wire;
+import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.Origin;
@@ -17,13 +18,14 @@ import org.orrery.pgwire.spi.Origin;
  * <pre>
  * peer, own: address bytes (none on a Unix-domain socket), port i32
  * is this machine u8 | account, empty for none | is the server's account u8
+ * the node's version; missing from nodes that pack no COPY
  * </pre>
  */
 final class Arrivals {
 
   private Arrivals() {}
 
-  static byte[] encode(Arrival arrival) {
+  static byte[] encode(Arrival arrival, Version own) {
     return Wire.encode(
         sink -> {
           write(arrival.peer(), sink);
@@ -31,6 +33,7 @@ final class Arrivals {
           Wire.writeFlag(arrival.origin().isThisMachine(), sink);
           Wire.writeText(Objects.requireNonNullElse(arrival.origin().account(), ""), sink);
           Wire.writeFlag(arrival.origin().isServers(), sink);
+          Wire.writeText(own.name(), sink);
         });
   }
 
@@ -39,11 +42,17 @@ final class Arrivals {
     sink.writeInt(address == null ? 0 : address.getPort());
   }
 
-  static Arrival decode(byte[] bytes) {
+  /** Only a node of the same version parses values exactly as this one does. */
+  static Arrival decode(byte[] bytes, Version own) {
     return Wire.decode(
         bytes,
         "description of a client",
-        source -> new Arrival(address(source), address(source), origin(source)));
+        source ->
+            new Arrival(
+                address(source),
+                address(source),
+                origin(source),
+                source.hasRemaining() && Wire.readText(source).equals(own.name())));
   }
 
   private static @Nullable InetSocketAddress address(ByteBuffer source) {

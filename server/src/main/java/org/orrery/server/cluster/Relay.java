@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,11 +18,15 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftView;
+import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.cluster.rpc.NodeNetwork;
 import org.orrery.cluster.rpc.Tunnel;
 import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.port.CopyInterceptor;
 import org.orrery.pgwire.port.Refusal;
 import org.orrery.pgwire.spi.Arrival;
+import org.orrery.pgwire.spi.CopyPacker;
+import org.orrery.sql.copy.RowPacker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +53,11 @@ final class Relay implements ClientPort.Receiver {
   private final Supplier<RaftView> views;
   private final Supplier<@Nullable Engine> engines;
   private final Signal signal;
+  private final Version version;
+  private final CopyPacker packer;
   private final Clock clock;
   private final Scheduler scheduler;
+  private final LongAdder packedRows = new LongAdder();
   private final Semaphore places = new Semaphore(CLIENTS_MAX);
 
   /** With the term of the leader that each goes to. */
@@ -67,6 +75,8 @@ final class Relay implements ClientPort.Receiver {
     this.views = views;
     this.engines = engines;
     this.signal = signal;
+    this.version = setup.version();
+    this.packer = new RowPacker(packedRows::add);
     this.clock = setup.clock();
     this.scheduler = setup.scheduler();
   }
@@ -140,13 +150,14 @@ final class Relay implements ClientPort.Receiver {
 
   private boolean carry(SocketChannel socket, Arrival arrival, Peer leader, long term)
       throws IOException {
-    Tunnel tunnel = network.tunnel(leader, Arrivals.encode(arrival));
+    Tunnel tunnel = network.tunnel(leader, Arrivals.encode(arrival, version));
     tunnels.put(tunnel, term);
     try {
       if (isClosed || views.get().term() != term) {
         tunnel.cut();
       }
-      return tunnel.carry(socket);
+      var interceptor = new CopyInterceptor(packer);
+      return tunnel.carry(socket, interceptor::toSession, interceptor::toClient);
     } finally {
       tunnels.remove(tunnel);
     }
@@ -175,7 +186,7 @@ final class Relay implements ClientPort.Receiver {
 
   /** Begins a session for another node's client; the client's end of its socket. */
   @Nullable SocketChannel admit(byte[] client) throws IOException {
-    Arrival arrival = Arrivals.decode(client);
+    Arrival arrival = Arrivals.decode(client, version);
     Engine own = engines.get();
     if (own == null) {
       return null;
@@ -204,6 +215,11 @@ final class Relay implements ClientPort.Receiver {
       }
       far.close();
     }
+  }
+
+  /** Rows of COPY that this node has parsed for leaders. */
+  long packedRows() {
+    return packedRows.sum();
   }
 
   /** Turns waiting clients away, and ends all relayed connections. */

@@ -16,7 +16,6 @@ final class CopyBinaryReader extends CopyReader {
   private static final int CRITICAL_FLAGS = 0xffff_0000;
 
   private int position;
-  private boolean isHeaderRead;
   private boolean isDone;
 
   CopyBinaryReader(String tableName, List<CopyColumn> columns, CopyBuffer buffer) {

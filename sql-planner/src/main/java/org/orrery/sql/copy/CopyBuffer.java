@@ -97,6 +97,11 @@ final class CopyBuffer {
     return moved;
   }
 
+  /** The bytes that are kept. */
+  byte[] kept() {
+    return Arrays.copyOfRange(data, keepFrom, limit);
+  }
+
   /** Bytes from where they are kept to {@code position}. */
   int keptTo(int position) {
     return position - keepFrom;
@@ -117,4 +122,7 @@ final class CopyBuffer {
   }
 
   private static final int EXCERPT_MAX = 100;
+
+  /** Later bytes of a text make no difference to its {@link #excerpt}. */
+  static final int EXCERPT_BYTES_MAX = 4 * (EXCERPT_MAX + 2);
 }

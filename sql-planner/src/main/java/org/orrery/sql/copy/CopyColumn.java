@@ -40,6 +40,14 @@ final class CopyColumn {
     return name;
   }
 
+  SqlType type() {
+    return type;
+  }
+
+  int typmod() {
+    return typmod;
+  }
+
   Vector vector() {
     return vector;
   }

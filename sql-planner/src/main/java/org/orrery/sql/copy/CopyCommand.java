@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -91,22 +92,33 @@ public final class CopyCommand {
   private long withFile(Copy copy, CopyOptions options, String name) {
     try (var file = new ServerFile(session, name)) {
       return copy.from()
-          ? from(copy, options, (_, _) -> file.read())
+          ? from(copy, options, (_, _, _) -> file.read())
           : to(copy, options, (_, _) -> file.write());
     }
   }
 
-  /** Begins the data of a COPY when everything else is known. */
+  /** Begins the data of a COPY FROM when everything else is known. */
   @FunctionalInterface
-  private interface Opening<T> {
-    T begin(boolean isBinary, int columnCount);
+  private interface Source {
+    /** See {@link ResultSink#copyIn(boolean, int, Supplier)}. */
+    CopyInput begin(boolean isBinary, int columnCount, Supplier<byte @Nullable []> recipe);
+
+    default CopyInput begin(boolean isBinary, int columnCount) {
+      return begin(isBinary, columnCount, () -> null);
+    }
+  }
+
+  /** Begins the data of a COPY TO when everything else is known. */
+  @FunctionalInterface
+  private interface Target {
+    CopyOutput begin(boolean isBinary, int columnCount);
   }
 
   private FormatSettings format() {
     return session.planning().evaluation().format();
   }
 
-  private long from(Copy copy, CopyOptions options, Opening<CopyInput> source) {
+  private long from(Copy copy, CopyOptions options, Source source) {
     QualifiedName name = Objects.requireNonNull(copy.table());
     Relation relation = Names.relation(session, name, LockMode.ROW_EXCLUSIVE);
     if (!TemporaryObjects.isTemporary(session.catalog(), relation.schemaOid())) {
@@ -154,27 +166,31 @@ public final class CopyCommand {
     for (ColumnEntry column : wanted) {
       columns.add(new CopyColumn(column.name(), column.type(), column.typmod(), format()));
     }
-    Expr where =
-        copy.where() == null
-            ? null
-            : session
-                .planner()
-                .copyCondition(
-                    relation instanceof SystemRelation ? table : relation,
-                    copy.where(),
-                    session.planning());
-    if (where != null) {
-      requireReadable(relation, Exprs.inputs(where));
-    }
+    Expr where = condition(copy, relation, table);
     boolean isBinary = options.format() == CopyOptions.Format.BINARY;
-    var buffer = new CopyBuffer(encoding.decoded(source.begin(isBinary, columns.size())));
-    CopyReader reader =
-        switch (options.format()) {
-          case TEXT -> new CopyTextReader(shown, columns, buffer, options);
-          case CSV -> new CopyCsvReader(shown, columns, buffer, options);
-          case BINARY -> new CopyBinaryReader(shown, columns, buffer);
-        };
-    return new CopyFrom(session, relation, table, reader, where).run();
+    CopyFrom writer;
+    try {
+      writer = new CopyFrom(session, relation, table, columns, where);
+    } catch (OrreryException e) {
+      // Scripts have their data behind the statement, which psql skips only once they have begun.
+      CopyInput _ = source.begin(isBinary, columns.size());
+      throw e;
+    }
+    CopyInput data =
+        encoding.decoded(
+            source.begin(
+                isBinary, columns.size(), () -> writer.recipe(options, format()).encode()));
+    return writer.run(CopyReader.of(shown, columns, data, options), data);
+  }
+
+  private @Nullable Expr condition(Copy copy, Relation relation, TableEntry table) {
+    if (copy.where() == null) {
+      return null;
+    }
+    Relation read = relation instanceof SystemRelation ? table : relation;
+    Expr where = session.planner().copyCondition(read, copy.where(), session.planning());
+    requireReadable(relation, Exprs.inputs(where));
+    return where;
   }
 
   /** Whoever chooses rows by a column's values must be allowed to read the column. */
@@ -262,7 +278,7 @@ public final class CopyCommand {
   }
 
   /** Refuses a relation that takes no rows, as PostgreSQL does once the data have begun. */
-  private void requireTakesRows(Relation relation, Opening<CopyInput> source) {
+  private void requireTakesRows(Relation relation, Source source) {
     requireLocal(relation, source);
     String kind =
         switch (relation) {
@@ -287,7 +303,7 @@ public final class CopyCommand {
     }
   }
 
-  private long to(Copy copy, CopyOptions options, Opening<CopyOutput> target) {
+  private long to(Copy copy, CopyOptions options, Target target) {
     PlannedStatement plan = planner.apply(source(copy));
     session.authorize(plan);
     List<ResultColumn> columns = plan.columns();
@@ -391,7 +407,7 @@ public final class CopyCommand {
   }
 
   /** No row may go to a foreign table, nor to a table with a foreign partition. */
-  private void requireLocal(Relation relation, Opening<CopyInput> source) {
+  private void requireLocal(Relation relation, Source source) {
     Catalog catalog = session.catalog();
     List<? extends Relation> written =
         relation instanceof TableEntry table && TableTree.isPartitioned(catalog, table)

@@ -27,7 +27,6 @@ final class CopyCsvReader extends CopyReader {
   private boolean wasQuoted;
   private boolean inQuotes;
   private boolean isDone;
-  private boolean isHeaderRead;
   private int contentEnd;
   private long linesInside;
 

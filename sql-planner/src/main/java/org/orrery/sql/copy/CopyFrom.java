@@ -1,12 +1,15 @@
 package org.orrery.sql.copy;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.FormatSettings;
+import org.orrery.pgwire.spi.ResultSink.CopyInput;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -18,6 +21,7 @@ import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
+import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.Write;
 import org.orrery.sql.session.SessionAccess;
@@ -26,7 +30,7 @@ import org.orrery.sql.session.StatementPlanner.TableExpressions;
 /** Completes the rows of a {@link CopyReader} with defaults and hands them to a {@link Write}. */
 final class CopyFrom {
 
-  private final CopyReader reader;
+  private final List<CopyColumn> columns;
   private final ExecutionContext context;
   private final ExpressionCompiler compiler;
   private final Modify plan;
@@ -47,13 +51,13 @@ final class CopyFrom {
       SessionAccess session,
       Relation relation,
       TableEntry table,
-      CopyReader reader,
+      List<CopyColumn> columns,
       @Nullable Expr where) {
-    this.reader = reader;
+    this.columns = columns;
     this.context = session.execution();
     this.compiler = new OperatorFactory(context).expressions();
     TableExpressions expressions = session.planner().tableExpressions(table, session.planning());
-    List<String> read = reader.columns.stream().map(CopyColumn::name).toList();
+    List<String> read = columns.stream().map(CopyColumn::name).toList();
     var given = new ArrayList<Integer>();
     var values = new ArrayList<Expr>();
     for (int i = 0; i < table.columns().size(); i++) {
@@ -86,11 +90,36 @@ final class CopyFrom {
             null);
   }
 
+  /** What another node needs to parse the data. */
+  PackingRecipe recipe(CopyOptions options, FormatSettings settings) {
+    TableTarget target = plan.target();
+    var required = new HashSet<String>();
+    for (int i = 0; i < target.columnNames().size(); i++) {
+      if (target.schema().columns().get(i).isNotNull()) {
+        required.add(target.columnNames().get(i));
+      }
+    }
+    boolean showsRows =
+        !keepsValues()
+            || wanted != null
+            || !plan.traits().volatileRoutines().isEmpty()
+            || !target.checks().isEmpty()
+            || !columns.stream().map(CopyColumn::name).toList().containsAll(required);
+    return new PackingRecipe(options, settings, columns, required, showsRows);
+  }
+
+  /** Whether no trigger has a say in the rows. */
+  private boolean keepsValues() {
+    return plan.target().triggered() == null && plan.target().tree() == null;
+  }
+
   /** Reads to the end; the number of rows that were written. */
-  long run() {
+  long run(CopyReader reader, CopyInput source) {
+    var packed = new PackedRows(source, reader, keepsValues());
     try (context;
         var write = new Write(plan, context, compiler)) {
-      long written = ((LongVector) write.run(() -> readAll(write)).columnOf(0, 0)).getLong(0);
+      long written =
+          ((LongVector) write.run(() -> readAll(write, reader, packed)).columnOf(0, 0)).getLong(0);
       write.reportAppended(true);
       // PostgreSQL counts the rows that INSTEAD OF triggers leave out, too.
       return plan.target().isWrittenByTriggers() ? wantedCount : written;
@@ -99,26 +128,26 @@ final class CopyFrom {
     }
   }
 
-  private void readAll(Write write) {
+  private void readAll(Write write, CopyReader reader, PackedRows packed) {
     while (true) {
       context.checkCancelled();
       boolean isAny;
       try {
-        isAny = reader.read();
+        isAny = packed.read() || reader.read();
       } catch (OrreryException e) {
         // Rows before the bad one come first, as they would one by one.
-        writeRead(write);
+        writeRead(write, reader, packed);
         context.transaction().flush();
         throw e;
       }
       if (!isAny) {
         return;
       }
-      writeRead(write);
+      writeRead(write, reader, packed);
     }
   }
 
-  private void writeRead(Write write) {
+  private void writeRead(Write write, CopyReader reader, PackedRows packed) {
     var rows =
         new Batch(
             reader.columns.stream().map(CopyColumn::vector).toArray(Vector[]::new),
@@ -134,20 +163,17 @@ final class CopyFrom {
       }
     } catch (OrreryException e) {
       int known = position < 0 ? write.refusedPosition() : position;
-      String line =
-          known < 0
-              ? "COPY " + reader.tableName + ", line " + reader.line
-              : reader.contextOfRow(known);
+      String line = known < 0 ? reader.contextOf(reader.line) : packed.contextOfRow(known);
       throw e.withContext(e.context() == null ? line : e.context() + "\n" + line);
     }
   }
 
   private Batch completed(Batch read) {
-    var columns = new Vector[row.size()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = row.get(i).evaluate(read, null, read.size());
+    var values = new Vector[row.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = row.get(i).evaluate(read, null, read.size());
     }
-    var rows = new Batch(columns, read.size());
+    var rows = new Batch(values, read.size());
     rows = wanted == null ? rows : BatchViews.holding(rows, wanted);
     wantedCount += rows.size();
     return rows;

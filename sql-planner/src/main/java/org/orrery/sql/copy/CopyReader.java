@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
+import org.orrery.pgwire.spi.ResultSink.CopyInput;
 
 /** Reads rows of COPY FROM into the vectors of its columns, a batch at a time. */
 abstract class CopyReader {
@@ -22,6 +24,8 @@ abstract class CopyReader {
   /** Line (or row) number of the newest row, from 1. */
   long line;
 
+  boolean isHeaderRead;
+
   private final long[] rowLines = new long[Batch.ROWS_MAX];
   private final int[] rowStarts = new int[Batch.ROWS_MAX];
   private final int[] rowEnds = new int[Batch.ROWS_MAX];
@@ -30,6 +34,17 @@ abstract class CopyReader {
     this.tableName = tableName;
     this.columns = columns;
     this.buffer = buffer;
+  }
+
+  /** The reader of the options' format. */
+  static CopyReader of(
+      String tableName, List<CopyColumn> columns, CopyInput source, CopyOptions options) {
+    var buffer = new CopyBuffer(source);
+    return switch (options.format()) {
+      case TEXT -> new CopyTextReader(tableName, columns, buffer, options);
+      case CSV -> new CopyCsvReader(tableName, columns, buffer, options);
+      case BINARY -> new CopyBinaryReader(tableName, columns, buffer);
+    };
   }
 
   /**
@@ -50,6 +65,14 @@ abstract class CopyReader {
   private boolean isLarge() {
     return rowCount > 0 && buffer.keptTo(rowEnds[rowCount - 1]) > BATCH_BYTES_MAX;
   }
+
+  /** How lines end, as a number from 0 to 3, in formats whose lines must all end alike. */
+  int lineEnd() {
+    return 0;
+  }
+
+  /** Goes on after lines that ended as another reader's {@link #lineEnd()} says. */
+  void lineEnd(int number) {}
 
   /** The batch begins at the current place. */
   abstract void startBatch();
@@ -74,23 +97,29 @@ abstract class CopyReader {
 
   /** CONTEXT of an error in a row that was read whole. */
   String contextOfRow(int row) {
-    return "COPY "
-        + tableName
-        + ", line "
-        + rowLines[row]
-        + ": \""
-        + CopyBuffer.excerpt(buffer.data(), rowStarts[row], rowEnds[row] - rowStarts[row])
-        + "\"";
+    return contextOf(rowLines[row], buffer.data(), rowStarts[row], rowEnds[row]);
+  }
+
+  /** Writes what {@link #contextOfRow} shows: {@code i64 line, i16 length, bytes}. */
+  final void writeRowText(int row, ByteSink target) {
+    int length = Math.min(rowEnds[row] - rowStarts[row], CopyBuffer.EXCERPT_BYTES_MAX);
+    target.writeLong(rowLines[row]);
+    target.writeShort(length);
+    target.writeBytes(buffer.data(), rowStarts[row], length);
+  }
+
+  /** CONTEXT of an error in a line. */
+  final String contextOf(long number, byte[] text, int start, int end) {
+    return contextOf(number) + ": \"" + CopyBuffer.excerpt(text, start, end - start) + "\"";
+  }
+
+  /** The same without the line's text. */
+  final String contextOf(long number) {
+    return "COPY " + tableName + ", line " + number;
   }
 
   final String contextOfLine(int start, int end) {
-    return "COPY "
-        + tableName
-        + ", line "
-        + line
-        + ": \""
-        + CopyBuffer.excerpt(buffer.data(), start, end - start)
-        + "\"";
+    return contextOf(line, buffer.data(), start, end);
   }
 
   /** The error of a value with its place. */

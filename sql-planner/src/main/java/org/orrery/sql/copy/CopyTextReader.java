@@ -26,6 +26,8 @@ final class CopyTextReader extends CopyReader {
     RETURN_NEWLINE
   }
 
+  private static final List<LineEnd> LINE_ENDS = List.of(LineEnd.values());
+
   private final byte delimiter;
   private final byte[] nullText;
   private final CopyOptions.Header header;
@@ -34,7 +36,6 @@ final class CopyTextReader extends CopyReader {
   private LineEnd lineEnd = LineEnd.UNKNOWN;
   private int position;
   private boolean isDone;
-  private boolean isHeaderRead;
 
   /** End of the row's content, before its line end. */
   private int contentEnd;
@@ -46,6 +47,16 @@ final class CopyTextReader extends CopyReader {
     this.nullText = options.nullText();
     this.header = options.header();
     this.width = columns.size();
+  }
+
+  @Override
+  int lineEnd() {
+    return LINE_ENDS.indexOf(lineEnd);
+  }
+
+  @Override
+  void lineEnd(int number) {
+    lineEnd = LINE_ENDS.get(number);
   }
 
   @Override

@@ -8,6 +8,7 @@ import org.orrery.base.fuzz.Fuzzer;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.SqlType;
+import org.orrery.pgwire.spi.ResultSink.CopyInput;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.UtilityStatement.Copy;
 
@@ -55,15 +56,10 @@ public final class CopyFuzz {
       pieces.add(Arrays.copyOfRange(input, at, Math.min(input.length, at + pieceBytes)));
     }
     Iterator<byte[]> next = pieces.iterator();
-    var buffer = new CopyBuffer(() -> next.hasNext() ? next.next() : null);
+    CopyInput data = () -> next.hasNext() ? next.next() : null;
     Fuzzer.attempt(
         () -> {
-          CopyReader reader =
-              switch (options.format()) {
-                case TEXT -> new CopyTextReader("t", columns, buffer, options);
-                case CSV -> new CopyCsvReader("t", columns, buffer, options);
-                case BINARY -> new CopyBinaryReader("t", columns, buffer);
-              };
+          CopyReader reader = CopyReader.of("t", columns, data, options);
           while (reader.read()) {
             reader.contextOfRow(0);
           }

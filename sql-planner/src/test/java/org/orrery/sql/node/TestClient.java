@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -40,6 +42,7 @@ public final class TestClient implements ResultSink, ClientChannel {
   private final ByteSink copied = new ByteSink(64);
   private byte[] copyInput = new byte[0];
   private List<ResultColumn> columns = List.of();
+  private @Nullable Function<byte[], CopyInput> packing;
 
   private TestClient(SqlNode node) {
     this.session = node.open(Map.of("user", "postgres"), this);
@@ -100,6 +103,11 @@ public final class TestClient implements ResultSink, ClientChannel {
   /** Runs a COPY FROM STDIN with this text. */
   public String copyIn(String sql, String input) {
     return copyIn(sql, input.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Lets another node have the data of each COPY FROM STDIN that has a recipe. */
+  void packWith(Function<byte[], CopyInput> node) {
+    packing = node;
   }
 
   /** Runs a COPY TO STDOUT; the bytes. */
@@ -197,6 +205,14 @@ public final class TestClient implements ResultSink, ClientChannel {
         return next == copyInput.length ? null : new byte[] {copyInput[next++]};
       }
     };
+  }
+
+  @Override
+  public CopyInput copyIn(boolean isBinary, int columnCount, Supplier<byte @Nullable []> recipes) {
+    byte[] recipe = packing == null ? null : recipes.get();
+    return packing == null || recipe == null
+        ? copyIn(isBinary, columnCount)
+        : packing.apply(recipe);
   }
 
   @Override

@@ -138,7 +138,10 @@ public final class BatchEntryCodec {
       int first = batch.position(from);
       boolean isDense = batch.position(from + count - 1) - first == count - 1;
       for (int i = 0; i < gathered.length; i++) {
-        if (isDense) {
+        Vector.Block block = batch.column(i).block();
+        if (isDense && first == 0 && block != null && block.rowCount() == count) {
+          body.putBytes(block.bytes(), block.offset(), block.length());
+        } else if (isDense) {
           encoder.encode(batch.column(i), first, count, body);
         } else {
           encoder.encode(gather(i, batch, from, count), 0, count, body);

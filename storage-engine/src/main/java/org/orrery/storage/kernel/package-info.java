@@ -1,6 +1,6 @@
 /**
  * Loops over primitive arrays that several packages need: sums, least and greatest values, sorting,
- * hashes of partitions. No state but what the caller passes.
+ * hashes of partitions, encoding columns for other nodes. No state but what the caller passes.
  */
 @NullMarked
 package org.orrery.storage.kernel;

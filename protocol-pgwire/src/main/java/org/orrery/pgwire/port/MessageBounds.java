@@ -1,0 +1,82 @@
+package org.orrery.pgwire.port;
+
+import java.nio.ByteBuffer;
+import org.orrery.pgwire.codec.PackingOffer;
+
+/**
+ * Follows where messages begin in bytes that pass, and keeps none of them. Bytes that are no
+ * messages, such as encrypted ones, give meaningless bounds and no error. One thread.
+ */
+final class MessageBounds {
+  /** A type byte and a length. */
+  static final int HEADER_BYTES = 5;
+
+  /** A start-up packet's length and code. */
+  private static final int STARTUP_HEADER_BYTES = 8;
+
+  /** The upper half of the codes of SSLRequest, GSSENCRequest and CancelRequest. */
+  private static final int REQUEST_MAJOR = 1234;
+
+  private boolean isStarted;
+  private int headerCount;
+
+  /** The last eight bytes of headers. */
+  private long header;
+
+  private long bodyBytesLeft;
+  private long messageCount;
+
+  private MessageBounds(boolean isStarted) {
+    this.isStarted = isStarted;
+  }
+
+  /** For a client's bytes, which begin with packets that have no type. */
+  static MessageBounds ofClient() {
+    return new MessageBounds(false);
+  }
+
+  /** For a server's bytes, from its first message on. */
+  static MessageBounds ofServer() {
+    return new MessageBounds(true);
+  }
+
+  /** Whether the next byte is a message's type. */
+  boolean isAtType() {
+    return isStarted && headerCount == 0 && bodyBytesLeft == 0;
+  }
+
+  /** See {@link PackingOffer#messageCount}. */
+  long messageCount() {
+    return messageCount;
+  }
+
+  /** Moves the position to the end of the present message, or to the limit. */
+  void pass(ByteBuffer bytes) {
+    if (bodyBytesLeft == 0) {
+      passHeader(bytes);
+    }
+    int count = (int) Math.min(bodyBytesLeft, bytes.remaining());
+    bytes.position(bytes.position() + count);
+    bodyBytesLeft -= count;
+  }
+
+  private void passHeader(ByteBuffer bytes) {
+    int wanted = isStarted ? HEADER_BYTES : STARTUP_HEADER_BYTES;
+    for (; headerCount < wanted; headerCount++) {
+      if (!bytes.hasRemaining()) {
+        return;
+      }
+      header = header << Byte.SIZE | (bytes.get() & 0xff);
+    }
+    headerCount = 0;
+    int first = (int) (header >>> Integer.SIZE);
+    int second = (int) header;
+    if (isStarted) {
+      messageCount += PackingOffer.isCounted(first & 0xff) ? 1 : 0;
+      bodyBytesLeft = Math.max(0, (long) second - Integer.BYTES);
+    } else {
+      isStarted = second >>> Short.SIZE != REQUEST_MAJOR;
+      bodyBytesLeft = Math.max(0, (long) first - STARTUP_HEADER_BYTES);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package org.orrery.sql.copy;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.zone.TimeZones;
+import org.orrery.base.zone.ZoneAbbreviations;
+import org.orrery.base.zone.ZoneOffsets;
+import org.orrery.data.ByteSink;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.FormatSettings;
+import org.orrery.data.type.SqlType;
+
+/**
+ * All that another node needs to parse the data of a COPY as its session would.
+ *
+ * <pre>
+ * recipe   u8 format (1), options, settings, u8 shows rows, i32 n, n × column
+ * options  text format, u8 delimiter, text null, text header, u8 quote, u8 escape
+ * settings text zone, text abbreviations, text date order, text interval style, u8 array nulls, i64 now
+ * column   text name, i32 type, i32 typmod, u8 required, u8 force not null, u8 force null
+ * text     i32 length, UTF-8
+ * </pre>
+ *
+ * @param required the names of the columns that take no NULL
+ * @param showsRows whether the session may refuse a row for another reason, and then shows its text
+ */
+record PackingRecipe(
+    CopyOptions options,
+    FormatSettings settings,
+    List<CopyColumn> columns,
+    Set<String> required,
+    boolean showsRows) {
+
+  /** Of recipes and of {@link PackedRows}. */
+  private static final int FORMAT = 1;
+
+  /** Their values, and arrays of them, are read without the catalog. */
+  private static final Set<SqlType> TYPES =
+      Set.of(
+          BuiltinTypes.BOOL,
+          BuiltinTypes.INT2,
+          BuiltinTypes.INT4,
+          BuiltinTypes.INT8,
+          BuiltinTypes.FLOAT4,
+          BuiltinTypes.FLOAT8,
+          BuiltinTypes.NUMERIC,
+          BuiltinTypes.TEXT,
+          BuiltinTypes.VARCHAR,
+          BuiltinTypes.BPCHAR,
+          BuiltinTypes.BYTEA,
+          BuiltinTypes.UUID,
+          BuiltinTypes.DATE,
+          BuiltinTypes.TIME,
+          BuiltinTypes.TIMETZ,
+          BuiltinTypes.TIMESTAMP,
+          BuiltinTypes.TIMESTAMPTZ,
+          BuiltinTypes.INTERVAL,
+          BuiltinTypes.JSON,
+          BuiltinTypes.JSONB,
+          BuiltinTypes.INET,
+          BuiltinTypes.CIDR,
+          BuiltinTypes.MACADDR);
+
+  /** The recipe's bytes; null when only the session can read the data. */
+  byte @Nullable [] encode() {
+    if (options.encoding() != null || !columns.stream().allMatch(each -> isPlain(each.type()))) {
+      return null;
+    }
+    var sink = new ByteSink(256);
+    sink.writeByte(FORMAT);
+    write(options.format().name(), sink);
+    sink.writeByte(options.delimiter());
+    write(new String(options.nullText(), StandardCharsets.UTF_8), sink);
+    write(options.header().name(), sink);
+    sink.writeByte(options.quote());
+    sink.writeByte(options.escape());
+    write(settings.timeZone().name(), sink);
+    write(settings.zoneAbbreviations().name(), sink);
+    write(settings.dateOrder().name(), sink);
+    write(settings.intervalStyle().name(), sink);
+    write(settings.arrayNulls(), sink);
+    sink.writeLong(settings.currentMicros());
+    write(showsRows, sink);
+    sink.writeInt(columns.size());
+    for (CopyColumn column : columns) {
+      write(column.name(), sink);
+      sink.writeInt(column.type().oid());
+      sink.writeInt(column.typmod());
+      write(required.contains(column.name()), sink);
+      write(options.forceNotNull().contains(column.name()), sink);
+      write(options.forceNull().contains(column.name()), sink);
+    }
+    return sink.toByteArray();
+  }
+
+  private static boolean isPlain(SqlType type) {
+    return TYPES.contains(type)
+        || TYPES.stream().anyMatch(each -> type.equals(BuiltinTypes.arrayOf(each)));
+  }
+
+  private static void write(boolean flag, ByteSink sink) {
+    sink.writeByte(flag ? 1 : 0);
+  }
+
+  private static void write(String text, ByteSink sink) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    sink.writeInt(bytes.length);
+    sink.writeBytes(bytes, 0, bytes.length);
+  }
+
+  /** Reads a recipe; null when it has another format, or names a zone that this node lacks. */
+  static @Nullable PackingRecipe decode(byte[] bytes) {
+    ByteBuffer source = ByteBuffer.wrap(bytes);
+    if (source.get() != FORMAT) {
+      return null;
+    }
+    var options =
+        new CopyOptions(
+            CopyOptions.Format.valueOf(text(source)),
+            source.get(),
+            text(source).getBytes(StandardCharsets.UTF_8),
+            CopyOptions.Header.valueOf(text(source)),
+            source.get(),
+            source.get(),
+            Set.of(),
+            new HashSet<>(),
+            new HashSet<>(),
+            null);
+    FormatSettings settings = settings(source);
+    if (settings == null) {
+      return null;
+    }
+    boolean showsRows = source.get() != 0;
+    var columns = new ArrayList<CopyColumn>();
+    var required = new HashSet<String>();
+    for (int left = source.getInt(); left > 0; left--) {
+      String name = text(source);
+      columns.add(
+          new CopyColumn(name, BuiltinTypes.byOid(source.getInt()), source.getInt(), settings));
+      for (Set<String> names : List.of(required, options.forceNotNull(), options.forceNull())) {
+        if (source.get() != 0) {
+          names.add(name);
+        }
+      }
+    }
+    return new PackingRecipe(options, settings, columns, required, showsRows);
+  }
+
+  /** The settings that only change output have their defaults. */
+  private static @Nullable FormatSettings settings(ByteBuffer source) {
+    ZoneOffsets zone = TimeZones.named(text(source));
+    ZoneAbbreviations abbreviations = ZoneAbbreviations.named(text(source));
+    FormatSettings others = FormatSettings.DEFAULT;
+    return zone == null || abbreviations == null
+        ? null
+        : new FormatSettings(
+            zone,
+            abbreviations,
+            others.dateStyle(),
+            FormatSettings.DateOrder.valueOf(text(source)),
+            FormatSettings.IntervalStyle.valueOf(text(source)),
+            others.extraFloatDigits(),
+            others.byteaHex(),
+            source.get() != 0,
+            source.getLong(),
+            others.names());
+  }
+
+  private static String text(ByteBuffer source) {
+    var bytes = new byte[source.getInt()];
+    source.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /** Whether the session may refuse any row of the batch that the columns hold. */
+  boolean mayRefuse() {
+    return showsRows
+        || columns.stream()
+            .anyMatch(each -> each.vector().mayHaveNulls() && required.contains(each.name()));
+  }
+}

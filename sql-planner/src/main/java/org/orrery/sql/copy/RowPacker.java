@@ -1,0 +1,95 @@
+package org.orrery.sql.copy;
+
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
+import org.orrery.pgwire.spi.CopyPacker;
+import org.orrery.pgwire.spi.ResultSink.CopyInput;
+import org.orrery.storage.kernel.ColumnBlocks;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link CopyReader} on the node that a client is connected to, and sends its batches as
+ * {@link PackedRows}. It reports no errors: the session gets the text of the batch that failed, and
+ * meets the same error at the same line. Safe for all threads.
+ */
+public final class RowPacker implements CopyPacker {
+  private static final Logger LOG = LoggerFactory.getLogger(RowPacker.class);
+
+  /**
+   * Of a batch, as text and packed. Longer rows are left to the session, which has their limits.
+   */
+  static final int BATCH_BYTES_MAX = 4 << 20;
+
+  private final LongConsumer counter;
+
+  /**
+   * A packer for all clients of a node.
+   *
+   * @param counter told the rows of each batch
+   */
+  public RowPacker(LongConsumer counter) {
+    this.counter = counter;
+  }
+
+  @Override
+  public byte[] pack(byte[] recipe, CopyInput data, Consumer<byte[]> batches) {
+    PackingRecipe known = PackingRecipe.decode(recipe);
+    if (known == null) {
+      return new byte[0];
+    }
+    var input = new BoundedInput(data);
+    CopyReader reader = CopyReader.of("", known.columns(), input, known.options());
+    var blocks = new ColumnBlocks.Writer();
+    for (byte[] batch = next(reader, known, blocks);
+        batch != null;
+        batch = next(reader, known, blocks)) {
+      batches.accept(batch);
+      counter.accept(reader.rowCount);
+      input.bytes = 0;
+    }
+    return reader.buffer.kept();
+  }
+
+  /** The next batch; null at the end, and when the session has to go on. */
+  private static byte @Nullable [] next(
+      CopyReader reader, PackingRecipe recipe, ColumnBlocks.Writer blocks) {
+    try {
+      if (!reader.read()) {
+        return null;
+      }
+      var batch = new ByteSink(1 << 14);
+      PackedRows.write(reader, recipe.mayRefuse() ? reader.rowCount : 1, blocks, batch);
+      return batch.length() > BATCH_BYTES_MAX ? null : batch.toByteArray();
+    } catch (OrreryException | StackOverflowError e) {
+      LOG.debug("copy.left_to_leader line={}", reader.line, e);
+      return null;
+    }
+  }
+
+  /** Stops the reader before it holds more than a batch may have. */
+  private static final class BoundedInput implements CopyInput {
+    private final CopyInput data;
+
+    /** Read since the last batch. */
+    private long bytes;
+
+    BoundedInput(CopyInput data) {
+      this.data = data;
+    }
+
+    @Override
+    public byte @Nullable [] next() {
+      if (bytes > BATCH_BYTES_MAX) {
+        throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "rows are too long to be packed");
+      }
+      byte[] piece = data.next();
+      bytes += piece == null ? 0 : piece.length;
+      return piece;
+    }
+  }
+}
