@@ -127,6 +127,16 @@ public final class TableExpressionBinder {
     }
   }
 
+  /** The default of one column for the executor; null for none. */
+  public static @Nullable Expr loweredDefault(
+      TableEntry table, ColumnEntry column, BindContext context) {
+    var analysis = new Analysis(context.withoutParameters());
+    RexNode value = defaultOf(analysis, table, column);
+    return value == null
+        ? null
+        : RowExpressions.lower(List.of(value), analysis.rex, analysis.catalog).getFirst();
+  }
+
   private static @Nullable RexNode defaultOf(
       Analysis analysis, TableEntry table, ColumnEntry column) {
     SequenceEntry identity = analysis.catalog.identity(table.oid(), column.number());

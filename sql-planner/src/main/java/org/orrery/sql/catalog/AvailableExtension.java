@@ -1,7 +1,10 @@
 package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -153,14 +156,18 @@ public enum AvailableExtension {
     return null;
   }
 
-  /** The extension that a built-in type belongs to, by OID; null for PostgreSQL's own. */
+  /** The extension that has a type, or null. */
   public static @Nullable AvailableExtension ofType(int oid) {
-    for (AvailableExtension each : values()) {
-      if (each.typeOids().contains(oid)) {
-        return each;
-      }
-    }
-    return null;
+    return Types.EXTENSIONS.get(oid);
+  }
+
+  /** The extension of each type by the type's OID; made on first use. */
+  private static final class Types {
+    static final Map<Integer, AvailableExtension> EXTENSIONS =
+        Arrays.stream(values())
+            .flatMap(each -> each.typeOids().stream().map(oid -> Map.entry(oid, each)))
+            .collect(
+                Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (a, _) -> a));
   }
 
   /**

@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionRegistry;
@@ -92,6 +93,21 @@ public interface Catalog {
     return all(IndexEntry.class).stream()
         .filter(each -> !ChunkNames.isChunk(each.tableOid()))
         .toList();
+  }
+
+  /** All hypertables, by OID. */
+  default List<TableEntry> hypertables() {
+    return all(TableEntry.class).stream().filter(table -> table.hypertable() != null).toList();
+  }
+
+  /** The table that has a check, the index of a key, or a foreign key by its OID; else null. */
+  default @Nullable CatalogEntry constraintHolder(int oid) {
+    return Stream.<CatalogEntry>concat(
+            relations().stream().filter(TableEntry.class::isInstance).map(TableEntry.class::cast),
+            indexes().stream())
+        .filter(entry -> ConstraintIndex.holds(entry, oid))
+        .findFirst()
+        .orElse(foreignKey(oid));
   }
 
   /** The sequences that columns of a table own. */

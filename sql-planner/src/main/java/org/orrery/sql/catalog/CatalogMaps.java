@@ -39,6 +39,7 @@ abstract class CatalogMaps {
   PersistentMap<String, ExtensionEntry> extensions = PersistentMap.empty(String::compareTo);
   Authorizations authorizations = Authorizations.NONE;
   Comments comments = Comments.OF_SYSTEM;
+  ConstraintIndex constraints = ConstraintIndex.EMPTY;
   PersistentMap<Integer, ContinuousAggregateEntry> aggregatesByTable = PersistentMap.byOid();
   PersistentMap<Integer, List<ContinuousAggregateEntry>> aggregatesBySource = PersistentMap.byOid();
   PersistentMap<Integer, List<InheritanceEntry>> children = PersistentMap.byOid();
@@ -66,6 +67,7 @@ abstract class CatalogMaps {
     this.extensions = other.extensions;
     this.authorizations = other.authorizations;
     this.comments = other.comments;
+    this.constraints = other.constraints;
     this.aggregatesByTable = other.aggregatesByTable;
     this.aggregatesBySource = other.aggregatesBySource;
     this.children = other.children;
@@ -77,6 +79,7 @@ abstract class CatalogMaps {
     if (isIndexed(entry)) {
       entries = entries.with(entry);
     }
+    constraints = constraints.with(entry);
     switch (entry) {
       case TableEntry table -> {
         addRelation(table);
@@ -135,6 +138,7 @@ abstract class CatalogMaps {
     if (isIndexed(entry)) {
       entries = entries.without(entry);
     }
+    constraints = constraints.without(entry);
     switch (entry) {
       case TableEntry table -> {
         removeRelation(table);

@@ -96,6 +96,11 @@ final class CatalogTypes {
     return found.equals(rows) ? this : next(entries.values(), found);
   }
 
+  /** False when no column and no other type holds values of a row type. */
+  boolean mayHold(int rowTypeOid) {
+    return rows.containsKey(rowTypeOid);
+  }
+
   /** Refuses types that contain themselves; until then such a part counts as {@code record}. */
   void requireNoCycle() {
     if (cyclic != null) {

@@ -368,6 +368,29 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     return graph;
   }
 
+  /** The columns of tables that keep rows of a relation, also within arrays and other types. */
+  public List<Dependencies.StoredColumn> columnsOfRowType(Relation relation) {
+    int type = RowTypes.oid(relation);
+    return types.mayHold(type) ? dependencies().columnsOfType(type) : List.of();
+  }
+
+  @Override
+  public @Nullable CatalogEntry constraintHolder(int oid) {
+    return constraints.holder(oid);
+  }
+
+  /** Whether a table of a schema has a check, a key or a foreign key of this name. */
+  public boolean hasConstraint(int schemaOid, String name) {
+    return constraints.tables(name).stream()
+        .map(relations::get)
+        .anyMatch(table -> table != null && table.schemaOid() == schemaOid);
+  }
+
+  @Override
+  public List<TableEntry> hypertables() {
+    return hypertables.values().stream().sorted(BY_OID).toList();
+  }
+
   @Override
   public FunctionRegistry functions() {
     return functions;

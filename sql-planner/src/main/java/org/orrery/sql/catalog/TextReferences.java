@@ -73,8 +73,9 @@ public final class TextReferences {
   TextReferences(Catalog catalog, @Nullable Relation over) {
     this.catalog = catalog;
     if (over != null) {
+      List<Column> columns = columns(over);
       for (String alias : List.of(over.name(), "old", "new")) {
-        outermost.items().add(new Item(alias, columns(over)));
+        outermost.items().add(new Item(alias, columns));
       }
     }
   }

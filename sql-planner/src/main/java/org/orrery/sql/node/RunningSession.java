@@ -107,6 +107,11 @@ final class RunningSession implements SessionAccess {
   private @Nullable Acting acting;
 
   private @Nullable PlanBasis planBasis;
+  private @Nullable KnownPath knownPath;
+
+  /** The search path, and all that it follows from. */
+  private record KnownPath(
+      CatalogValue catalog, Object basis, @Nullable SchemaEntry temporary, SearchPath path) {}
 
   /** The version of the settings that {@link #chosenOid} is of. */
   private @Nullable Object chosenIn;
@@ -373,10 +378,24 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   public SearchPath searchPath() {
     CatalogValue catalog = catalog();
-    List<String> names = IdentifierList.split(session.settings().text("search_path"));
+    Object basis = planBasis();
     SchemaEntry temporary = temporaryTables.schema();
+    KnownPath known = knownPath;
+    if (known == null
+        || known.catalog() != catalog
+        || known.basis() != basis
+        || known.temporary() != temporary) {
+      known = new KnownPath(catalog, basis, temporary, resolvedPath(catalog, temporary));
+      knownPath = known;
+    }
+    return known.path();
+  }
+
+  private SearchPath resolvedPath(CatalogValue catalog, @Nullable SchemaEntry temporary) {
+    List<String> names = IdentifierList.split(session.settings().text("search_path"));
     Permissions permissions = permissions();
     var oids = new ArrayList<Integer>();
     String creation = null;

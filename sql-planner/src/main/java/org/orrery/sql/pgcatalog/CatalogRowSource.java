@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog;
 
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -8,20 +9,24 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.RowSource;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
- * Rows that depend on the catalog alone (a server has one database, whose name is fixed). They are
- * kept for the catalog value that was last asked for, which is nearly always the latest committed
- * one.
+ * Rows that depend on the catalog alone. They are kept for the catalog value that was last asked
+ * for, which is nearly always the latest committed one. The first questions about a new value get
+ * only the rows that they want, so that a migration does not pay for all tables after each step.
  */
 public final class CatalogRowSource implements RowSource {
+  /** After so many questions about one catalog value, all rows are made and kept. */
+  private static final int PARTIAL_ANSWERS_MAX = 8;
 
   private final RelationShape shape;
   private final DatabaseFiller filler;
   private volatile @Nullable Kept kept;
 
-  /** The rows of a catalog value; the value itself may go. */
-  private record Kept(WeakReference<Catalog> of, RowStore rows) {}
+  /** What is known of a catalog value; the value itself may go. */
+  private record Kept(
+      WeakReference<Catalog> of, int partialAnswers, @Nullable KeptCatalogRows rows) {}
 
   public CatalogRowSource(RelationShape shape, DatabaseFiller filler) {
     this.shape = shape;
@@ -30,20 +35,31 @@ public final class CatalogRowSource implements RowSource {
 
   @Override
   public void produce(EvaluationContext context, Consumer<Batch> output) {
-    SessionInfo session = SessionInfo.of(context);
-    give(rows(session.databaseName(), session.catalog()), output);
+    produce(context, List.of(), output);
   }
 
-  private RowStore rows(String database, Catalog catalog) {
+  @Override
+  public void produce(EvaluationContext context, List<ColumnRange> wanted, Consumer<Batch> output) {
+    SessionInfo session = SessionInfo.of(context);
+    Catalog catalog = session.catalog();
     Kept last = kept;
-    if (last != null && last.of().refersTo(catalog)) {
-      return last.rows();
+    if (last == null || !last.of().refersTo(catalog)) {
+      last = new Kept(new WeakReference<>(catalog), 0, null);
     }
-    var writer = new RowWriter(shape);
-    filler.fill(database, catalog, writer);
-    RowStore rows = writer.finish();
-    kept = new Kept(new WeakReference<>(catalog), rows);
-    return rows;
+    KeptCatalogRows rows = last.rows();
+    if (rows == null) {
+      var writer =
+          new RowWriter(shape, last.partialAnswers() < PARTIAL_ANSWERS_MAX ? wanted : List.of());
+      filler.fill(session.databaseName(), catalog, writer);
+      if (writer.isPartial()) {
+        kept = new Kept(last.of(), last.partialAnswers() + 1, null);
+        give(writer.finish(), output);
+        return;
+      }
+      rows = new KeptCatalogRows(writer.finish());
+      kept = new Kept(last.of(), 0, rows);
+    }
+    rows.give(wanted, output);
   }
 
   static void give(RowStore rows, Consumer<Batch> output) {

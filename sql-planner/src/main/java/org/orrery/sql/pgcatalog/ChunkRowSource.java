@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkCatalog;
@@ -41,7 +42,7 @@ public final class ChunkRowSource implements RowSource {
 
   @Override
   public void produce(EvaluationContext context, List<ColumnRange> wanted, Consumer<Batch> output) {
-    ofCatalog.produce(context, output);
+    ofCatalog.produce(context, wanted, output);
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
     List<ChunkRelation> chunks = chunks(context, wanted);
@@ -67,7 +68,7 @@ public final class ChunkRowSource implements RowSource {
   }
 
   /** The values of a range when they are known; else null. */
-  static @org.jspecify.annotations.Nullable List<Object> values(ColumnRange range) {
+  static @Nullable List<Object> values(ColumnRange range) {
     if (range.anyOf() != null) {
       return range.anyOf();
     }

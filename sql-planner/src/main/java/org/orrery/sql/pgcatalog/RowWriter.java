@@ -15,7 +15,6 @@ import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.exec.plan.KeyRange;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -35,8 +34,9 @@ public final class RowWriter {
   private final RowStore store;
   private final Vector[] current;
   private final boolean[] isSet;
-  private final List<KeyRange> wanted;
+  private final List<ColumnRange> wanted;
   private boolean hasRow;
+  private boolean isPartial;
 
   RowWriter(RelationShape shape) {
     this(shape, List.of());
@@ -45,10 +45,7 @@ public final class RowWriter {
   /** A writer of which only rows in all of the ranges are asked. */
   RowWriter(RelationShape shape, List<ColumnRange> ranges) {
     this.shape = shape;
-    this.wanted =
-        ranges.stream()
-            .map(range -> new KeyRange(range.column(), false, false, List.of(range)))
-            .toList();
+    this.wanted = ranges;
     this.store = new RowStore(shape.types());
     int width = shape.columns().size();
     this.current = new Vector[width];
@@ -60,13 +57,34 @@ public final class RowWriter {
 
   /** Whether rows with this text in a column are asked for; others need not be written. */
   public boolean wants(String column, String text) {
-    for (KeyRange range : wanted) {
-      if (range.column() == shape.position(column)
-          && range.excludes(Comparison.EQUAL, text.getBytes(StandardCharsets.UTF_8))) {
-        return false;
+    ColumnRange range = range(column);
+    return range == null || wants(range, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Whether rows with this OID in a column are asked for; others need not be written. */
+  public boolean wants(String column, int oid) {
+    ColumnRange range = range(column);
+    return range == null || wants(range, (Object) Integer.toUnsignedLong(oid));
+  }
+
+  private @Nullable ColumnRange range(String column) {
+    for (ColumnRange range : wanted) {
+      if (shape.columns().get(range.column()).name().equals(column)) {
+        return range;
       }
     }
-    return true;
+    return null;
+  }
+
+  private boolean wants(ColumnRange range, Object value) {
+    boolean isWanted = KeyRange.has(range, value);
+    isPartial |= !isWanted;
+    return isWanted;
+  }
+
+  /** Whether {@link #wants} has refused any row. */
+  boolean isPartial() {
+    return isPartial;
   }
 
   private SqlType type(int position) {

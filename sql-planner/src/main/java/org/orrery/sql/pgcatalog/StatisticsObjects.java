@@ -6,7 +6,6 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ExtendedStatistics;
-import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -22,9 +21,9 @@ public final class StatisticsObjects {
   }
 
   private static void forEach(Catalog catalog, BiConsumer<TableEntry, ExtendedStatistics> action) {
-    for (Relation relation : catalog.relations()) {
-      StorageSettingsEntry settings = catalog.storageSettings(relation.oid());
-      if (settings != null && relation instanceof TableEntry table) {
+    for (StorageSettingsEntry settings : catalog.all(StorageSettingsEntry.class)) {
+      if (!settings.statistics().isEmpty()
+          && catalog.relation(settings.oid()) instanceof TableEntry table) {
         settings.statistics().forEach(each -> action.accept(table, each));
       }
     }

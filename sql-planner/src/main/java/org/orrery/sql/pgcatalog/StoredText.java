@@ -152,6 +152,9 @@ public final class StoredText {
    * others.
    */
   public static String withBuiltIn(Catalog catalog, SearchPath path, String sql) {
+    if (sql.indexOf('(') < 0) {
+      return sql;
+    }
     return CALL.matcher(sql)
         .replaceAll(
             match -> {

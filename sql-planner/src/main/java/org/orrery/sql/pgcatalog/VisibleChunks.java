@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkEntry;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
@@ -27,10 +26,8 @@ public final class VisibleChunks {
   /** The chunks of all hypertables, by hypertable and range. */
   public static List<ChunkRelation> all(EvaluationContext context) {
     var chunks = new ArrayList<ChunkRelation>();
-    for (Relation relation : SessionInfo.of(context).catalog().relations()) {
-      if (relation instanceof TableEntry table && table.hypertable() != null) {
-        chunks.addAll(of(context, table));
-      }
+    for (TableEntry table : SessionInfo.of(context).catalog().hypertables()) {
+      chunks.addAll(of(context, table));
     }
     return chunks;
   }

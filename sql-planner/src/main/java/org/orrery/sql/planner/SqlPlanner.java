@@ -159,6 +159,12 @@ public final class SqlPlanner implements StatementPlanner {
   }
 
   @Override
+  public @Nullable Expr columnDefault(
+      TableEntry table, ColumnEntry column, PlanningContext context) {
+    return TableExpressionBinder.loweredDefault(table, column, BindContext.of(List.of(), context));
+  }
+
+  @Override
   public TableTarget insertTarget(
       Relation relation, TableEntry table, List<Integer> given, PlanningContext context) {
     return TableExpressionBinder.insertTarget(

@@ -23,7 +23,7 @@ public final class Constants {
 
   /** Whether a column's default may be another for each row. */
   public static boolean isVolatile(SessionAccess session, TableEntry table, ColumnEntry column) {
-    Expr expression = defaultOf(session, table, column);
+    Expr expression = session.planner().columnDefault(table, column, session.planning());
     var isVolatile = new boolean[1];
     if (expression != null) {
       Exprs.visit(
@@ -36,15 +36,9 @@ public final class Constants {
     return isVolatile[0];
   }
 
-  private static @Nullable Expr defaultOf(
-      SessionAccess session, TableEntry table, ColumnEntry column) {
-    var expressions = session.planner().tableExpressions(table, session.planning());
-    return expressions.defaults().get(table.columns().indexOf(column));
-  }
-
   /** The text form of a column's default, which is the same for all rows; null for NULL. */
   public static @Nullable String text(SessionAccess session, TableEntry table, ColumnEntry column) {
-    Expr expression = defaultOf(session, table, column);
+    Expr expression = session.planner().columnDefault(table, column, session.planning());
     return expression == null ? null : text(session, expression, column.type());
   }
 

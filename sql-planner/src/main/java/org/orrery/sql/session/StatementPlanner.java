@@ -72,6 +72,9 @@ public interface StatementPlanner {
    */
   TableExpressions tableExpressions(TableEntry table, PlanningContext context);
 
+  /** The default of one column, as in {@link #tableExpressions}; null for none. */
+  @Nullable Expr columnDefault(TableEntry table, ColumnEntry column, PlanningContext context);
+
   /**
    * What a write needs to know of a table whose new rows come from elsewhere than a query.
    *

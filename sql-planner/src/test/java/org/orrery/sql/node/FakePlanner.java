@@ -470,6 +470,12 @@ final class FakePlanner implements StatementPlanner {
   }
 
   @Override
+  public @Nullable Expr columnDefault(
+      TableEntry table, ColumnEntry column, PlanningContext context) {
+    return tableExpressions(table, context).defaults().get(table.columns().indexOf(column));
+  }
+
+  @Override
   public TableExpressions tableExpressions(TableEntry table, PlanningContext context) {
     var defaults = new ArrayList<@Nullable Expr>();
     for (ColumnEntry column : table.columns()) {

@@ -9,17 +9,16 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
-import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.table.Alteration.Pass;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.parser.ast.AlterTableCommand;
@@ -67,9 +66,8 @@ final class ColumnCommands {
   }
 
   /** Refuses to change what the values of a table's row type look like while columns keep them. */
-  static void requireRowTypeUnused(Catalog catalog, TableEntry table) {
-    List<Dependencies.StoredColumn> uses =
-        catalog.dependencies().columnsOfType(RowTypes.oid(table));
+  static void requireRowTypeUnused(CatalogValue catalog, TableEntry table) {
+    List<Dependencies.StoredColumn> uses = catalog.columnsOfRowType(table);
     if (!uses.isEmpty()) {
       Dependencies.StoredColumn use = uses.getFirst();
       throw OrreryException.notSupported(
@@ -97,8 +95,7 @@ final class ColumnCommands {
     }
     var definition = new TableDefinition(session, table.schemaOid(), table.name());
     ColumnEntry written = definition.add(add.column(), table.lastColumnNumber() + 1);
-    TableEntry typed = typed(session, withColumn(table, written), definition.written());
-    ColumnEntry column = typed.columns().getLast();
+    ColumnEntry column = typed(session, withColumn(table, written), written, definition.written());
     boolean isIdentity =
         definition.sequences().stream().anyMatch(each -> each.entry().isIdentity());
     if (alteration.skipsChildren()) {
@@ -198,11 +195,20 @@ final class ColumnCommands {
     return table.with(columns, column.number(), table.checks()).nextVersion();
   }
 
-  /** A table with the statement's expressions as the catalog keeps them, if they are valid. */
-  private static TableEntry typed(
-      SessionAccess session, TableEntry table, WrittenExpressions written) {
-    TableEntry typed = session.planner().typed(table, written, session.planning());
-    session.planner().tableExpressions(typed, session.planning());
+  /** A column of a table with its expression as the catalog keeps it, if that is valid. */
+  private static ColumnEntry typed(
+      SessionAccess session, TableEntry table, ColumnEntry column, WrittenExpressions written) {
+    if (column.isGenerated()) {
+      TableEntry typed = session.planner().typed(table, written, session.planning());
+      session.planner().tableExpressions(typed, session.planning());
+      return typed.column(column.number());
+    }
+    // A default reads no column, so the rest of the table need not be bound again.
+    TableEntry alone =
+        table.withHypertable(null).with(List.of(column), table.lastColumnNumber(), List.of());
+    ColumnEntry typed =
+        session.planner().typed(alone, written, session.planning()).columns().getFirst();
+    Expr _ = session.planner().columnDefault(table, typed, session.planning());
     return typed;
   }
 
@@ -271,10 +277,9 @@ final class ColumnCommands {
     if (expression == null) {
       return table.withColumn(column.withDefault(null));
     }
-    return typed(
-        session,
-        table.withColumn(column.withDefault(Deparser.expression(expression))),
-        new WrittenExpressions(Map.of(column.name(), expression), Map.of()));
+    ColumnEntry changed = column.withDefault(Deparser.expression(expression));
+    var written = new WrittenExpressions(Map.of(column.name(), expression), Map.of());
+    return table.withColumn(typed(session, table.withColumn(changed), changed, written));
   }
 
   /** SET NOT NULL; the rows are looked at last. */

@@ -237,7 +237,7 @@ public final class ForeignKeyCommands {
           table.name(),
           Names.joined(reference.columns()),
           "fkey",
-          candidate -> isUsed(session.catalog(), table.schemaOid(), candidate));
+          candidate -> session.catalog().hasConstraint(table.schemaOid(), candidate));
     }
     if (namesOf(session.catalog(), table).contains(given)) {
       throw CheckConstraints.duplicate(table, given);
@@ -261,15 +261,6 @@ public final class ForeignKeyCommands {
       }
     }
     return oids;
-  }
-
-  private static boolean isUsed(CatalogValue catalog, int schemaOid, String name) {
-    return catalog.relations().stream()
-        .anyMatch(
-            relation ->
-                relation instanceof TableEntry table
-                    && table.schemaOid() == schemaOid
-                    && namesOf(catalog, table).contains(name));
   }
 
   private List<ColumnEntry> columns(TableEntry table, List<String> names) {

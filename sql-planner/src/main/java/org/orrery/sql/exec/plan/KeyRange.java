@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.plan;
 
+import java.util.Collections;
 import java.util.List;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -49,9 +50,10 @@ public record KeyRange(int column, boolean isDefault, boolean mayBeNull, List<Co
     };
   }
 
-  private static boolean has(ColumnRange range, Object value) {
+  /** Whether a value is in a range. */
+  public static boolean has(ColumnRange range, Object value) {
     if (range.anyOf() != null) {
-      return range.anyOf().stream().anyMatch(each -> ScanOrder.compare(each, value) == 0);
+      return Collections.binarySearch(range.anyOf(), value, ScanOrder::compare) >= 0;
     }
     return (range.low() == null || ScanOrder.compare(range.low(), value) <= 0)
         && (range.high() == null || ScanOrder.compare(range.high(), value) >= 0);

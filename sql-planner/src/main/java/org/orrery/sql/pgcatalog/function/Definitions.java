@@ -14,6 +14,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -211,14 +212,19 @@ final class Definitions {
     Catalog all = SessionInfo.of(context).catalog();
     ChunkRelation chunk = all.chunkOfConstraint(oid);
     Catalog catalog = chunk == null ? all : new ChunkCatalog(all, List.of(chunk));
-    for (IndexEntry index : catalog.indexes()) {
-      if (index.constraintOid() == oid && oid != 0) {
-        return StoredText.shown(context, IndexText.constraint(catalog, index, isPretty));
-      }
+    CatalogEntry holder = catalog.constraintHolder(oid);
+    if (holder instanceof IndexEntry index) {
+      return StoredText.shown(context, IndexText.constraint(catalog, index, isPretty));
     }
-    ForeignKeyEntry foreignKey = catalog.foreignKey(oid);
-    if (foreignKey != null) {
-      return ForeignKeyText.of(catalog, SessionInfo.of(context).searchPath(), foreignKey);
+    if (holder instanceof ForeignKeyEntry key) {
+      return ForeignKeyText.of(catalog, SessionInfo.of(context).searchPath(), key);
+    }
+    if (holder instanceof TableEntry table) {
+      for (TableEntry.CheckEntry check : table.checks()) {
+        if (check.oid() == oid) {
+          return condition(context, check, isPretty, false);
+        }
+      }
     }
     for (TriggerEntry trigger : catalog.triggers()) {
       TriggerEntry.Constraint own = trigger.constraint();
@@ -226,15 +232,6 @@ final class Definitions {
         return "TRIGGER"
             + (own.isDeferrable() ? " DEFERRABLE" : "")
             + (own.isDeferred() ? " INITIALLY DEFERRED" : "");
-      }
-    }
-    for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableEntry table) {
-        for (TableEntry.CheckEntry check : table.checks()) {
-          if (check.oid() == oid) {
-            return condition(context, check, isPretty, false);
-          }
-        }
       }
     }
     for (TypeEntry type : catalog.definedTypes()) {

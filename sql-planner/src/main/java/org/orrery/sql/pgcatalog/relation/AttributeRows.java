@@ -53,6 +53,10 @@ final class AttributeRows {
 
   private void attributes(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
+
+      if (!rows.wants("attrelid", relation.oid())) {
+        continue;
+      }
       boolean isSystem = relation instanceof SystemRelation;
       char kind = ClassRows.kind(catalog, relation);
       boolean isTable = kind == 'r' || kind == 'm' || kind == 'p';
@@ -91,6 +95,16 @@ final class AttributeRows {
       }
       dropped(rows, relation.oid(), last + 1, ClassRows.numbers(relation));
     }
+    fields(catalog, rows);
+    for (IndexEntry index : catalog.indexes()) {
+      if (rows.wants("attrelid", index.oid())) {
+        indexColumns(catalog, index, rows);
+      }
+    }
+  }
+
+  /** The attributes of composite types. */
+  private void fields(Catalog catalog, RowWriter rows) {
     for (TypeEntry type : catalog.definedTypes()) {
       SqlType shape = catalog.type(type.oid());
       if (type.definition() instanceof TypeEntry.Composite composite && shape != null) {
@@ -116,9 +130,6 @@ final class AttributeRows {
         }
         dropped(rows, composite.relationOid(), last + 1, composite.lastNumber());
       }
-    }
-    for (IndexEntry index : catalog.indexes()) {
-      indexColumns(catalog, index, rows);
     }
   }
 
@@ -205,6 +216,9 @@ final class AttributeRows {
 
   private static void defaults(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
+      if (!rows.wants("adrelid", relation.oid())) {
+        continue;
+      }
       for (ColumnEntry column : relation.columns()) {
         if (column.defaultSql() != null) {
           rows.row()

@@ -70,6 +70,10 @@ final class ClassRows {
 
   private static void classes(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
+
+      if (!isWanted(rows, relation.oid(), relation.name())) {
+        continue;
+      }
       char kind = kind(catalog, relation);
       RowSecurityEntry security = catalog.rowSecurity(relation.oid());
       common(catalog, rows, relation.oid(), relation.schemaOid(), relation.name(), kind)
@@ -109,7 +113,18 @@ final class ClassRows {
             .set("relreplident", 'n');
       }
     }
+    indexes(catalog, rows);
+  }
+
+  private static boolean isWanted(RowWriter rows, int oid, String name) {
+    return rows.wants("oid", oid) && rows.wants("relname", name);
+  }
+
+  private static void indexes(Catalog catalog, RowWriter rows) {
     for (IndexEntry index : catalog.indexes()) {
+      if (!isWanted(rows, index.oid(), index.name())) {
+        continue;
+      }
       common(catalog, rows, index.oid(), index.schemaOid(), index.name(), kind(catalog, index))
           .set("relowner", owner(catalog, index))
           .set(

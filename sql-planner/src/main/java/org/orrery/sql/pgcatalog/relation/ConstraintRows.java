@@ -39,7 +39,7 @@ final class ConstraintRows {
 
   private static void constraints(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableEntry table) {
+      if (relation instanceof TableEntry table && isWanted(rows, table.oid(), 0)) {
         for (CheckEntry check : table.checks()) {
           List<Integer> columns = ExpressionText.columns(check.conditionSql(), table);
           constraint(rows, check.oid(), check.name(), 'c', table)
@@ -54,6 +54,7 @@ final class ConstraintRows {
     }
     for (IndexEntry index : catalog.indexes()) {
       if (index.constraintOid() != 0
+          && isWanted(rows, index.tableOid(), 0)
           && catalog.relation(index.tableOid()) instanceof TableEntry table) {
         RowExclusion exclusion = index.exclusion();
         char kind = index.isPrimary() ? 'p' : index.isUnique() ? 'u' : 'x';
@@ -91,6 +92,11 @@ final class ConstraintRows {
     }
   }
 
+  /** Whether the constraints of a table are asked for that reference another table, or 0. */
+  static boolean isWanted(RowWriter rows, int tableOid, int referencedOid) {
+    return rows.wants("conrelid", tableOid) && rows.wants("confrelid", referencedOid);
+  }
+
   private static RowWriter constraint(
       RowWriter rows, int oid, String name, char kind, TableEntry table) {
     return constraint(rows, oid, name, kind)
@@ -112,6 +118,10 @@ final class ConstraintRows {
 
   private void indexes(Catalog catalog, RowWriter rows) {
     for (IndexEntry index : catalog.indexes()) {
+
+      if (!rows.wants("indrelid", index.tableOid()) || !rows.wants("indexrelid", index.oid())) {
+        continue;
+      }
       List<IndexEntry.Key> keys = index.keys();
       StorageSettingsEntry settings = catalog.storageSettings(index.tableOid());
       RowExclusion exclusion = index.exclusion();

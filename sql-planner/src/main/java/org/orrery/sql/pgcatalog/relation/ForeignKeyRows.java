@@ -24,7 +24,8 @@ final class ForeignKeyRows {
 
   static void constraints(Catalog catalog, RowWriter rows) {
     for (ForeignKeyEntry key : catalog.foreignKeys()) {
-      if (catalog.relation(key.tableOid()) instanceof TableEntry table
+      if (ConstraintRows.isWanted(rows, key.tableOid(), key.referencedOid())
+          && catalog.relation(key.tableOid()) instanceof TableEntry table
           && catalog.relation(key.referencedOid()) instanceof TableEntry referenced) {
         List<SqlType> own = types(table, key.columns());
         List<SqlType> other = types(referenced, key.referencedColumns());
