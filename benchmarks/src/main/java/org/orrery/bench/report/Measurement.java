@@ -91,7 +91,8 @@ public final class Measurement implements AutoCloseable {
     return found;
   }
 
-  private static Answer answer(Connection connection, String sql) throws SQLException {
+  /** What a query answers. */
+  public static Answer answer(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       return Answer.read(rows);
@@ -99,7 +100,7 @@ public final class Measurement implements AutoCloseable {
   }
 
   /** From sending the statement to having fetched its last row. */
-  private static long time(Connection connection, String sql) throws SQLException {
+  public static long time(Connection connection, String sql) throws SQLException {
     long begin = System.nanoTime();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {

@@ -5,6 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * What was measured, target by target; printed as a table and as JSON. The first target is what the
@@ -16,6 +19,25 @@ public final class Report {
   private final List<String> targets;
   private final Map<String, Map<String, Double>> facts = new LinkedHashMap<>();
   private final Map<String, Map<String, Timings>> queries = new LinkedHashMap<>();
+
+  private final List<Cold> colds = new ArrayList<>();
+
+  /** A query after a start: its first run, the median, and that in medians of the settled runs. */
+  private record Cold(
+      String name, String target, double firstMillis, double medianMillis, double ratio) {
+
+    String line() {
+      Stream<String> figures =
+          DoubleStream.of(firstMillis, medianMillis, ratio)
+              .mapToObj(value -> String.format(Locale.ROOT, "%.2f", value));
+      return Report.line(name, Stream.concat(Stream.of(target), figures).toList());
+    }
+
+    String json() {
+      return "\n    {\"query\": %s, \"target\": %s, \"first_ms\": %s, \"median_ms\": %s}"
+          .formatted(quoted(name), quoted(target), number(firstMillis), number(medianMillis));
+    }
+  }
 
   /** An empty report. */
   public Report(String title, List<String> targets) {
@@ -43,6 +65,15 @@ public final class Report {
         (target, sum) -> query("sum", target, new Timings(new long[] {(long) (sum * 1e6)})));
   }
 
+  /**
+   * Notes the first runs after a start, in their order, of a query whose settled runs are noted.
+   */
+  public void cold(String name, String target, long[] nanos) {
+    Timings settled = Objects.requireNonNull(queries.getOrDefault(name, Map.of()).get(target));
+    double median = new Timings(nanos).medianMillis();
+    colds.add(new Cold(name, target, nanos[0] / 1e6, median, median / settled.medianMillis()));
+  }
+
   /** The figures for people. */
   public String table() {
     var text = new StringBuilder(title).append('\n');
@@ -52,6 +83,12 @@ public final class Report {
     queries.forEach((name, values) -> text.append(line(name, timings(values))));
     text.append('\n').append(line("times " + targets.getFirst(), targets));
     queries.forEach((name, values) -> text.append(line(name, ratios(values))));
+    if (!colds.isEmpty()) {
+      text.append('\n')
+          .append(
+              line("after a start", List.of("", "first run, ms", "median ms", "times settled")));
+      colds.forEach(cold -> text.append(cold.line()));
+    }
     return text.toString();
   }
 
@@ -99,7 +136,7 @@ public final class Report {
 
   /**
    * The same for programs: {@code {"title", "facts": {name: {target: value}}, "queries": {name:
-   * {target: {…}}}}}.
+   * {target: {…}}}, "cold": […]}}.
    */
   public String json() {
     var text = new StringBuilder("{\n  \"title\": " + quoted(title) + ",\n  \"facts\": {");
@@ -128,7 +165,9 @@ public final class Report {
                           + "}"));
           entries.add("\n    " + quoted(name) + ": {" + String.join(", ", runs) + "}");
         });
-    return text.append(String.join(",", entries)).append("\n  }\n}\n").toString();
+    text.append(String.join(",", entries)).append("\n  },\n  \"cold\": [");
+    text.append(String.join(",", colds.stream().map(Cold::json).toList()));
+    return text.append("\n  ]\n}\n").toString();
   }
 
   private static String number(double value) {

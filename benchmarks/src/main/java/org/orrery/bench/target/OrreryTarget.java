@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.bench.process.ProcessFacts;
 
 /** A server started for the purpose. */
 public final class OrreryTarget implements Target {
@@ -84,6 +86,18 @@ public final class OrreryTarget implements Target {
   @Override
   public Duration start() {
     return start;
+  }
+
+  @Override
+  public OptionalLong residentBytes() {
+    return OptionalLong.of(ProcessFacts.residentBytes(server.pid()));
+  }
+
+  @Override
+  public boolean restart() {
+    server.stop();
+    server.start();
+    return true;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** A database that a workload runs against. One thread at a time. */
 public interface Target extends AutoCloseable {
@@ -34,6 +35,16 @@ public interface Target extends AutoCloseable {
 
   /** From starting the process to the first answered query; zero where there is no process. */
   Duration start();
+
+  /** Memory of the server's process that is in RAM; empty when that is not known. */
+  default OptionalLong residentBytes() {
+    return OptionalLong.empty();
+  }
+
+  /** Stops the server and starts it again on the same data; false when that cannot be done. */
+  default boolean restart() {
+    return false;
+  }
 
   @Override
   void close();

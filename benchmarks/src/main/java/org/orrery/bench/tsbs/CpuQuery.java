@@ -50,13 +50,13 @@ public enum CpuQuery {
   }
 
   /** The statement of one run. */
-  public String sql(Dialect dialect, CpuData data, int run) {
+  public String sql(Dialect dialect, HostColumn hostColumn, CpuData data, int run) {
     var random = new SplittableRandom(data.seed() * 31 + label.hashCode()).split();
     for (int i = 0; i < run; i++) {
       random = random.split();
     }
     String range = range(data, random);
-    String hosts = hosts(data, random);
+    String hosts = hostColumn.among(hosts(data, random));
     return switch (this) {
       case SINGLE_GROUPBY_1_1_1,
           SINGLE_GROUPBY_1_1_12,
@@ -64,26 +64,43 @@ public enum CpuQuery {
           SINGLE_GROUPBY_5_1_1,
           SINGLE_GROUPBY_5_1_12,
           SINGLE_GROUPBY_5_8_1 ->
-          "SELECT %s AS minute, %s FROM cpu WHERE hostname IN (%s) AND %s GROUP BY minute ORDER BY minute"
+          "SELECT %s AS minute, %s FROM cpu WHERE %s AND %s GROUP BY minute ORDER BY minute"
               .formatted(dialect.minute(), aggregates("max"), hosts, range);
       case CPU_MAX_ALL_1, CPU_MAX_ALL_8 ->
-          "SELECT %s AS hour, %s FROM cpu WHERE hostname IN (%s) AND %s GROUP BY hour ORDER BY hour"
+          "SELECT %s AS hour, %s FROM cpu WHERE %s AND %s GROUP BY hour ORDER BY hour"
               .formatted(dialect.hour(), aggregates("max"), hosts, range);
       case DOUBLE_GROUPBY_1, DOUBLE_GROUPBY_5, DOUBLE_GROUPBY_ALL ->
-          "SELECT %s AS hour, hostname, %s FROM cpu WHERE %s GROUP BY hour, hostname ORDER BY hour, hostname"
-              .formatted(dialect.hour(), aggregates("avg"), range);
+          byHourAndHost(dialect, hostColumn, range);
       case GROUPBY_ORDERBY_LIMIT ->
           "SELECT %s AS minute, max(usage_user) FROM cpu WHERE time < '%s' GROUP BY minute ORDER BY minute DESC LIMIT 5"
               .formatted(dialect.minute(), endOfWindow(data, random));
       case HIGH_CPU_1 ->
-          "SELECT * FROM cpu WHERE usage_user > 90.0 AND %s AND hostname IN (%s)"
-              .formatted(range, hosts);
+          "SELECT * FROM cpu WHERE usage_user > 90.0 AND %s AND %s".formatted(range, hosts);
       case HIGH_CPU_ALL -> "SELECT * FROM cpu WHERE usage_user > 90.0 AND " + range;
-      case LASTPOINT ->
-          dialect == Dialect.QUESTDB
-              ? "SELECT * FROM cpu LATEST ON time PARTITION BY hostname"
-              : "SELECT DISTINCT ON (hostname) * FROM cpu ORDER BY hostname, time DESC";
+      case LASTPOINT -> lastpoint(dialect, hostColumn);
     };
+  }
+
+  private String byHourAndHost(Dialect dialect, HostColumn hostColumn, String range) {
+    String groups =
+        "SELECT %s AS hour, %s, %s FROM cpu WHERE %s GROUP BY hour, %2$s"
+            .formatted(dialect.hour(), hostColumn.column(), aggregates("avg"), range);
+    if (hostColumn == HostColumn.HOSTNAME) {
+      return groups + " ORDER BY hour, hostname";
+    }
+    return "WITH cpu_avg AS (%s) SELECT hour, tags.hostname, avg_%s FROM cpu_avg JOIN tags ON cpu_avg.tags_id = tags.id ORDER BY hour, tags.hostname"
+        .formatted(groups, String.join(", avg_", CpuData.METRICS.subList(0, metricCount)));
+  }
+
+  private static String lastpoint(Dialect dialect, HostColumn hostColumn) {
+    if (hostColumn == HostColumn.TAGS_ID) {
+      return "SELECT DISTINCT ON (t.hostname) b.* FROM tags t JOIN LATERAL (SELECT * FROM cpu c"
+          + " WHERE c.tags_id = t.id ORDER BY time DESC LIMIT 1) b ON true ORDER BY"
+          + " t.hostname, b.time DESC";
+    }
+    return dialect == Dialect.QUESTDB
+        ? "SELECT * FROM cpu LATEST ON time PARTITION BY hostname"
+        : "SELECT DISTINCT ON (hostname) * FROM cpu ORDER BY hostname, time DESC";
   }
 
   private String aggregates(String function) {

@@ -2,6 +2,7 @@ package org.orrery.bench.tsbs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.orrery.bench.target.Dialect;
 
 /** The tables, as the suite makes them for TimescaleDB, in each dialect. */
@@ -12,40 +13,54 @@ public final class CpuSchema {
 
   private CpuSchema() {}
 
-  /** What makes the tables. */
-  public static List<String> statements(Dialect dialect) {
-    String text = dialect == Dialect.QUESTDB ? "symbol" : "text";
-    String number = dialect == Dialect.QUESTDB ? "double" : "float8";
-    String metrics = ", " + String.join(" " + number + ", ", CpuData.METRICS) + " " + number;
+  /** What makes both tables. */
+  public static List<String> statements(Dialect dialect, HostColumn hostColumn) {
+    boolean hasKey = hostColumn == HostColumn.TAGS_ID;
     List<String> statements = new ArrayList<>();
     statements.add(
-        "CREATE TABLE tags (id int, hostname "
-            + text
-            + ", "
-            + String.join(" " + text + ", ", CpuData.TAGS)
-            + " "
-            + text
-            + ")");
-    String time = dialect == Dialect.QUESTDB ? "timestamp" : "timestamptz NOT NULL";
-    String create =
-        "CREATE TABLE cpu (time " + time + ", tags_id int, hostname " + text + metrics + ")";
-    switch (dialect) {
-      case QUESTDB -> statements.add(create + " TIMESTAMP(time) PARTITION BY DAY BYPASS WAL");
-      case DUCKDB -> statements.add(create);
-      case POSTGRES -> {
-        statements.add(create);
-        statements.add("CREATE INDEX ON cpu (hostname, time DESC)");
-        statements.add("CREATE INDEX ON cpu (time DESC)");
-      }
-      case TIMESCALE -> {
-        statements.add(create);
-        statements.add(
-            "SELECT create_hypertable('cpu', 'time', chunk_time_interval => interval '12 hours',"
-                + " create_default_indexes => false)");
-        statements.add("CREATE INDEX ON cpu (hostname, time DESC)");
-        statements.add("CREATE INDEX ON cpu (time DESC)");
-      }
+        "CREATE TABLE tags (id int%s, hostname %s%s)"
+            .formatted(
+                hasKey ? " PRIMARY KEY" : "", text(dialect), columns(CpuData.TAGS, text(dialect))));
+    if (hasKey) {
+      statements.add("CREATE INDEX ON tags (hostname)");
     }
+    statements.addAll(cpu(dialect, hostColumn, CPU));
     return statements;
+  }
+
+  /** What makes a table of measurements. */
+  static List<String> cpu(Dialect dialect, HostColumn hostColumn, String table) {
+    boolean isQuestDb = dialect == Dialect.QUESTDB;
+    String create =
+        "CREATE TABLE %s (time %s, tags_id int, hostname %s%s)"
+            .formatted(
+                table,
+                isQuestDb ? "timestamp" : "timestamptz NOT NULL",
+                text(dialect),
+                columns(CpuData.METRICS, isQuestDb ? "double" : "float8"));
+    String bySeries = "CREATE INDEX ON " + table + " (" + hostColumn.column() + ", time DESC)";
+    String byTime = "CREATE INDEX ON " + table + " (time DESC)";
+    return switch (dialect) {
+      case QUESTDB -> List.of(create + " TIMESTAMP(time) PARTITION BY DAY BYPASS WAL");
+      case DUCKDB -> List.of(create);
+      case POSTGRES -> List.of(create, bySeries, byTime);
+      case TIMESCALE ->
+          List.of(
+              create,
+              "SELECT create_hypertable('"
+                  + table
+                  + "', 'time', chunk_time_interval => interval '12 hours', create_default_indexes"
+                  + " => false)",
+              bySeries,
+              byTime);
+    };
+  }
+
+  private static String text(Dialect dialect) {
+    return dialect == Dialect.QUESTDB ? "symbol" : "text";
+  }
+
+  private static String columns(List<String> names, String type) {
+    return names.stream().map(name -> ", " + name + " " + type).collect(Collectors.joining());
   }
 }

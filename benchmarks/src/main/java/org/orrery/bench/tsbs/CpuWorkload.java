@@ -9,14 +9,25 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.orrery.bench.process.Commands;
+import org.orrery.bench.report.Answer;
 import org.orrery.bench.report.Measurement;
 import org.orrery.bench.report.Repetition;
 import org.orrery.bench.report.Report;
+import org.orrery.bench.target.Dialect;
 import org.orrery.bench.target.Target;
 
-/** Loads the data set into each target, then asks all of them the fifteen kinds of query. */
+/**
+ * Loads the data set into each target, then asks all of them the fifteen kinds of query. Other
+ * spellings of lastpoint, several clients, other ways to load, the memory and the first runs after
+ * a start follow.
+ */
 public final class CpuWorkload {
+
+  private static final int CLIENTS = 8;
+  private static final int COLD_RUNS = 20;
 
   private final CpuData data;
   private final Repetition repetition;
@@ -44,47 +55,136 @@ public final class CpuWorkload {
         new Report(
             "TSBS cpu-only, " + data.hosts() + " hosts, " + data.rowCount() + " rows",
             targets.stream().map(Target::name).toList());
-    load(targets, report);
-    try (var measurement = new Measurement(report, targets, repetition)) {
-      for (CpuQuery query : CpuQuery.values()) {
-        say("asking " + query.label());
-        measurement.ask(query.label(), (target, run) -> query.sql(target.dialect(), data, run));
-      }
+    Path directory = Files.createTempDirectory("orrery-tsbs");
+    try {
+      Path cpu = directory.resolve("cpu.tsv");
+      load(targets, directory.resolve("tags.tsv"), cpu, report);
+      ask(targets, report);
+      askLastpoints(targets, report);
+      askSideBySide(targets, report);
+      loadOtherwise(targets, cpu, report);
+    } finally {
+      Commands.deleteTree(directory);
+    }
+    for (Target target : targets) {
+      target
+          .residentBytes()
+          .ifPresent(
+              bytes ->
+                  report.fact(
+                      "resident at the end, MiB", target.name(), bytes / (double) (1 << 20)));
+      askCold(target, report);
     }
     return report;
   }
 
-  private void load(List<Target> targets, Report report) throws SQLException, IOException {
-    Path directory = Files.createTempDirectory("orrery-tsbs");
-    try {
-      Path cpu = directory.resolve("cpu.tsv");
-      Path tags = directory.resolve("tags.tsv");
-      say("generating " + data.rowCount() + " rows");
-      data.writeTags(tags);
-      data.writeCpu(cpu);
-      say("input has " + Files.size(cpu) / data.rowCount() + " bytes/row");
-      for (Target target : targets) {
-        create(target);
-        say("loading " + target.name());
-        target.load(CpuSchema.TAGS, tags);
-        Duration taken = target.load(CpuSchema.CPU, cpu);
-        target.settle(CpuSchema.CPU);
-        report.fact("start, ms", target.name(), target.start().toNanos() / 1e6);
-        report.fact("load, rows/s", target.name(), data.rowCount() / (taken.toNanos() / 1e9));
-        report.fact(
-            "disk, bytes/row",
-            target.name(),
-            (double) target.bytesOnDisk(CpuSchema.CPU) / data.rowCount());
+  private void load(List<Target> targets, Path tags, Path cpu, Report report)
+      throws SQLException, IOException {
+    say("generating " + data.rowCount() + " rows");
+    data.writeTags(tags);
+    data.writeCpu(cpu);
+    say("input has " + Files.size(cpu) / data.rowCount() + " bytes/row");
+    for (Target target : targets) {
+      create(target);
+      say("loading " + target.name());
+      target.load(CpuSchema.TAGS, tags);
+      Duration taken = target.load(CpuSchema.CPU, cpu);
+      target.settle(CpuSchema.CPU);
+      report.fact("start, ms", target.name(), target.start().toNanos() / 1e6);
+      report.fact("load, rows/s", target.name(), data.rowCount() / (taken.toNanos() / 1e9));
+      report.fact(
+          "disk, bytes/row",
+          target.name(),
+          (double) target.bytesOnDisk(CpuSchema.CPU) / data.rowCount());
+    }
+  }
+
+  private String sql(CpuQuery query, Target target, int run) {
+    return query.sql(target.dialect(), HostColumn.of(target.dialect()), data, run);
+  }
+
+  private void ask(List<Target> targets, Report report) throws SQLException {
+    try (var measurement = new Measurement(report, targets, repetition)) {
+      for (CpuQuery query : CpuQuery.values()) {
+        say("asking " + query.label());
+        measurement.ask(query.label(), (target, run) -> sql(query, target, run));
       }
-    } finally {
-      Commands.deleteTree(directory);
+    }
+  }
+
+  private void askLastpoints(List<Target> all, Report report) throws SQLException {
+    List<Target> targets =
+        all.stream().filter(each -> each.dialect() == Dialect.TIMESCALE).toList();
+    if (targets.isEmpty()) {
+      return;
+    }
+    try (var measurement = new Measurement(report, targets, repetition);
+        Connection first = targets.getFirst().connect()) {
+      Answer expected = Measurement.answer(first, sql(CpuQuery.LASTPOINT, targets.getFirst(), 0));
+      for (Lastpoint spelling : Lastpoint.values()) {
+        say("asking " + spelling.label());
+        Optional<String> difference =
+            Measurement.answer(first, spelling.sql()).differenceFrom(expected);
+        if (difference.isPresent()) {
+          throw new IllegalStateException(spelling.label() + " says " + difference.get());
+        }
+        measurement.ask(spelling.label(), (_, _) -> spelling.sql());
+      }
+    }
+  }
+
+  private void askSideBySide(List<Target> targets, Report report) throws SQLException {
+    for (CpuQuery query : List.of(CpuQuery.SINGLE_GROUPBY_1_1_1, CpuQuery.SINGLE_GROUPBY_5_8_1)) {
+      say("asking " + query.label() + " side by side");
+      for (Target target : targets) {
+        List<String> statements =
+            IntStream.range(0, Repetition.RUNS_MAX)
+                .mapToObj(run -> sql(query, target, run))
+                .toList();
+        for (int clients : new int[] {CLIENTS, 1}) {
+          report.fact(
+              query.label().replace("single-groupby-", "") + ", " + clients + " asking, queries/s",
+              target.name(),
+              ManyClients.rate(target, clients, statements, repetition.total().dividedBy(2)));
+        }
+      }
+    }
+  }
+
+  private void loadOtherwise(List<Target> targets, Path cpu, Report report)
+      throws SQLException, IOException {
+    var loads = new OtherLoads(cpu);
+    for (Target target : targets) {
+      say("loading " + target.name() + " otherwise");
+      if (OtherLoads.takesBinary(target)) {
+        report.fact("binary COPY, rows/s", target.name(), loads.copyBinary(target));
+      }
+      report.fact(
+          "1,000-row INSERTs, rows/s", target.name(), loads.insert(target, repetition.total()));
+    }
+  }
+
+  /** Each kind of query gets a start of its own, unless queries are not to be repeated. */
+  private void askCold(Target target, Report report) throws SQLException {
+    for (CpuQuery query : CpuQuery.values()) {
+      if (repetition.total().isZero() || !target.restart()) {
+        return;
+      }
+      say("asking " + query.label() + " after a start");
+      long[] nanos = new long[COLD_RUNS];
+      try (Connection connection = target.connect()) {
+        for (int run = 0; run < nanos.length; run++) {
+          nanos[run] = Measurement.time(connection, sql(query, target, run));
+        }
+      }
+      report.cold(query.label(), target.name(), nanos);
     }
   }
 
   private static void create(Target target) throws SQLException {
     try (Connection connection = target.connect();
         Statement statement = connection.createStatement()) {
-      for (String sql : CpuSchema.statements(target.dialect())) {
+      for (String sql : CpuSchema.statements(target.dialect(), HostColumn.of(target.dialect()))) {
         statement.execute(sql);
       }
     }

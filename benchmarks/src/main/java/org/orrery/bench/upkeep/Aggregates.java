@@ -13,6 +13,7 @@ import org.orrery.bench.target.Dialect;
 import org.orrery.bench.target.OrreryTarget;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuSchema;
+import org.orrery.bench.tsbs.HostColumn;
 
 /**
  * A continuous aggregate over the data of the cpu-only workload, by hour and host: what it costs to
@@ -42,7 +43,9 @@ public final class Aggregates {
     try (var target = new OrreryTarget(server);
         Connection connection = target.connect()) {
       var costs = new Costs(server, out);
-      Costs.execute(connection, CpuSchema.statements(Dialect.TIMESCALE).toArray(String[]::new));
+      Costs.execute(
+          connection,
+          CpuSchema.statements(Dialect.TIMESCALE, HostColumn.HOSTNAME).toArray(String[]::new));
       load(target);
       Costs.execute(connection, "SET TimeZone = 'UTC'", "CHECKPOINT", create());
       String self = "SELECT count(*) FROM (" + query() + ") q";

@@ -17,6 +17,7 @@ import org.orrery.bench.target.OrreryTarget;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuQuery;
 import org.orrery.bench.tsbs.CpuSchema;
+import org.orrery.bench.tsbs.HostColumn;
 import org.orrery.bench.upkeep.Costs.Cost;
 
 /**
@@ -73,7 +74,7 @@ public final class Changes {
   }
 
   private void loadCpu(Connection connection) throws SQLException, IOException {
-    for (String sql : CpuSchema.statements(Dialect.TIMESCALE)) {
+    for (String sql : CpuSchema.statements(Dialect.TIMESCALE, HostColumn.HOSTNAME)) {
       Costs.execute(connection, sql);
     }
     Costs.execute(
@@ -106,7 +107,7 @@ public final class Changes {
   private Map<CpuQuery, Cost> queries(Connection connection) throws SQLException {
     Map<CpuQuery, Cost> found = new LinkedHashMap<>();
     for (CpuQuery query : CpuQuery.values()) {
-      String sql = query.sql(Dialect.TIMESCALE, data, 0);
+      String sql = query.sql(Dialect.TIMESCALE, HostColumn.HOSTNAME, data, 0);
       found.put(query, costs.repeated(connection, sql, 4 * RUNS));
     }
     return found;

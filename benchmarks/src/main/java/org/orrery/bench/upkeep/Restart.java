@@ -14,6 +14,7 @@ import org.orrery.bench.process.OrreryServer;
 import org.orrery.bench.target.Dialect;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuSchema;
+import org.orrery.bench.tsbs.HostColumn;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
@@ -53,7 +54,9 @@ public final class Restart {
     try (OrreryServer server = OrreryServer.launch(heap)) {
       var costs = new Costs(server, out);
       try (Connection connection = DriverManager.getConnection(server.url())) {
-        Costs.execute(connection, CpuSchema.statements(Dialect.TIMESCALE).toArray(String[]::new));
+        Costs.execute(
+            connection,
+            CpuSchema.statements(Dialect.TIMESCALE, HostColumn.HOSTNAME).toArray(String[]::new));
         copy(connection, file, Files.size(file) / 100 * percent, percent == 100);
         server.kill();
         // A COPY under way cannot be closed with a server that is gone.
