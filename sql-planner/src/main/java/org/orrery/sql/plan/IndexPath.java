@@ -16,6 +16,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.TermBound;
+import org.orrery.storage.api.TableSchema;
 
 /**
  * The index that a scan of a plain table goes by, for EXPLAIN and statistics. Storage decides for
@@ -40,6 +41,23 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
       }
     }
     return best == null ? ofTerms(scan, catalog) : best;
+  }
+
+  /** Whether some bounds of a scan let an index, or the chunks of a hypertable, find few rows. */
+  static boolean goesBy(TableScan scan, List<Bound> bounds, Catalog catalog) {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    if (partitioning != null) {
+      int time = scan.table().indexOf(partitioning.timeColumnId());
+      return isClosed(bounds.stream().filter(bound -> bound.column() == time).toList());
+    }
+    for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
+      List<Bound> used = index.predicateSql() == null ? boundsOf(scan, index) : List.of();
+      List<Bound> own = used.stream().filter(bounds::contains).toList();
+      if (isList(own) || isClosed(own)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static @Nullable IndexPath ofTerms(TableScan scan, Catalog catalog) {
@@ -67,9 +85,8 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
 
   /** The indexes of a scan's table, of which it may go by one. */
   static ScanIndexes indexes(TableScan scan, Catalog catalog) {
-    List<TermBound> terms = scan.indexes().terms();
     if (scan.table().partitioning() != null) {
-      return new ScanIndexes(0, Map.of(), terms);
+      return scan.indexes().by(0, Map.of());
     }
     Map<Integer, Integer> byFirstColumn = new HashMap<>();
     for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
@@ -79,7 +96,7 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
       }
     }
     IndexPath path = of(scan, catalog);
-    return new ScanIndexes(path == null ? 0 : path.index().oid(), byFirstColumn, terms);
+    return scan.indexes().by(path == null ? 0 : path.index().oid(), byFirstColumn);
   }
 
   private static List<Bound> boundsOf(TableScan scan, IndexEntry index) {

@@ -78,7 +78,7 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
 
     /** Keys for each branch of an OR; null when a branch has none. */
     private @Nullable List<Keys> alternatives(RexNode conjunct) {
-      List<RexNode> branches = RelOptUtil.disjunctions(conjunct);
+      List<RexNode> branches = expressions.branches(conjunct);
       if (branches.size() < 2 || branches.size() > ALTERNATIVES_MAX) {
         return null;
       }

@@ -11,8 +11,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 
 /**
- * Joins by a condition that an index by terms answers, such as ranges that overlap: instead of
- * comparing all pairs, the rows for each row of one side are looked up.
+ * Joins by a condition that an index answers, such as BETWEEN, ANY or ranges that overlap: instead
+ * of comparing all pairs, the rows for each row of one side are looked up.
  */
 final class LookupLoops {
 
@@ -101,6 +101,12 @@ final class LookupLoops {
           List<Expr> seen = seen(elements);
           yield seen == null ? null : new Expr.ArrayOf(seen, isNested, type);
         }
+        case Expr.Quantified(Expr operand, Expr array, var operator, boolean isAll) -> {
+          List<Expr> seen = seen(List.of(operand, array));
+          yield seen == null
+              ? null
+              : new Expr.Quantified(seen.get(0), seen.get(1), operator, isAll);
+        }
         default -> null;
       };
     }
@@ -126,49 +132,70 @@ final class LookupLoops {
   }
 
   private @Nullable PhysicalPlan lookedUp(PhysicalPlan plan, Expr condition, Side side) {
-    PhysicalPlan looked = plan;
+    var conditions = new ArrayList<Expr>();
     for (Expr conjunct : ScanLowering.conjuncts(condition)) {
       Expr seen = side.isOfBoth(conjunct) ? side.seen(conjunct) : null;
-      PhysicalPlan next = seen == null ? null : lookedUp(looked, seen);
-      looked = next == null ? looked : next;
+      if (seen != null) {
+        conditions.add(seen);
+      }
     }
-    return looked.equals(plan) ? null : looked;
+    return lookedUp(plan, conditions);
   }
 
-  /** The plan with a condition that it looks its rows up by; null when it cannot. */
-  private @Nullable PhysicalPlan lookedUp(PhysicalPlan plan, Expr condition) {
+  /** The plan with those of some conditions that it looks its rows up by; null for none. */
+  private @Nullable PhysicalPlan lookedUp(PhysicalPlan plan, List<Expr> conditions) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan
-          when context.rowsOf(scan.table().tableOid()) >= ROWS_MIN
-              && scans.filter(scan, condition) instanceof PhysicalPlan.TableScan filtered
-              && filtered.indexes().terms().size() > scan.indexes().terms().size() ->
-          filtered;
+      case PhysicalPlan.TableScan scan when context.rowsOf(scan.table().tableOid()) >= ROWS_MIN ->
+          lookedUpIn(scan, conditions);
       case PhysicalPlan.Filter(PhysicalPlan input, Expr other) -> {
-        PhysicalPlan looked = lookedUp(input, condition);
+        PhysicalPlan looked = lookedUp(input, conditions);
         yield looked == null ? null : new PhysicalPlan.Filter(looked, other);
       }
       case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
-        Expr below = below(condition, outputs);
-        PhysicalPlan looked = below == null ? null : lookedUp(input, below);
+        List<Expr> below =
+            conditions.stream().map(each -> below(each, outputs)).filter(Objects::nonNull).toList();
+        PhysicalPlan looked = lookedUp(input, below);
         yield looked == null ? null : new PhysicalPlan.Project(looked, outputs);
       }
       default -> null;
     };
   }
 
-  /** A call over a projection's outputs that are inputs, over these; null for others. */
-  private static @Nullable Expr below(Expr condition, List<Expr> outputs) {
-    if (!(condition instanceof Expr.Call(var function, List<Expr> arguments, var type))) {
-      return null;
+  private @Nullable PhysicalPlan lookedUpIn(PhysicalPlan.TableScan scan, List<Expr> conditions) {
+    PhysicalPlan.TableScan looked = scan;
+    for (Expr condition : conditions) {
+      if (scans.filter(looked, condition) instanceof PhysicalPlan.TableScan filtered
+          && (filtered.indexes().terms().size() > looked.indexes().terms().size()
+              || filtered.bounds().size() > looked.bounds().size())) {
+        looked = filtered;
+      }
     }
+    boolean hasTerms = looked.indexes().terms().size() > scan.indexes().terms().size();
+    return hasTerms
+            || IndexPath.goesBy(
+                looked,
+                looked.bounds().subList(scan.bounds().size(), looked.bounds().size()),
+                context.catalog())
+        ? looked
+        : null;
+  }
+
+  /** A comparison of a projection's outputs, over its inputs; null for other conditions. */
+  private static @Nullable Expr below(Expr condition, List<Expr> outputs) {
     var below = new ArrayList<Expr>();
-    for (Expr argument : arguments) {
-      boolean isOutput = argument instanceof Expr.Input;
-      if (!isOutput && !Exprs.inputs(argument).isEmpty()) {
+    for (Expr argument : Exprs.children(condition)) {
+      Expr own = argument instanceof Expr.Input(int index, var _) ? outputs.get(index) : argument;
+      boolean isPlain = argument instanceof Expr.Input || Exprs.inputs(argument).isEmpty();
+      if (!isPlain || Exprs.hasSubquery(own) || Exprs.hasEffects(own)) {
         return null;
       }
-      below.add(argument instanceof Expr.Input(int index, var _) ? outputs.get(index) : argument);
+      below.add(own);
     }
-    return new Expr.Call(function, below, type);
+    return switch (condition) {
+      case Expr.Call call -> new Expr.Call(call.function(), below, call.type());
+      case Expr.Quantified any ->
+          new Expr.Quantified(below.get(0), below.get(1), any.operator(), any.isAll());
+      default -> null;
+    };
   }
 }

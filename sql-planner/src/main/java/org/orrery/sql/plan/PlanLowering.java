@@ -36,6 +36,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.ConflictRule;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
@@ -45,6 +46,7 @@ import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 
 /**
@@ -86,13 +88,38 @@ final class PlanLowering {
    * Lowers the plan of a subquery in an expression. An expression may be lowered more than once:
    * for a join that proves too dear, and for the plain condition that takes its place.
    */
-  PhysicalPlan subquery(RelNode plan) {
+  PhysicalPlan subquery(PgForm.Subquery subquery) {
+    RelNode plan = subquery.plan();
     PhysicalPlan known = subqueries.get(plan);
     if (known == null) {
-      known = lower(plan);
+      boolean mayBeKeyed =
+          subquery.correlation() >= 0 && subquery.kind() != Expr.Subquery.Kind.EXISTS;
+      known = mayBeKeyed ? keyed(plan) : lower(plan);
       subqueries.put(plan, known);
     }
     return known;
+  }
+
+  /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */
+  PhysicalPlan keyed(RelNode plan) {
+    PhysicalPlan each = lower(plan);
+    OuterKeys outer = OuterKeys.of(plan);
+    if (outer == null
+        || !OuterValues.isRepeatable(plan)
+        || Plans.hasSubqueries(each)
+        || Plans.hasEffects(each)) {
+      return each;
+    }
+    Lowered rows = lower(outer.rows(), all(plan).union(CorrelatedRows.read(outer.ofRows())));
+    OuterKeys.Compared compared = outer.compared(expressions, rows);
+    var columns = new ArrayList<>(compared.ofRows());
+    for (int i = 0; i < each.types().size(); i++) {
+      columns.add(new Expr.Input(rows.column(i), each.types().get(i)));
+    }
+    var all = new PhysicalPlan.Project(rows.plan(), columns);
+    return Plans.isSameThroughout(all)
+        ? new PhysicalPlan.KeyedRows(each, all, compared.values(), context.estimates().rows(all))
+        : each;
   }
 
   /** A join of all pairs that satisfy a condition, by an index where one answers it. */
@@ -120,6 +147,8 @@ final class PlanLowering {
       case LogicalFilter filter -> filter(filter, needed);
       case LogicalProject project -> project(project, needed);
       case Rels.Barrier barrier -> lower(barrier.getInput(), needed);
+      case LogicalJoin join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
+          UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalJoin join -> joins.join(join, needed);
       case LogicalCorrelate correlate -> joins.correlate(correlate);
       case LogicalAggregate aggregate -> aggregates.aggregate(aggregate);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
@@ -69,6 +70,25 @@ final class RexLowering {
         index -> {
           throw Invariant.broken("expression reads column " + index);
         });
+  }
+
+  /** The branches of an OR, or the comparisons that {@code x = ANY (ARRAY[a, b])} stands for. */
+  List<RexNode> branches(RexNode condition) {
+    if (!(condition instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Quantified(FunctionDef function, boolean isAll)
+        && !isAll
+        && context.ordering(function) == Comparison.EQUAL
+        && call.getOperands().get(1) instanceof RexCall array
+        && array.getOperator() instanceof PgForm made
+        && made.form() instanceof PgForm.ArrayOf(boolean isNested)
+        && !isNested)) {
+      return RelOptUtil.disjunctions(condition);
+    }
+    var equal = new PgOperator(function, SqlKind.EQUALS, call.getType());
+    return array.getOperands().stream()
+        .map(each -> context.rexBuilder().makeCall(equal, call.getOperands().getFirst(), each))
+        .toList();
   }
 
   List<Expr> lowerAll(List<? extends RexNode> nodes, IntUnaryOperator columns) {
@@ -176,7 +196,7 @@ final class RexLowering {
   }
 
   private Expr subquery(PgForm.Subquery subquery, List<Expr> operands, SqlType type) {
-    PhysicalPlan plan = plans.subquery(subquery.plan());
+    PhysicalPlan plan = plans.subquery(subquery);
     List<Expr> compared = operands.subList(0, subquery.firstCaptured());
     List<HashKeys> keys = keys(subquery, compared, plan);
     if (keys != null) {

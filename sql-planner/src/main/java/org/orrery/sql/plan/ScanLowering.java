@@ -28,6 +28,7 @@ import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
@@ -39,6 +40,9 @@ import org.orrery.sql.timeseries.bucket.UuidFunctions;
 
 /** Lowers scans: prunes columns, takes filters into table scans, and derives bounds from them. */
 final class ScanLowering {
+
+  /** A smaller table is read once rather than looked up for each branch of an OR. */
+  private static final int BRANCHED_ROWS_MIN = 4_000;
 
   private final PlanContext context;
 
@@ -146,35 +150,102 @@ final class ScanLowering {
     if (!(input instanceof PhysicalPlan.TableScan scan)) {
       return new PhysicalPlan.Filter(input, condition);
     }
-    // Values of subqueries leave out chunks and blocks, but are not compared row by row below.
-    boolean isWhole = isForScan(condition);
+    PhysicalPlan.TableScan bounded = bounded(scan, condition);
+    if (!isForScan(condition)) {
+      return new PhysicalPlan.Filter(bounded, condition);
+    }
+    PhysicalPlan byBranches = byBranches(scan, condition);
+    return byBranches == null ? bounded : byBranches;
+  }
+
+  /** Values of subqueries leave out chunks and blocks, but are not compared row by row here. */
+  private PhysicalPlan.TableScan bounded(PhysicalPlan.TableScan scan, Expr condition) {
     Expr all =
-        !isWhole
+        !isForScan(condition)
             ? scan.filter()
             : scan.filter() == null ? condition : and(scan.filter(), condition);
     List<Bound> bounds = new ArrayList<>(scan.bounds());
+    var optional = new ArrayList<>(scan.indexes().optional());
     List<KeptExpression> expressions = kept.getOrDefault(scan.table().storageId(), List.of());
     for (Expr conjunct : conjuncts(condition)) {
       addBounds(scan.columns(), expressions, conjunct, bounds);
+      if (conjunct instanceof Expr.Or or) {
+        addOptional(scan.columns(), expressions, or, optional);
+      }
     }
     var terms = new ArrayList<TermBound>(scan.indexes().terms());
     terms.addAll(
         new TermPaths(scan, expressions, context.catalog().functions()).of(conjuncts(condition)));
-    PhysicalPlan bounded =
-        indexed(
-            new PhysicalPlan.TableScan(
-                scan.table(),
-                scan.columns(),
-                scan.columnTypes(),
-                bounds,
-                all,
-                scan.chunks(),
-                scan.withRowIds(),
-                new ScanIndexes(0, Map.of(), terms)));
-    return isWhole ? bounded : new PhysicalPlan.Filter(bounded, condition);
+    return indexed(
+        new PhysicalPlan.TableScan(
+            scan.table(),
+            scan.columns(),
+            scan.columnTypes(),
+            bounds,
+            all,
+            scan.chunks(),
+            scan.withRowIds(),
+            new ScanIndexes(0, Map.of(), terms, optional, null)));
   }
 
-  private PhysicalPlan indexed(PhysicalPlan.TableScan scan) {
+  /** Adds the bounds of an OR of which only one branch reads the row. */
+  private void addOptional(
+      List<Integer> columns,
+      List<KeptExpression> expressions,
+      Expr.Or or,
+      List<ScanIndexes.OptionalBounds> optional) {
+    List<Expr> ofRow = or.operands().stream().filter(each -> !isKnownAtStart(each)).toList();
+    var isFixed = new boolean[] {true};
+    Exprs.visit(
+        or, node -> isFixed[0] &= !(node instanceof Expr.Outer || node instanceof Expr.Subquery));
+    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed[0]) {
+      return;
+    }
+    var bounds = new ArrayList<Bound>();
+    conjuncts(ofRow.getFirst()).forEach(each -> addBounds(columns, expressions, each, bounds));
+    if (!bounds.isEmpty()) {
+      List<Expr> switches = or.operands().stream().filter(ScanLowering::isKnownAtStart).toList();
+      optional.add(
+          new ScanIndexes.OptionalBounds(
+              switches.size() == 1 ? switches.getFirst() : new Expr.Or(switches), bounds));
+    }
+  }
+
+  /**
+   * One look-up for each branch of an OR, where no index finds the rows of the whole condition. A
+   * row belongs to the first branch that holds for it. Null when some branch has no index.
+   */
+  private @Nullable PhysicalPlan byBranches(PhysicalPlan.TableScan scan, Expr condition) {
+    List<Expr> conjuncts = conjuncts(condition);
+    for (Expr conjunct : conjuncts) {
+      if (!(conjunct instanceof Expr.Or(List<Expr> branches))
+          || branches.size() > BranchBounds.BRANCHES_MAX
+          || context.rowsOf(scan.table().tableOid()) < BRANCHED_ROWS_MIN
+          || !Plans.isRepeatable(new PhysicalPlan.Filter(scan, condition))) {
+        continue;
+      }
+      List<Expr> others = conjuncts.stream().filter(each -> !each.equals(conjunct)).toList();
+      if (isLookup(others.isEmpty() ? scan : bounded(scan, new Expr.And(others)))) {
+        return null;
+      }
+      if (branches.stream().allMatch(branch -> isLookup(bounded(scan, branch)))) {
+        var parts = new ArrayList<PhysicalPlan>();
+        var before = new ArrayList<>(conjuncts);
+        for (Expr branch : branches) {
+          parts.add(bounded(scan, and(new Expr.And(before), branch)));
+          before.add(new Expr.IsBoolean(branch, true, true));
+        }
+        return new PhysicalPlan.Append(parts, scan.types(), null);
+      }
+    }
+    return null;
+  }
+
+  private static boolean isLookup(PhysicalPlan.TableScan scan) {
+    return scan.indexes().ofBounds() != 0;
+  }
+
+  private PhysicalPlan.TableScan indexed(PhysicalPlan.TableScan scan) {
     return scan.withIndexes(IndexPath.indexes(scan, context.catalog()));
   }
 

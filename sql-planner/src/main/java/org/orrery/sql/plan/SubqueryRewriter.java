@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexNode;
@@ -14,12 +17,15 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
 
@@ -83,6 +89,9 @@ final class SubqueryRewriter {
         operators.add(comparison(subquery, operands.get(i), plan, i));
       }
       boolean isCorrelated = !captures.fields.isEmpty();
+      if (kind == Expr.Subquery.Kind.EXISTS && isCorrelated && OuterValues.isRepeatable(plan)) {
+        plan = unlimited(plan);
+      }
       operands.addAll(captures.fields.values());
       RelDataType type = type(kind, plan);
       var form = new PgForm.Subquery(kind, plan, isCorrelated ? correlation : -1, operators);
@@ -90,6 +99,32 @@ final class SubqueryRewriter {
       return subquery.getKind() == SqlKind.NOT_IN
           ? context.rexBuilder().makeCall(SqlStdOperatorTable.NOT, call)
           : call;
+    }
+
+    /** The rows of an EXISTS without a LIMIT that cannot change its answer, as ORMs write one. */
+    private static RelNode unlimited(RelNode plan) {
+      RelNode rows = plan instanceof LogicalProject project ? project.getInput() : plan;
+      if (!(rows instanceof Rels.Limit limit)
+          || limit.offset() != null
+          || !isPositive(limit.fetch())) {
+        return plan;
+      }
+      return limit.getInput() instanceof LogicalSort sort ? sort.getInput() : limit.getInput();
+    }
+
+    /** Whether an expression is a positive constant, perhaps widened to bigint. */
+    private static boolean isPositive(@Nullable RexNode node) {
+      if (!(node instanceof RexCall call)) {
+        return false;
+      }
+      if (call.getOperator() instanceof PgOperator cast) {
+        return cast.function().name().equals("int8")
+            && !cast.function().runsStatements()
+            && isPositive(call.getOperands().getFirst());
+      }
+      return call.getOperator() instanceof PgForm form
+          && form.form() instanceof PgForm.Constant(Long count)
+          && count > 0;
     }
 
     private Expr.Subquery.Kind kind(RexSubQuery subquery) {

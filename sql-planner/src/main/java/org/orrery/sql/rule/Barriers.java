@@ -5,18 +5,23 @@ import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Rels;
 
 /**
- * Lets conditions below a {@link Rels.Barrier} that can tell nobody of the rows they see: those
- * where only leakproof functions read columns.
+ * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
+ * the same: below a sort, below windows and DISTINCT ON if they read only the keys, and below a
+ * {@link Rels.Barrier} if they can tell nobody of the rows they see, because only leakproof
+ * functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
  */
@@ -30,25 +35,52 @@ final class Barriers extends PlanShuttle {
   @Override
   public RelNode visit(RelNode node) {
     RelNode visited = super.visit(node);
-    if (!(visited instanceof LogicalFilter filter)
-        || !(filter.getInput() instanceof Rels.Barrier barrier)) {
+    if (!(visited instanceof LogicalFilter filter)) {
       return visited;
     }
+    RelNode input = filter.getInput();
     List<RexNode> admitted = new ArrayList<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-      (isLeakproof(conjunct) ? admitted : others).add(conjunct);
+      (isAdmitted(conjunct, input) ? admitted : others).add(conjunct);
     }
     if (admitted.isEmpty()) {
       return visited;
     }
     RexBuilder rex = node.getCluster().getRexBuilder();
-    RelNode below =
-        new Rels.Barrier(
-            LogicalFilter.create(barrier.getInput(), RexUtil.composeConjunction(rex, admitted)));
+    RelNode filtered =
+        LogicalFilter.create(input.getInput(0), RexUtil.composeConjunction(rex, admitted));
+    RelNode below = input.copy(input.getTraitSet(), List.of(filtered));
     return others.isEmpty()
         ? below
         : filter.copy(filter.getTraitSet(), below, RexUtil.composeConjunction(rex, others));
+  }
+
+  private static boolean isAdmitted(RexNode condition, RelNode node) {
+    return switch (node) {
+      case Rels.Barrier _ -> isLeakproof(condition);
+      case LogicalSort _ -> LogicalOptimizer.isRepeatable(condition);
+      case Rels.Window window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
+      case Rels.DistinctOn distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
+      case Rels.ProjectSet set ->
+          !Failures.mayFail(condition)
+              && readsOnly(
+                  condition, ImmutableBitSet.range(set.getInput().getRowType().getFieldCount()));
+      default -> false;
+    };
+  }
+
+  /** A condition on an outer row stays above, where it can become the key of a join. */
+  private static boolean readsOnly(RexNode condition, ImmutableBitSet columns) {
+    return LogicalOptimizer.isRepeatable(condition)
+        && columns.contains(RelOptUtil.InputFinder.bits(condition))
+        && !readsOuter(condition);
+  }
+
+  private static boolean readsOuter(RexNode node) {
+    return node instanceof RexCall call
+        && ((call.getOperator() instanceof PgForm form && form.form() instanceof PgForm.Outer)
+            || call.getOperands().stream().anyMatch(Barriers::readsOuter));
   }
 
   private static boolean isLeakproof(RexNode condition) {

@@ -26,9 +26,6 @@ final class SubqueryEvaluator implements Evaluator {
   /** In errors. */
   private static final String WHAT = "A subquery";
 
-  /** How many rows are read in the time of starting a subquery once. */
-  private static final double ROWS_A_RUN = 1_000;
-
   private final ExecutionContext context;
   private final Subplans operators;
   private final Expr.Subquery subquery;
@@ -44,6 +41,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   private @Nullable RowStore kept;
   private @Nullable MemberRows members;
+  private final double rowsARun;
   private double runs;
 
   SubqueryEvaluator(
@@ -55,6 +53,7 @@ final class SubqueryEvaluator implements Evaluator {
     this.context = context;
     this.operators = operators;
     this.subquery = subquery;
+    this.rowsARun = subquery.membership() == null ? 0 : Plans.rowsARun(subquery.plan());
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());
@@ -78,7 +77,7 @@ final class SubqueryEvaluator implements Evaluator {
     }
     Expr.Subquery.Membership membership = subquery.membership();
     runs += count;
-    if (membership != null && runs * ROWS_A_RUN >= membership.rows()) {
+    if (membership != null && runs * rowsARun >= membership.rows()) {
       members(membership.plan()).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];

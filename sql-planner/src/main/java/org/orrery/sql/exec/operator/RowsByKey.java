@@ -11,6 +11,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -20,9 +21,6 @@ import org.orrery.sql.exec.rows.RowStore;
  * the rows for all keys and from then on finds them in a hash table. Used by one thread.
  */
 public final class RowsByKey implements Subplans.Keyed {
-
-  /** How many rows are read in the time of running a subquery once. */
-  private static final double ROWS_A_RUN = 1_000;
 
   /** The classes of errors that values of single rows lead to. */
   private static final String DATA_EXCEPTION = "22";
@@ -40,6 +38,7 @@ public final class RowsByKey implements Subplans.Keyed {
   private boolean isRead;
   private boolean isHopeless;
   private boolean hasNothing;
+  private final double rowsARun;
   private double runs;
   private int[] found = new int[1];
 
@@ -51,6 +50,7 @@ public final class RowsByKey implements Subplans.Keyed {
   RowsByKey(PhysicalPlan.KeyedRows plan, OperatorFactory factory) {
     this.plan = plan;
     this.factory = factory;
+    this.rowsARun = Plans.rowsARun(plan.each());
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
     // Who watches what is read would take all rows as read.
@@ -60,7 +60,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(int count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && runs * ROWS_A_RUN >= plan.rowsRead()) {
+    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= plan.rowsRead()) {
       isRead = readAll();
       isHopeless = !isRead;
     }

@@ -10,8 +10,10 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -19,6 +21,20 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 final class ScanBounds {
 
   private ScanBounds() {}
+
+  /** The ranges of a scan's bounds, with the optional bounds that hold in this execution. */
+  static @Nullable List<ColumnRange> ranges(
+      PhysicalPlan.TableScan scan, ExpressionCompiler expressions) {
+    List<Bound> bounds = scan.bounds();
+    for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
+      if (!Long.valueOf(1)
+          .equals(ExpressionCompiler.evaluateOnce(expressions.compile(each.unless())))) {
+        bounds = new ArrayList<>(bounds);
+        bounds.addAll(each.bounds());
+      }
+    }
+    return ranges(bounds, expressions);
+  }
 
   /** The ranges; null when a bound is NULL or two exclude each other, so that no row can match. */
   static @Nullable List<ColumnRange> ranges(List<Bound> bounds, ExpressionCompiler expressions) {

@@ -13,6 +13,9 @@ import org.orrery.storage.api.RowLock;
 /** Walks over plans. */
 public final class Plans {
 
+  private static final double ROWS_A_LOOKUP = 250;
+  private static final double ROWS_A_SCAN = 2_000;
+
   private Plans() {}
 
   /** Direct inputs of a node. */
@@ -171,6 +174,24 @@ public final class Plans {
     var has = new boolean[1];
     visitExpressions(plan, node -> has[0] |= node instanceof Expr.Subquery);
     return has[0];
+  }
+
+  /** Whether somebody can tell for how many rows a plan runs; see {@link Exprs#hasEffects}. */
+  public static boolean hasEffects(PhysicalPlan plan) {
+    var has = new boolean[1];
+    visit(plan, node -> has[0] |= expressions(node).stream().anyMatch(Exprs::hasEffects));
+    return has[0];
+  }
+
+  /** How many rows are read into a hash table in the time of running a correlated plan once. */
+  public static double rowsARun(PhysicalPlan plan) {
+    var isLookup = new boolean[] {true};
+    visit(
+        plan,
+        node ->
+            isLookup[0] &=
+                !(node instanceof PhysicalPlan.TableScan scan && scan.indexes().ofBounds() == 0));
+    return isLookup[0] ? ROWS_A_LOOKUP : ROWS_A_SCAN;
   }
 
   /** Whether running a plan again over the same outer values gives the same rows. */

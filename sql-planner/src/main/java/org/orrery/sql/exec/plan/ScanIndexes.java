@@ -14,30 +14,44 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  * @param byFirstColumn OIDs of those over all rows, by the position of their first column in the
  *     schema
  * @param terms what indexes by terms are asked
+ * @param optional bounds that hold only in some executions
  * @param firstOf of which rows the first ones are enough; null when all are wanted
  */
 public record ScanIndexes(
     int ofBounds,
     Map<Integer, Integer> byFirstColumn,
     List<TermBound> terms,
+    List<OptionalBounds> optional,
     @Nullable FirstOf firstOf) {
 
   /** A table without indexes, or one that is cut into chunks, which know enough without. */
-  public static final ScanIndexes NONE = new ScanIndexes(0, Map.of(), List.of());
+  public static final ScanIndexes NONE = new ScanIndexes(0, Map.of(), List.of(), List.of(), null);
 
   public ScanIndexes {
     byFirstColumn = Map.copyOf(byFirstColumn);
     terms = List.copyOf(terms);
+    optional = List.copyOf(optional);
   }
 
-  /** Indexes for somebody who wants all rows. */
-  public ScanIndexes(int ofBounds, Map<Integer, Integer> byFirstColumn, List<TermBound> terms) {
-    this(ofBounds, byFirstColumn, terms, null);
+  /**
+   * The bounds of a condition that a statement can switch off, as in {@code $1 IS NULL OR a = $1}.
+   *
+   * @param unless when this is true at the start of an execution, the bounds do not hold
+   */
+  public record OptionalBounds(Expr unless, List<PhysicalPlan.TableScan.Bound> bounds) {
+    public OptionalBounds {
+      bounds = List.copyOf(bounds);
+    }
+  }
+
+  /** The same conditions, looked up in other indexes. */
+  public ScanIndexes by(int index, Map<Integer, Integer> firstColumns) {
+    return new ScanIndexes(index, firstColumns, terms, optional, firstOf);
   }
 
   /** The same where the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
-    return new ScanIndexes(ofBounds, byFirstColumn, terms, first);
+    return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, first);
   }
 
   /** OID of the index when rows must be in further ranges too; 0 for none. */
