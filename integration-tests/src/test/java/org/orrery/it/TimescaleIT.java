@@ -20,6 +20,7 @@ import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.Psql;
 import org.orrery.it.harness.PsqlScript;
 import org.orrery.it.harness.SqlFile;
+import org.orrery.it.harness.Subject;
 
 /**
  * What TimescaleDB adds to PostgreSQL: each script's statements answer as the script says. Each has
@@ -63,6 +64,8 @@ class TimescaleIT extends HypertableSession {
 
   private Stream<DynamicTest> tests(Run run) {
     return SqlFile.names("timescale").stream()
+        // That script is about a server that is alone.
+        .filter(script -> !(Subject.isCluster() && script.equals("multi_node")))
         .map(script -> DynamicTest.dynamicTest(script, () -> test(script, run)));
   }
 

@@ -59,9 +59,9 @@ class ClusterSqlTest {
   void theViewHasARowForEachNodeAndNullForWhatIsNotKnown() {
     assertThat(engine.run("SELECT * FROM orrery.cluster ORDER BY cluster.node"))
         .containsExactly(
-            "a|10.0.0.1:7432|leader|t|streaming|2|9|9|0|00:00:00|5|8|1.0",
-            "b|[::1]:7433|follower|f|catchup|2|8|7|640|00:00:00.0015|4|8|1.1",
-            "c|host-c:7432|learner|f|copying|NULL|NULL|NULL|NULL|NULL|NULL|NULL|NULL");
+            "a|10.0.0.1:7432|leader|t|streaming|2|9|9|0|00:00:00|5|8|1.0|0|0",
+            "b|[::1]:7433|follower|f|catchup|2|8|7|640|00:00:00.0015|4|8|1.1|0|0",
+            "c|host-c:7432|learner|f|copying|NULL|NULL|NULL|NULL|NULL|NULL|NULL|NULL|0|0");
   }
 
   @Test

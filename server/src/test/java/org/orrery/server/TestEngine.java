@@ -36,6 +36,7 @@ import org.orrery.sql.planner.SqlPlanner;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
+import org.orrery.sql.timeseries.internal.InternalFunctions;
 import org.orrery.storage.api.ClusterAccess;
 
 /** Storage and SQL in the test's process, without a port. */
@@ -52,6 +53,7 @@ public final class TestEngine implements AutoCloseable {
     storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, _ -> {});
     var contributions = new ArrayList<>(CatalogFunctions.all());
     contributions.addAll(HypertableFunctions.all());
+    contributions.addAll(InternalFunctions.all());
     BuiltinFunctions functions = BuiltinFunctions.with(contributions);
     var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC"), List.of());
     sql =

@@ -20,9 +20,7 @@ public final class Subject implements AutoCloseable {
   /** Started when first asked for; killed with the JVM. */
   private static final class Shared {
     static final OrreryServer SERVER =
-        "follower".equals(System.getProperty("orrery.it.subject"))
-            ? OrreryCluster.start(HEAP).follower()
-            : OrreryServer.start(HEAP);
+        isCluster() ? OrreryCluster.start(HEAP).follower() : OrreryServer.start(HEAP);
   }
 
   private static final AtomicInteger DATABASES = new AtomicInteger();
@@ -60,6 +58,11 @@ public final class Subject implements AutoCloseable {
     }
     OrreryServer server = OrreryServer.start(HEAP);
     return new Subject(server, true, server.url(), server.port(), "postgres");
+  }
+
+  /** Whether the shared server is a node of a cluster. */
+  public static boolean isCluster() {
+    return "follower".equals(System.getProperty("orrery.it.subject"));
   }
 
   private static boolean isPostgres() {

@@ -286,3 +286,34 @@ SELECT pg_orrery_drain('b');
 SELECT count(address), count(version) FROM orrery.cluster;
 --> (count int8, count int8)
 --> 0 | 0
+SELECT pg_orrery_move_chunk(own.chunk(), '{b}');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT add_data_node('b', '127.0.0.1', port => 1);
+--> ERROR | 42501 | must be superuser to call add_data_node()
+SELECT alter_data_node('b', available => false);
+--> ERROR | 42501 | must be superuser to call alter_data_node()
+SELECT delete_data_node('b');
+--> ERROR | 42501 | must be superuser to call delete_data_node()
+SELECT create_distributed_hypertable('no_hypertable', 'time');
+--> ERROR | 42501 | must be owner of hypertable "no_hypertable"
+SELECT set_replication_factor('measure', 1);
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT attach_data_node('b', 'measure');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT detach_data_node('b', 'measure');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT timescaledb_experimental.block_new_chunks('b', 'measure');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT timescaledb_experimental.allow_new_chunks('b', 'measure');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+CALL timescaledb_experimental.copy_chunk(own.chunk(), 'a', 'b');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+CALL timescaledb_experimental.move_chunk(own.chunk(), 'a', 'b');
+--> ERROR | 42501 | must be owner of hypertable "measure"
+CALL distributed_exec('DROP TABLE no_hypertable');
+--> ERROR | 42501 | must be owner of table no_hypertable
+CALL distributed_exec('ALTER SYSTEM SET work_mem = 100', transactional => false);
+--> ERROR | 42501 | permission denied to set parameter "work_mem"
+SELECT count(*) FROM timescaledb_information.data_nodes WHERE options::text ~ 'host';
+--> (count int8)
+--> 0

@@ -59,5 +59,3 @@ CREATE VIEW v WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', time
 --> hint: Use CREATE MATERIALIZED VIEW to create a continuous aggregate.
 CREATE MATERIALIZED VIEW v WITH (timescaledb.materialized_only) AS SELECT 1;
 --> ERROR | 22023 | unrecognized parameter namespace "timescaledb"
-SELECT create_distributed_hypertable('m', 'time');
---> ERROR | 0A000 | create_distributed_hypertable is not supported

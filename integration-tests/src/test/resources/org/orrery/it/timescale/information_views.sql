@@ -7,6 +7,7 @@ SELECT c.relname, string_agg(attname || ' ' || atttypid::regtype, ', ' ORDER BY 
 --> chunks | hypertable_schema name, hypertable_name name, chunk_schema name, chunk_name name, primary_dimension name, primary_dimension_type regtype, range_start timestamp with time zone, range_end timestamp with time zone, range_start_integer bigint, range_end_integer bigint, is_compressed boolean, chunk_tablespace name, chunk_creation_time timestamp with time zone
 --> compression_settings | hypertable_schema name, hypertable_name name, attname name, segmentby_column_index smallint, orderby_column_index smallint, orderby_asc boolean, orderby_nullsfirst boolean
 --> continuous_aggregates | hypertable_schema name, hypertable_name name, view_schema name, view_name name, view_owner name, materialized_only boolean, compression_enabled boolean, materialization_hypertable_schema name, materialization_hypertable_name name, view_definition text, finalized boolean
+--> data_nodes | node_name name, owner name, options text[]
 --> dimensions | hypertable_schema name, hypertable_name name, dimension_number bigint, column_name name, column_type regtype, dimension_type text, time_interval interval, integer_interval bigint, integer_now_func name, num_partitions smallint
 --> hypertable_columnstore_settings | hypertable regclass, segmentby text, orderby text, compress_interval_length text, index jsonb
 --> hypertable_compression_settings | hypertable regclass, segmentby text, orderby text, compress_interval_length text, index jsonb
@@ -17,7 +18,7 @@ SELECT c.relname, string_agg(attname || ' ' || atttypid::regtype, ', ' ORDER BY 
 --> jobs | job_id integer, application_name name, schedule_interval interval, max_runtime interval, max_retries integer, retry_period interval, proc_schema name, proc_name name, owner regrole, scheduled boolean, fixed_schedule boolean, config jsonb, next_start timestamp with time zone, initial_start timestamp with time zone, hypertable_schema name, hypertable_name name, check_schema name, check_name name
 SELECT table_schema, privilege_type, count(*) FROM information_schema.role_table_grants WHERE grantee = 'PUBLIC' AND table_schema = 'timescaledb_information' GROUP BY 1, 2;
 --> (table_schema name, privilege_type varchar, count int8)
---> timescaledb_information | SELECT | 14
+--> timescaledb_information | SELECT | 15
 
 CREATE TABLE m (time timestamptz NOT NULL, dev text, value float8);
 CREATE TABLE ticks (tick bigint NOT NULL, site int, value int);

@@ -108,7 +108,7 @@ final class Namespace {
           areColumnsVisible,
           false,
           null,
-          new RowFacts(null, null, null, null));
+          new RowFacts(null, null, null, null, List.of()));
     }
 
     @Nullable RexNode chunk() {
@@ -153,17 +153,23 @@ final class Namespace {
 
     /** The same with storage's names of its rows, as far as they may be known. */
     Item withNames(@Nullable RexNode newChunk, @Nullable RexNode newRowName) {
-      return with(columns, new RowFacts(newChunk, newRowName, writer(), presence()));
+      return with(
+          columns, new RowFacts(newChunk, newRowName, writer(), presence(), facts.unlisted));
     }
 
     /** The same with what says who has written its rows. */
     Item withWriter(@Nullable RexNode newWriter) {
-      return with(columns, new RowFacts(chunk(), rowName(), newWriter, presence()));
+      return with(columns, new RowFacts(chunk(), rowName(), newWriter, presence(), facts.unlisted));
     }
 
     /** The same on the side of an outer join that may have no row. */
     Item withPresence(RexNode newPresence) {
-      return with(columns, new RowFacts(chunk(), rowName(), writer(), newPresence));
+      return with(columns, new RowFacts(chunk(), rowName(), writer(), newPresence, facts.unlisted));
+    }
+
+    /** The same with columns that only their names reach. */
+    Item withUnlisted(List<Column> unlisted) {
+      return with(columns, new RowFacts(chunk(), rowName(), writer(), presence(), unlisted));
     }
 
     /** This item as if it came from no table: reading it needs no privilege. */
@@ -198,18 +204,21 @@ final class Namespace {
    * @param writer the transaction that has written a row; null when that is not kept
    * @param presence a value that is NULL exactly where an outer join has found no row; null where
    *     there is always one
+   * @param unlisted the {@link org.orrery.sql.catalog.SystemRelation#unlisted} columns
    */
   record RowFacts(
       @Nullable RexNode chunk,
       @Nullable RexNode rowName,
       @Nullable RexNode writer,
-      @Nullable RexNode presence) {
+      @Nullable RexNode presence,
+      List<Column> unlisted) {
     private RowFacts shifted(int offset) {
       return new RowFacts(
           shift(chunk, offset),
           shift(rowName, offset),
           shift(writer, offset),
-          shift(presence, offset));
+          shift(presence, offset),
+          unlisted.stream().map(each -> each.withRex(RexUtil.shift(each.rex(), offset))).toList());
     }
 
     private static @Nullable RexNode shift(@Nullable RexNode value, int offset) {

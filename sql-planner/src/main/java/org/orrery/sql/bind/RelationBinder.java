@@ -148,10 +148,26 @@ final class RelationBinder {
               item(relation, scan, itemName, schema, alias),
               RowLocking.rowNames(analysis, table, scan)));
     }
+    if (relation instanceof SystemRelation system && !system.unlisted().isEmpty()) {
+      return withUnlisted(system, itemName, schema, alias);
+    }
     RelNode scan = sampled(read(relation, table != null), relation, sample, scope);
     return new Source(
         RowSecurity.filtered(analysis, relation, scan, Command.SELECT),
         List.of(item(relation, scan, itemName, schema, alias)));
+  }
+
+  private Source withUnlisted(
+      SystemRelation relation,
+      String name,
+      @Nullable String schema,
+      TableRef.@Nullable Alias alias) {
+    SystemRelation widened = relation.widened();
+    RelNode scan = scan(widened, false);
+    List<Column> all = item(widened, scan, name, schema, null).columns();
+    List<Column> unlisted = all.subList(relation.columns().size(), all.size());
+    return new Source(
+        scan, List.of(item(relation, scan, name, schema, alias).withUnlisted(unlisted)));
   }
 
   private Source tree(

@@ -456,6 +456,11 @@ final class Scope {
     if (relation == null || relation instanceof ViewEntry) {
       return null;
     }
+    for (Column column : item.facts().unlisted()) {
+      if (column.name().equals(name)) {
+        return value(owner, item, column, position);
+      }
+    }
     return switch (name) {
       case "tableoid" -> tableOid(owner, item, relation, position);
       case "ctid" -> {

@@ -43,14 +43,17 @@ public final class SystemRelations {
     for (RelationShape shape : shapes()) {
       String key = shape.schema() + "." + shape.name();
       unused.remove(key);
+      List<ColumnEntry> columns = shape.columns();
+      int listed = (int) columns.stream().filter(column -> column.number() > 0).count();
       relations.add(
           new SystemRelation(
               shape.oid(),
               shape.schemaOid(),
               shape.name(),
-              shape.columns(),
+              columns.subList(0, listed),
               shape.isView(),
-              source(shape, fillers, key)));
+              source(shape, fillers, key),
+              columns.subList(listed, columns.size())));
     }
     Invariant.check(unused.isEmpty(), "rows for unknown relations " + unused);
     return List.copyOf(relations);
@@ -73,6 +76,7 @@ public final class SystemRelations {
   /**
    * The relations as the resource declares them: a line {@code >}, OID, schema's OID, name, kind,
    * then a line per column: number, name, type's OID, type modifier, whether NULL is refused.
+   * Unlisted columns come last, with negative numbers.
    */
   static List<RelationShape> shapes() {
     var shapes = new ArrayList<RelationShape>();

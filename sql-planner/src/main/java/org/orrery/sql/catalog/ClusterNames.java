@@ -21,7 +21,8 @@ public final class ClusterNames {
   /** What the names in {@code pg_catalog} begin with. */
   public static final String PREFIX = "pg_orrery_";
 
-  private static final Set<String> FUNCTIONS = Set.of("add_nodes", "remove_node", "drain");
+  private static final Set<String> FUNCTIONS =
+      Set.of("add_nodes", "remove_node", "drain", "move_chunk");
 
   private ClusterNames() {}
 

@@ -16,6 +16,7 @@ public sealed interface ObjectEntry extends CatalogEntry
         UserMappingEntry,
         CastEntry,
         AttachedTablespaceEntry,
+        DistributionEntry,
         ChunkEntry,
         OperatorEntry {
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.CatalogValue.Stored;
@@ -17,6 +18,7 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkLookup;
+import org.orrery.storage.api.ChunkPlacement;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -52,6 +54,7 @@ public final class SharedCatalog {
     private final Map<CatalogObject.Key, CatalogObject> upserts;
     private final Set<CatalogObject.Key> removals;
     private volatile @Nullable CatalogValue value;
+    private volatile @Nullable Map<Long, ChunkPlacement.Rule> rules;
 
     Database(
         CatalogValue base,
@@ -74,6 +77,23 @@ public final class SharedCatalog {
             value = made;
           }
         }
+      }
+      return made;
+    }
+
+    /** The rules of all hypertables, by their storages. */
+    Map<Long, ChunkPlacement.Rule> rules() {
+      Map<Long, ChunkPlacement.Rule> made = rules;
+      if (made == null) {
+        CatalogValue catalog = value();
+        made =
+            catalog.all(TableEntry.class).stream()
+                .filter(table -> table.hypertable() != null)
+                .collect(
+                    Collectors.toUnmodifiableMap(
+                        TableEntry::storageId,
+                        table -> DistributionEntry.of(catalog, table).rule()));
+        rules = made;
       }
       return made;
     }
@@ -286,6 +306,19 @@ public final class SharedCatalog {
       throw DatabaseEntry.undefined(database.name());
     }
     return found.value();
+  }
+
+  /**
+   * The committed rule of the hypertable that keeps its rows in a storage; null for no hypertable.
+   */
+  public ChunkPlacement.@Nullable Rule placementRule(long storageId) {
+    for (Database database : databases.values()) {
+      ChunkPlacement.Rule rule = database.rules().get(storageId);
+      if (rule != null) {
+        return rule;
+      }
+    }
+    return null;
   }
 
   /** Takes what a running transaction has made of its database; null when it has ended. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.orrery.sql.exec.plan.RowSource;
 
 /**
@@ -8,12 +9,45 @@ import org.orrery.sql.exec.plan.RowSource;
  * read.
  *
  * @param isView whether {@code pg_class} calls it a view
- * @param rows makes its rows, columns in order
+ * @param rows makes its rows, columns in order and then the unlisted ones
+ * @param unlisted columns that only an earlier release of TimescaleDB had. A query can name them,
+ *     as it can name {@code tableoid}; a star and the catalogs leave them out.
  */
 public record SystemRelation(
-    int oid, int schemaOid, String name, List<ColumnEntry> columns, boolean isView, RowSource rows)
+    int oid,
+    int schemaOid,
+    String name,
+    List<ColumnEntry> columns,
+    boolean isView,
+    RowSource rows,
+    List<ColumnEntry> unlisted)
     implements Relation {
   public SystemRelation {
     columns = List.copyOf(columns);
+    unlisted = List.copyOf(unlisted);
+  }
+
+  /** A relation whose columns are all listed. */
+  public SystemRelation(
+      int oid,
+      int schemaOid,
+      String name,
+      List<ColumnEntry> columns,
+      boolean isView,
+      RowSource rows) {
+    this(oid, schemaOid, name, columns, isView, rows, List.of());
+  }
+
+  /** The relation as a scan reads it: with the unlisted columns after the others. */
+  public SystemRelation widened() {
+    return unlisted.isEmpty()
+        ? this
+        : new SystemRelation(
+            oid,
+            schemaOid,
+            name,
+            Stream.concat(columns.stream(), unlisted.stream()).toList(),
+            isView,
+            rows);
   }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -13,6 +15,7 @@ import org.orrery.sql.cagg.AggregateAdoption;
 import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleSettingsEntry;
@@ -337,6 +340,7 @@ public final class DumpLoading {
       setTime(hypertable, dimension, table.oid());
     }
     noteFurther(hypertable, table.oid());
+    noteNodes(hypertable, table.oid());
     var chunks = new LoadedChunks(session, loaded, statements);
     chunks.place(hypertable, table.oid());
     if (hasOwnRows && session.catalog().relation(table.oid()) instanceof TableEntry made) {
@@ -365,6 +369,21 @@ public final class DumpLoading {
       }
       session.apply(change);
     }
+  }
+
+  /** Restores what was said about the hypertable's nodes. */
+  private void noteNodes(LoadedRow hypertable, int oid) {
+    List<LoadedRow> rows = LoadedCatalog.about(session, DumpedCatalog.DATA_NODE, hypertable);
+    Function<Predicate<LoadedRow>, List<String>> names =
+        test -> rows.stream().filter(test).map(row -> row.text("node_name")).toList();
+    DumpedHypertable.distribute(
+        context,
+        new DistributionEntry(
+            oid,
+            // A dump of one of TimescaleDB's data nodes has -1.
+            (int) Math.max(0, hypertable.number("replication_factor")),
+            names.apply(row -> row.has("node_hypertable_id")),
+            names.apply(row -> row.isTrue("block_chunks"))));
   }
 
   /** What a dimension says of the present time, and of how much time encoded chunks hold. */

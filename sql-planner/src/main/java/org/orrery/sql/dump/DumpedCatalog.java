@@ -10,6 +10,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
@@ -40,7 +41,8 @@ public enum DumpedCatalog {
   CHUNK_COLUMN_STATS("chunk_column_stats"),
   COMPRESSION_CHUNK_SIZE("compression_chunk_size"),
   METADATA("metadata"),
-  TABLESPACE("tablespace");
+  TABLESPACE("tablespace"),
+  DATA_NODE("hypertable_data_node");
 
   /** What only TimescaleDB's dumps have. */
   private static final Set<DumpedCatalog> LOADED_ONLY =
@@ -63,8 +65,13 @@ public enum DumpedCatalog {
   }
 
   /** The relations whose rows pg_dump is to write. */
-  public static Set<DumpedCatalog> written() {
-    return EnumSet.complementOf(EnumSet.copyOf(LOADED_ONLY));
+  public static Set<DumpedCatalog> written(Catalog catalog) {
+    Set<DumpedCatalog> written = EnumSet.complementOf(EnumSet.copyOf(LOADED_ONLY));
+    if (catalog.all(DistributionEntry.class).isEmpty()) {
+      // TimescaleDB has had no such relation since 2.14, and could not load even an empty one.
+      written.remove(DATA_NODE);
+    }
+    return written;
   }
 
   /** Its name in {@code _timescaledb_catalog}. */

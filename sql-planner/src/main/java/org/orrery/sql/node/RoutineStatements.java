@@ -101,6 +101,15 @@ final class RoutineStatements implements StatementRunner {
       throw OrreryException.of(
           SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot be executed from a function", lone);
     }
+    return execute(statement, sql, parameters);
+  }
+
+  @Override
+  public Result runAlone(Statement statement, String sql) {
+    return execute(statement, sql, Given.NOTHING);
+  }
+
+  private Result execute(Statement statement, String sql, Given parameters) {
     boolean hasQuery =
         statement instanceof PreparableStatement
             || statement instanceof UtilityStatement.DeclareCursor

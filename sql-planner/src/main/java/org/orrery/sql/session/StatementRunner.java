@@ -41,6 +41,12 @@ public interface StatementRunner {
   Result run(Statement statement, String sql, Given parameters);
 
   /**
+   * Runs a statement that may need a transaction to itself, such as VACUUM. The caller has made
+   * sure by {@link SessionAccess#refuseBlock} that no other statement shares the transaction.
+   */
+  Result runAlone(Statement statement, String sql);
+
+  /**
    * What a statement without a plan gave.
    *
    * @param columns null when it gives no rows

@@ -24,7 +24,7 @@ class SystemRelationsTest {
   private static final SampleSession SESSION = new SampleSession();
   private static final List<SystemRelation> RELATIONS = SystemRelations.create();
 
-  /** What these show are rows of tables, for which there must be a server. */
+  /** What these show are rows or sizes of tables, for which there must be a server. */
   private static final Set<String> KEPT_IN_TABLES =
       Set.of(
           "jobs",
@@ -33,7 +33,9 @@ class SystemRelationsTest {
           "job_history",
           "policies",
           "bgw_job",
-          "chunk_column_stats");
+          "chunk_column_stats",
+          "pg_orrery_cluster",
+          "pg_orrery_chunks");
 
   @Test
   void everyRelationMakesRowsThatFitItsColumns() {
@@ -49,9 +51,9 @@ class SystemRelationsTest {
           .produce(
               SESSION,
               batch -> {
-                assertThat(batch.columns()).hasSize(relation.columns().size());
+                assertThat(batch.columns()).hasSize(relation.widened().columns().size());
                 for (int i = 0; i < batch.columns().length; i++) {
-                  ColumnEntry column = relation.columns().get(i);
+                  ColumnEntry column = relation.widened().columns().get(i);
                   assertThat(batch.column(i).kind()).isEqualTo(column.type().kind());
                   for (int row = 0; column.isNotNull() && row < batch.rowCount(); row++) {
                     assertThat(batch.column(i).isNull(row))
@@ -93,7 +95,7 @@ class SystemRelationsTest {
 
     assertThat(byName.get("pg_class"))
         .satisfies(relation -> assertThat(relation.oid()).isEqualTo(1259));
-    assertThat(byName).hasSize(141);
+    assertThat(byName).hasSize(142);
     assertThat(byName.get("pg_attribute"))
         .satisfies(relation -> assertThat(relation.oid()).isEqualTo(1249));
   }

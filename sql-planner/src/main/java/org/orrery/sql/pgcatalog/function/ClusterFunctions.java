@@ -15,21 +15,24 @@ import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.FunctionDef.Volatility;
+import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.timeseries.hypertable.ChunkTransfer;
 import org.orrery.storage.api.ClusterAccess;
 
 /**
- * {@code orrery.add_nodes}, {@code orrery.remove_node} and {@code orrery.drain}, under the names
- * that {@link ClusterNames} explains. As PostgreSQL's functions for administrators, they do nothing
- * and give NULL for a NULL argument.
+ * {@code orrery.add_nodes}, {@code orrery.remove_node}, {@code orrery.drain} and {@code
+ * orrery.move_chunk}, under the names that {@link ClusterNames} explains. As PostgreSQL's functions
+ * for administrators, they do nothing and give NULL for a NULL argument.
  */
 final class ClusterFunctions {
 
   private static final int ADD_NODES_OID = 14_950;
   private static final int REMOVE_NODE_OID = 14_951;
   private static final int DRAIN_OID = 14_952;
+  private static final int MOVE_CHUNK_OID = 14_953;
 
   private ClusterFunctions() {}
 
@@ -61,6 +64,27 @@ final class ClusterFunctions {
             BuiltinTypes.TEXT,
             BuiltinTypes.BOOL,
             (cluster, _, argument, row) -> cluster.drain(argument.getString(row))));
+    to.add(moveChunk());
+  }
+
+  private static FunctionContribution moveChunk() {
+    var list = new FunctionList("pg_catalog", MOVE_CHUNK_OID);
+    list.strictly()
+        .scalar(
+            ClusterNames.PREFIX + "move_chunk",
+            List.of(
+                FunctionList.required("chunk", BuiltinTypes.REGCLASS),
+                FunctionList.required("nodes", BuiltinTypes.TEXT_ARRAY)),
+            BuiltinTypes.VOID,
+            Volatility.VOLATILE,
+            (context, a, _) -> {
+              if (a[0] == null || a[1] == null) {
+                return null;
+              }
+              new ChunkTransfer(context, "orrery.move_chunk()", a[0]).to(a[1]);
+              return 0L;
+            });
+    return list.functions().getFirst();
   }
 
   /** A change of the cluster; one without a result gives false, which is how void is stored. */

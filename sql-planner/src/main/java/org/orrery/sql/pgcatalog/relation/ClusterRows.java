@@ -1,21 +1,35 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ClusterNames;
+import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.VisibleChunks;
+import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.ColumnstoreStatistics;
+import org.orrery.sql.timeseries.hypertable.Hypertables;
+import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.ChunkPlacement;
 import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.NodeStatus;
 
 /**
- * {@code orrery.cluster} and {@code pg_stat_replication}: the nodes and how they keep up. Every
- * role sees which nodes there are; addresses and figures take {@code pg_read_all_stats}.
+ * {@code orrery.cluster}, {@code orrery.chunks} and {@code pg_stat_replication}: the nodes, what
+ * they keep and how they keep up. Every role sees which nodes there are; addresses and figures take
+ * {@code pg_read_all_stats}.
  */
 final class ClusterRows {
 
@@ -26,11 +40,13 @@ final class ClusterRows {
 
   static void addTo(Fillers to) {
     to.session("pg_catalog." + ClusterNames.PREFIX + "cluster", ClusterRows::cluster);
+    to.session("pg_catalog." + ClusterNames.PREFIX + "chunks", ClusterRows::chunks);
     to.session("pg_catalog.pg_stat_replication", ClusterRows::replication);
   }
 
   private static void cluster(EvaluationContext context, RowWriter rows) {
     boolean seesAll = seesAll(context);
+    Map<String, LongSummaryStatistics> kept = seesAll ? kept(context) : Map.of();
     for (NodeStatus node : context.session(ClusterAccess.class).nodes()) {
       rows.row()
           .set("node", node.name())
@@ -49,7 +65,45 @@ final class ClusterRows {
             .set("disk_free_bytes", known(node.freeBytes()))
             .set("disk_total_bytes", known(node.volumeBytes()))
             .set("version", known(node.version()));
+        LongSummaryStatistics sizes = kept.getOrDefault(node.name(), new LongSummaryStatistics());
+        rows.set("chunks", sizes.getCount()).set("bytes", sizes.getSum());
       }
+    }
+  }
+
+  /** The sizes of the chunks that each node keeps, of the hypertables of all databases. */
+  private static Map<String, LongSummaryStatistics> kept(EvaluationContext context) {
+    SessionAccess session = context.session(SessionAccess.class);
+    ChunkPlacement placement = context.session(ClusterAccess.class).placement();
+    var kept = new HashMap<String, LongSummaryStatistics>();
+    for (DatabaseEntry database : session.catalog().databases()) {
+      boolean isOwn = database.oid() == session.catalog().database().oid();
+      for (TableEntry table :
+          Hypertables.all(isOwn ? session.catalog() : session.catalogOf(database))) {
+        context.checkCancelled();
+        for (ChunkInfo chunk : session.tables().chunks(table.storageId(), session.snapshot())) {
+          long bytes = ColumnstoreStatistics.bytes(session, chunk);
+          for (String node : placement.keepers(chunk.chunkId())) {
+            kept.computeIfAbsent(node, _ -> new LongSummaryStatistics()).accept(bytes);
+          }
+        }
+      }
+    }
+    return kept;
+  }
+
+  private static void chunks(EvaluationContext context, RowWriter rows) {
+    ChunkPlacement placement = context.session(ClusterAccess.class).placement();
+    for (ChunkRelation chunk : VisibleChunks.all(context)) {
+      List<String> keepers = placement.keepers(chunk.info().chunkId());
+      rows.row()
+          .set("hypertable", chunk.table().oid())
+          .set("chunk", chunk.oid())
+          .set("nodes", keepers)
+          .set("reader", keepers.isEmpty() ? null : keepers.getFirst())
+          .set(
+              "bytes",
+              ColumnstoreStatistics.bytes(context.session(SessionAccess.class), chunk.info()));
     }
   }
 

@@ -63,7 +63,7 @@ final class DatabaseRows {
   private static void extensions(Catalog catalog, RowWriter rows) {
     var dumped = new ArrayList<Integer>();
     var conditions = new ArrayList<String>();
-    for (DumpedCatalog each : DumpedCatalog.written()) {
+    for (DumpedCatalog each : DumpedCatalog.written(catalog)) {
       Relation relation = each.find(catalog);
       if (relation != null) {
         dumped.add(relation.oid());

@@ -12,6 +12,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.PartitioningFunction;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.Dimension;
@@ -25,6 +26,7 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.pgcatalog.VisibleChunks;
 import org.orrery.sql.timeseries.hypertable.ColumnRanges;
+import org.orrery.sql.timeseries.hypertable.DataNodes;
 import org.orrery.storage.api.ChunkInfo;
 
 /** Hypertables, their time dimensions and their chunks. */
@@ -83,11 +85,12 @@ public final class HypertableViews {
     AggregateViews.addTo(to);
     JobViews.addTo(to);
     SizeViews.addTo(to);
+    DataNodeViews.addTo(to);
     ColumnRanges.addTo(to);
     to.catalog(CATALOG + "compression_algorithm", HypertableViews::algorithms);
   }
 
-  private static List<Entry> hypertables(Catalog catalog) {
+  static List<Entry> hypertables(Catalog catalog) {
     return catalog.relations().stream()
         .filter(TableEntry.class::isInstance)
         .map(TableEntry.class::cast)
@@ -105,7 +108,7 @@ public final class HypertableViews {
     return VisibleChunks.of(context, entry.table());
   }
 
-  private static RowWriter named(RowWriter rows, Entry entry) {
+  static RowWriter named(RowWriter rows, Entry entry) {
     return rows.row()
         .set("hypertable_schema", entry.schema())
         .set("hypertable_name", entry.table().name());
@@ -113,6 +116,7 @@ public final class HypertableViews {
 
   private static void hypertables(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
+    DataNodes nodes = DataNodes.of(context);
     for (Entry entry : hypertables(catalog)) {
       if (catalog.aggregateKeptIn(entry.table().oid()) != null) {
         continue;
@@ -129,6 +133,12 @@ public final class HypertableViews {
                   : null)
           .set("primary_dimension", entry.column().name())
           .set("primary_dimension_type", entry.column().type().oid());
+      DistributionEntry distribution = DistributionEntry.of(catalog, entry.table());
+      rows.set("is_distributed", nodes.isDistributed(distribution));
+      if (nodes.isDistributed(distribution)) {
+        rows.set("replication_factor", nodes.copies(distribution))
+            .set("data_nodes", nodes.attached(distribution));
+      }
     }
   }
 
@@ -144,7 +154,10 @@ public final class HypertableViews {
   }
 
   private static void chunks(EvaluationContext context, RowWriter rows) {
-    for (Entry entry : hypertables(SessionInfo.of(context).catalog())) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    DataNodes nodes = DataNodes.of(context);
+    for (Entry entry : hypertables(catalog)) {
+      boolean isDistributed = nodes.isDistributed(DistributionEntry.of(catalog, entry.table()));
       for (ChunkRelation relation : chunksOf(context, entry)) {
         ChunkInfo chunk = relation.info();
         ChunkSlices.Named time = ChunkSlices.of(relation).getFirst();
@@ -157,7 +170,8 @@ public final class HypertableViews {
             .set("range_start" + unit, internal(entry.time(), time.start()))
             .set("range_end" + unit, internal(entry.time(), time.end()))
             .set("is_compressed", ChunkStatus.isCompressed(context, chunk))
-            .set("chunk_creation_time", chunk.createdMicros());
+            .set("chunk_creation_time", chunk.createdMicros())
+            .set("data_nodes", isDistributed ? nodes.keepers(chunk) : null);
       }
     }
   }
@@ -211,6 +225,7 @@ public final class HypertableViews {
     for (Entry entry : hypertables(catalog)) {
       Hypertable hypertable = entry.hypertable();
       boolean isEncoded = hypertable.columnstore().isEnabled();
+      DistributionEntry distribution = DistributionEntry.of(catalog, entry.table());
       rows.row()
           .set("id", hypertable.id())
           .set("schema_name", entry.schema())
@@ -223,7 +238,8 @@ public final class HypertableViews {
           .set("chunk_target_size", 0)
           .set("compression_state", isEncoded ? 1 : 0)
           .set("compressed_hypertable_id", isEncoded ? hypertable.id() : null)
-          .set("status", 0);
+          .set("status", 0)
+          .set("replication_factor", distribution.isDeclared() ? distribution.factor() : null);
     }
   }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.CompressedChunkEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.SetFunction;
@@ -53,13 +54,13 @@ public final class ColumnstoreStatistics {
           withNode(OF_CHUNK),
           (context, a, _) -> {
             SessionAccess session = context.session(SessionAccess.class);
-            return chunks(session, Hypertables.find(session, a[0]), withNode(OF_CHUNK));
+            return chunks(context, Hypertables.find(session, a[0]), withNode(OF_CHUNK));
           });
       list.report(
           "hypertable_" + kind + "_stats",
           hypertable,
           withNode(OF_TABLE),
-          (context, a, _) -> total(context.session(SessionAccess.class), a[0]));
+          (context, a, _) -> total(context, a[0]));
     }
   }
 
@@ -78,64 +79,71 @@ public final class ColumnstoreStatistics {
   }
 
   /** What a chunk takes now. */
-  static long bytes(SessionAccess session, ChunkInfo chunk) {
+  public static long bytes(SessionAccess session, ChunkInfo chunk) {
     ChunkSize size = session.tables().size(chunk.chunkId());
     return size.hotBytes() + size.segmentBytes();
   }
 
-  private static List<ChunkRelation> listed(SessionAccess session, @Nullable TableEntry table) {
+  private static List<ChunkCopies> listed(EvaluationContext context, @Nullable TableEntry table) {
     return table == null || !Hypertables.of(table).columnstore().isEnabled()
         ? List.of()
-        : Hypertables.chunks(session, table);
+        : ChunkCopies.of(context, table);
   }
 
-  /** A row for each chunk of a hypertable, in columns that begin with {@link #OF_CHUNK}. */
+  /** A row for each copy of a hypertable's chunks, in columns that begin with {@link #OF_CHUNK}. */
   public static SetFunction.Rows chunks(
-      SessionAccess session, @Nullable TableEntry table, List<OutputColumn> columns) {
+      EvaluationContext context, @Nullable TableEntry table, List<OutputColumn> columns) {
+    SessionAccess session = context.session(SessionAccess.class);
     var rows = RowsOf.columns(columns);
-    for (ChunkRelation chunk : listed(session, table)) {
-      CompressedChunkEntry compressed = session.catalog().compressedChunk(chunk.oid());
-      if (compressed == null) {
-        rows.add(chunk.schemaName(), chunk.name(), "Uncompressed");
-      } else {
-        long before = compressed.plainBytes();
-        long after = bytes(session, chunk.info());
-        rows.add(
-            chunk.schemaName(),
-            chunk.name(),
-            "Compressed",
-            before,
-            0L,
-            0L,
-            before,
-            after,
-            0L,
-            0L,
-            after);
+    for (ChunkCopies copies : listed(context, table)) {
+      for (ChunkRelation chunk : copies.chunks()) {
+        boolean isCompressed = session.catalog().compressedChunk(chunk.oid()) != null;
+        List<Object> first =
+            List.of(chunk.schemaName(), chunk.name(), isCompressed ? "Compressed" : "Uncompressed");
+        rows.add(row(session, first, List.of(chunk), copies.node()));
       }
     }
     return rows.rows();
   }
 
-  private static SetFunction.Rows total(SessionAccess session, @Nullable Object oid) {
-    long count = 0;
+  private static SetFunction.Rows total(EvaluationContext context, @Nullable Object oid) {
+    SessionAccess session = context.session(SessionAccess.class);
+    var rows = RowsOf.columns(withNode(OF_TABLE));
+    for (ChunkCopies copies : listed(context, Hypertables.find(session, oid))) {
+      List<ChunkRelation> chunks = copies.chunks();
+      long count =
+          chunks.stream()
+              .filter(each -> session.catalog().compressedChunk(each.oid()) != null)
+              .count();
+      if (!chunks.isEmpty()) {
+        rows.add(row(session, List.of((long) chunks.size(), count), chunks, copies.node()));
+      }
+    }
+    return rows.rows();
+  }
+
+  /** Some values, the sizes of the converted chunks or else NULLs, and a node's name. */
+  private static @Nullable Object[] row(
+      SessionAccess session,
+      List<Object> first,
+      List<ChunkRelation> chunks,
+      @Nullable String node) {
+    boolean hasSizes = false;
     long before = 0;
     long after = 0;
-    List<ChunkRelation> chunks = listed(session, Hypertables.find(session, oid));
     for (ChunkRelation chunk : chunks) {
       CompressedChunkEntry compressed = session.catalog().compressedChunk(chunk.oid());
       if (compressed != null) {
-        count++;
+        hasSizes = true;
         before += compressed.plainBytes();
         after += bytes(session, chunk.info());
       }
     }
-    var rows = RowsOf.columns(withNode(OF_TABLE));
-    if (count > 0) {
-      rows.add((long) chunks.size(), count, before, 0L, 0L, before, after, 0L, 0L, after);
-    } else if (!chunks.isEmpty()) {
-      rows.add((long) chunks.size(), count);
+    var values = new ArrayList<@Nullable Object>(first);
+    for (long size : new long[] {before, 0, 0, before, after, 0, 0, after}) {
+      values.add(hasSizes ? size : null);
     }
-    return rows.rows();
+    values.add(node);
+    return values.toArray();
   }
 }

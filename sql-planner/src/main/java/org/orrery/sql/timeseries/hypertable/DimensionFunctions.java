@@ -249,7 +249,7 @@ final class DimensionFunctions {
         .orElseThrow(() -> noDimension(table));
   }
 
-  private static Hypertable with(Hypertable hypertable, Dimension changed) {
+  static Hypertable with(Hypertable hypertable, Dimension changed) {
     return hypertable.withFurther(
         hypertable.further().stream()
             .map(each -> each.id() == changed.id() ? changed : each)

@@ -2,8 +2,13 @@ package org.orrery.sql.timeseries.hypertable;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.catalog.DistributionEntry;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.session.SessionAccess;
 
 /**
  * A hypertable as a dump describes it, under the number that jobs and continuous aggregates know it
@@ -52,6 +57,27 @@ public record DumpedHypertable(
     var addition = new DimensionAddition(context);
     for (Dimension each : dimensions.subList(1, dimensions.size())) {
       DimensionAddition.Result _ = addition.add(table, each.request(), false);
+    }
+  }
+
+  /** Gives a loaded hypertable its entry, with a warning when this cluster cannot follow it. */
+  public static void distribute(EvaluationContext context, DistributionEntry entry) {
+    if (entry.isBlank()) {
+      return;
+    }
+    TableEntry table =
+        Hypertables.hypertable(
+            context.session(SessionAccess.class), Integer.toUnsignedLong(entry.oid()));
+    DataNodes nodes = DataNodes.of(context);
+    new Distribution(context, nodes, table).store(entry);
+    if (entry.factor() > nodes.copies(entry) || !nodes.names().containsAll(entry.nodes())) {
+      context.notice(
+          Notice.warning(
+                  SqlState.WARNING,
+                  "hypertable \"" + table.name() + "\" was distributed over other nodes")
+              .withDetail(
+                  "Its chunks have a replication factor of %d on: %s."
+                      .formatted(nodes.copies(entry), String.join(", ", nodes.attached(entry)))));
     }
   }
 }

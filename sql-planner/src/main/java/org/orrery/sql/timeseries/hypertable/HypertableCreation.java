@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Columnstore;
+import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
@@ -83,35 +84,19 @@ public final class HypertableCreation {
   }
 
   /** Makes the table a hypertable as {@code create_hypertable} does: with advice on its types. */
-  Result runAdvising() {
-    return run(0, true);
+  Result runAdvising(DistributionRequest distribution) {
+    return run(0, true, distribution);
   }
 
   /** Makes the table a hypertable under a number that none has; 0 for the next one. */
   public Result run(int given) {
-    return run(given, false);
+    return run(given, false, DistributionRequest.NONE);
   }
 
-  private Result run(int given, boolean advises) {
+  private Result run(int given, boolean advises, DistributionRequest distribution) {
     session.checkWritable("create_hypertable()");
     Relation relation = Hypertables.locked(session, request.relation(), LockMode.ACCESS_EXCLUSIVE);
-    if (!(relation instanceof TableEntry table)
-        || ForeignTableEntry.isOne(session.catalog(), table)
-        || session.catalog().materializedView(table.oid()) != null) {
-      throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "invalid relation type");
-    }
-    if (!session.catalog().all(RuleEntry.class, table.oid()).isEmpty()) {
-      throw OrreryException.notSupported("hypertables do not support rules")
-          .withDetail(
-              "Table \""
-                  + table.name()
-                  + "\" has attached rules, which do not work on hypertables.")
-          .withHint("Remove the rules before creating a hypertable.");
-    }
-    if (TemporaryObjects.isTemporary(session.catalog(), table.schemaOid())) {
-      throw OrreryException.notSupported("table \"%s\" cannot be temporary", table.name())
-          .withDetail("It is not supported to use temporary tables as hypertables.");
-    }
+    TableEntry table = convertible(relation);
     SchemaEntry schema = session.catalog().schema(table.schemaOid());
     String schemaName = schema == null ? "" : schema.name();
     if (table.hypertable() != null) {
@@ -133,6 +118,7 @@ public final class HypertableCreation {
               "You can migrate data by specifying 'migrate_data => true' when calling this"
                   + " function.");
     }
+    DistributionEntry entry = distribution.entry(context, table);
     Dimension time = time(table);
     DimensionRequest spaceRequest = request.space();
     List<Dimension> further =
@@ -150,8 +136,33 @@ public final class HypertableCreation {
       warnOfTypes(table);
     }
     new Extensions(session).ensureTimescaledb();
-    build(id, table, time, further, hasRows);
+    build(id, entry == null ? "_hyper_" : "_dist_hyper_", table, time, further, hasRows);
+    if (entry != null) {
+      new Distribution(context, DataNodes.of(context), table).store(entry);
+    }
     return new Result(id, schemaName, table.name(), true);
+  }
+
+  /** Refuses relations of a sort that cannot be a hypertable. */
+  private TableEntry convertible(Relation relation) {
+    if (!(relation instanceof TableEntry table)
+        || ForeignTableEntry.isOne(session.catalog(), table)
+        || session.catalog().materializedView(table.oid()) != null) {
+      throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "invalid relation type");
+    }
+    if (!session.catalog().all(RuleEntry.class, table.oid()).isEmpty()) {
+      throw OrreryException.notSupported("hypertables do not support rules")
+          .withDetail(
+              "Table \""
+                  + table.name()
+                  + "\" has attached rules, which do not work on hypertables.")
+          .withHint("Remove the rules before creating a hypertable.");
+    }
+    if (TemporaryObjects.isTemporary(session.catalog(), table.schemaOid())) {
+      throw OrreryException.notSupported("table \"%s\" cannot be temporary", table.name())
+          .withDetail("It is not supported to use temporary tables as hypertables.");
+    }
+    return table;
   }
 
   /** Refuses tables that take part in inheritance. */
@@ -231,7 +242,12 @@ public final class HypertableCreation {
   }
 
   private void build(
-      int id, TableEntry table, Dimension time, List<Dimension> further, boolean hasRows) {
+      int id,
+      String prefixStart,
+      TableEntry table,
+      Dimension time,
+      List<Dimension> further,
+      boolean hasRows) {
     SchemaEntry chunkSchema = chunkSchema();
     CatalogValue catalog = session.catalog();
     long oids = session.tables().catalog().allocateOids(2);
@@ -246,7 +262,7 @@ public final class HypertableCreation {
             time.column(),
             time.interval(),
             chunkSchema.name(),
-            prefix == null ? "_hyper_" + id : prefix,
+            prefix == null ? prefixStart + id : prefix,
             Columnstore.OFF,
             further,
             0,

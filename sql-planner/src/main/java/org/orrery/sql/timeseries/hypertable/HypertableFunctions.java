@@ -99,27 +99,39 @@ public final class HypertableFunctions {
 
   private static SetFunction.Rows createClassic(
       EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
+    var distribution =
+        new DistributionRequest((Long) a[14], a[15], a[16] == null ? null : isTrue(a[16]));
+    HypertableCreation.Result result = create(context, a, types, a[11], distribution);
+    return new RowsOf(List.of(INT4, NAME, NAME, BOOL))
+        .add(result.id(), result.schemaName(), result.tableName(), result.isCreated())
+        .rows();
+  }
+
+  /** Makes a hypertable by the eleven arguments that both classic functions begin with. */
+  static HypertableCreation.Result create(
+      EvaluationContext context,
+      @Nullable Object[] a,
+      SqlType[] types,
+      @Nullable Object timeFunction,
+      DistributionRequest distribution) {
     String space = text(a[2]);
     var request =
         new HypertableCreation.Request(
             a[0],
             DimensionRequest.byRange(
-                column(a[1]), a[6], types[6], PartitioningFunctions.name(context, a[11])),
+                column(a[1]), a[6], types[6], PartitioningFunctions.name(context, timeFunction)),
             space == null
                 ? null
                 : DimensionRequest.byHash(
                     space,
-                    a[3] instanceof Long count ? count : 0,
+                    a[3] instanceof Long count ? count : distribution.partitions(context),
                     PartitioningFunctions.name(context, a[9])),
             text(a[4]),
             text(a[5]),
             isTrue(a[7]),
             isTrue(a[8]),
             isTrue(a[10]));
-    HypertableCreation.Result result = new HypertableCreation(context, request).runAdvising();
-    return new RowsOf(List.of(INT4, NAME, NAME, BOOL))
-        .add(result.id(), result.schemaName(), result.tableName(), result.isCreated())
-        .rows();
+    return new HypertableCreation(context, request).runAdvising(distribution);
   }
 
   static String column(@Nullable Object name) {
@@ -166,7 +178,8 @@ public final class HypertableFunctions {
     var request =
         new HypertableCreation.Request(
             a[0], dimension.request(), null, null, null, isTrue(a[2]), isTrue(a[3]), isTrue(a[4]));
-    HypertableCreation.Result result = new HypertableCreation(context, request).runAdvising();
+    HypertableCreation.Result result =
+        new HypertableCreation(context, request).runAdvising(DistributionRequest.UNSAID);
     return new RowsOf(List.of(INT4, BOOL)).add(result.id(), result.isCreated()).rows();
   }
 }

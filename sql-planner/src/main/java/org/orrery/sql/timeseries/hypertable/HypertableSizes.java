@@ -11,6 +11,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
 import org.orrery.sql.catalog.TableEntry;
@@ -49,7 +50,12 @@ final class HypertableSizes {
           Volatility.VOLATILE,
           (context, a, _) -> {
             TableEntry table = hypertable(context, a[0]);
-            return table == null ? null : (Object) RelationSize.of(context, table).totalBytes();
+            return table == null
+                ? null
+                : (Object)
+                    (name.equals("hypertable_size")
+                        ? totalBytes(context, table)
+                        : RelationSize.of(context, table).totalBytes());
           });
     }
     list.table(
@@ -108,19 +114,44 @@ final class HypertableSizes {
         hasNode ? List.of(INT8, INT8, INT8, INT8, NAME) : List.of(INT8, INT8, INT8, INT8);
     var rows = new RowsOf(types);
     TableEntry table = hypertable(context, oid);
-    if (table != null) {
+    if (table != null && hasNode && isDeclared(context, table)) {
+      for (ChunkCopies copies : ChunkCopies.of(context, table)) {
+        RelationSize size =
+            RelationSize.of(
+                context, table, copies.chunks().stream().map(ChunkRelation::info).toList());
+        rows.add(size.tableBytes(), size.indexBytes(), 0L, size.totalBytes(), copies.node());
+      }
+    } else if (table != null) {
       RelationSize size = RelationSize.of(context, table);
       rows.add(size.tableBytes(), size.indexBytes(), 0L, size.totalBytes());
     }
     return rows.rows();
   }
 
+  private static boolean isDeclared(EvaluationContext context, TableEntry table) {
+    return DistributionEntry.of(context.session(SessionAccess.class).catalog(), table).isDeclared();
+  }
+
+  /** The sum over the rows of {@code hypertable_detailed_size}. */
+  private static long totalBytes(EvaluationContext context, TableEntry table) {
+    if (!isDeclared(context, table)) {
+      return RelationSize.of(context, table).totalBytes();
+    }
+    return ChunkCopies.of(context, table).stream()
+        .flatMap(copies -> copies.chunks().stream())
+        .mapToLong(chunk -> RelationSize.of(context, table, chunk.info()).totalBytes())
+        .sum();
+  }
+
   private static SetFunction.Rows chunks(
       EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     var rows = new RowsOf(List.of(NAME, NAME, INT8, INT8, INT8, INT8, NAME));
     TableEntry table = hypertable(context, a[0]);
-    if (table != null) {
-      for (ChunkRelation chunk : Hypertables.chunks(context.session(SessionAccess.class), table)) {
+    if (table == null) {
+      return rows.rows();
+    }
+    for (ChunkCopies copies : ChunkCopies.of(context, table)) {
+      for (ChunkRelation chunk : copies.chunks()) {
         RelationSize size = RelationSize.of(context, table, chunk.info());
         rows.add(
             chunk.schemaName(),
@@ -128,7 +159,8 @@ final class HypertableSizes {
             size.tableBytes(),
             size.indexBytes(),
             0L,
-            size.totalBytes());
+            size.totalBytes(),
+            copies.node());
       }
     }
     return rows.rows();

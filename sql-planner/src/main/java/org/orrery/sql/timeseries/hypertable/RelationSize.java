@@ -39,11 +39,17 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
   /** The size of all chunks of a table. */
   public static RelationSize of(EvaluationContext context, TableEntry table) {
     SessionAccess session = context.session(SessionAccess.class);
+    return of(context, table, session.tables().chunks(table.storageId(), session.snapshot()));
+  }
+
+  /** The size of some chunks of a table. */
+  static RelationSize of(EvaluationContext context, TableEntry table, List<ChunkInfo> chunks) {
+    SessionAccess session = context.session(SessionAccess.class);
     List<List<Integer>> indexes = session.catalog().storageSchema(table).indexes();
     long rows = 0;
     long tableBytes = 0;
     long indexBytes = 0;
-    for (ChunkInfo chunk : session.tables().chunks(table.storageId(), session.snapshot())) {
+    for (ChunkInfo chunk : chunks) {
       context.checkCancelled();
       RelationSize size = of(session.tables(), indexes, chunk);
       rows += size.rowCount;

@@ -9,6 +9,7 @@ import org.orrery.sql.timeseries.bucket.TimeBucketKernels;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
 import org.orrery.sql.timeseries.hypertable.ChunkFreezing;
 import org.orrery.sql.timeseries.hypertable.ColumnstoreFunctions;
+import org.orrery.sql.timeseries.hypertable.MultiNodeFunctions;
 import org.orrery.sql.timeseries.toolkit.ToolkitFunctions;
 
 /** All functions of this package, and those of the extension that need no hypertable. */
@@ -28,6 +29,7 @@ public final class InternalFunctions {
     MultiNodeFunctions.declare(visible);
     var experimental = new FunctionList("timescaledb_experimental", EXPERIMENTAL_OID_FIRST);
     TimeBucketKernels.declareExperimental(experimental);
+    MultiNodeFunctions.declareExperimental(experimental);
     var internal = new FunctionList("_timescaledb_functions", OID_FIRST);
     InternalTimes.declare(internal.strictly());
     ChunkReports.declare(internal);

@@ -88,9 +88,7 @@ final class RelationSizes {
             ColumnstoreStatistics.OF_CHUNK,
             (context, a, _) ->
                 ColumnstoreStatistics.chunks(
-                    context.session(SessionAccess.class),
-                    named(context, a),
-                    ColumnstoreStatistics.OF_CHUNK));
+                    context, named(context, a), ColumnstoreStatistics.OF_CHUNK));
     list.report(
         "estimate_uncompressed_size", List.of(required("", REGCLASS)), PLAIN, RelationSizes::plain);
   }
