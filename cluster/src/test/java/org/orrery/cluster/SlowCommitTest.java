@@ -97,6 +97,18 @@ class SlowCommitTest {
         });
   }
 
+  @Test
+  void anUpsertThatMeetsAnOlderRowDoesNotWaitForIt() {
+    during(
+        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+        (_, other) -> {
+          var conflicts = other.insert(KEYED, batch(row(1, "t", 5)), KEYED.uniqueKeys(), null);
+
+          assertThat(conflicts.count()).isEqualTo(1);
+          assertThat(isSyncing).isTrue();
+        });
+  }
+
   /** Runs {@code other} in the middle of the sync of what {@code slow} has written. */
   private void during(Other slow, Other other) {
     var scheduler = new SimScheduler(new SimRng(1), clock);

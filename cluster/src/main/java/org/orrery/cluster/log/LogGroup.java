@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
+import org.orrery.base.actor.Locks;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -43,8 +44,11 @@ final class LogGroup {
   /** Held while an entry is applied. */
   private final ReentrantLock applying = new ReentrantLock();
 
-  /** Index of the last entry applied; guarded by {@link #applying}. */
-  private long appliedIndex;
+  /** Index of the last entry applied; written under {@link #applying}. */
+  private volatile long appliedIndex;
+
+  /** Index of the last entry that takes long to apply; written by the writer. */
+  private volatile long lastLongIndex;
 
   /** Index of the last record written; the writer's. */
   private long lastIndex;
@@ -92,6 +96,9 @@ final class LogGroup {
     if (!proposal.isAsync()) {
       lastSyncLsn = endLsn;
     }
+    if (!proposal.isShort()) {
+      lastLongIndex = lastIndex;
+    }
     proposal.place(lastIndex, lastSyncLsn, endLsn);
     written.add(proposal);
   }
@@ -101,28 +108,15 @@ final class LogGroup {
     handedOver.add(proposal);
   }
 
-  /** Applies a written entry if nothing is in the way; else has the group's own thread do it. */
+  /**
+   * Applies a written step and the entries before it, unless one of them is long or waits for the
+   * disk; then the group's own thread does.
+   */
   void applyNow(Proposal proposal) {
-    boolean isCallers =
-        proposal.equals(written.peek())
-            && proposal.durableLsn() <= sync.syncedLsn()
-            && applying.tryLock();
-    if (!isCallers) {
+    if (lastLongIndex <= appliedIndex && proposal.durableLsn() <= sync.syncedLsn()) {
+      applyThrough(proposal);
+    } else {
       handOver(proposal);
-      return;
-    }
-    try {
-      // Others may have applied it meanwhile.
-      isCallers = proposal.equals(written.peek());
-      if (isCallers) {
-        written.remove();
-        apply(proposal);
-      }
-    } finally {
-      applying.unlock();
-    }
-    if (isCallers) {
-      complete(proposal);
     }
   }
 
@@ -151,7 +145,7 @@ final class LogGroup {
     }
     while (!last.future().isDone()) {
       Proposal next;
-      applying.lock();
+      Locks.lockSoon(applying);
       try {
         next = written.peek();
         if (next == null || next.index() > last.index()) {
@@ -172,9 +166,9 @@ final class LogGroup {
    *
    * @throws OrreryException {@code 58030} when the log fails first
    */
-  void awaitDurable(long lsn) {
+  void awaitDurable(long lsn, Runnable then) {
     try {
-      sync.await(lsn);
+      sync.await(lsn, then);
     } catch (IOException e) {
       throw giveUp(e);
     }
@@ -192,8 +186,9 @@ final class LogGroup {
     if (broken == null) {
       try {
         sync.requireIntact();
-        Invariant.check(proposal.index() == ++appliedIndex, "log entries out of order");
+        Invariant.check(proposal.index() == appliedIndex + 1, "log entries out of order");
         machine.apply(proposal.index(), proposal.entry().duplicate());
+        appliedIndex = proposal.index();
       } catch (IOException e) {
         giveUp(e);
       } catch (RuntimeException | Error e) {

@@ -87,10 +87,14 @@ final class LogRecord {
     target.position(end);
   }
 
+  /** Leaves the buffer's position and limit as they were. */
   private int checksum(ByteBuffer buffer, int start, int end) {
+    int position = buffer.position();
+    int limit = buffer.limit();
     crc.reset();
-    crc.update(buffer.slice(start, CRC_OFFSET));
-    crc.update(buffer.slice(start + LSN_OFFSET, end - start - LSN_OFFSET));
+    crc.update(buffer.limit(start + CRC_OFFSET).position(start));
+    crc.update(buffer.limit(end).position(start + LSN_OFFSET));
+    buffer.limit(limit).position(position);
     return (int) crc.getValue();
   }
 

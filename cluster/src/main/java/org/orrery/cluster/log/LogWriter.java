@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
+import org.orrery.base.actor.Locks;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.StoredFile;
@@ -26,6 +27,10 @@ final class LogWriter implements Runnable {
   /** A batch is written in pieces of at most this, but for longer entries. */
   private static final int BUFFER_BYTES = 1 << 20;
 
+  /** The unit in which the operating system caches a file. */
+  private static final int PAGE_BYTES = 4 << 10;
+
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
   private static final ByteBuffer NO_PAYLOAD = ByteBuffer.allocate(0);
 
   private final LogIntake intake;
@@ -60,7 +65,7 @@ final class LogWriter implements Runnable {
     this.file = end.opened().file();
     this.handle = end.opened().handle();
     this.offset = end.offset();
-    this.sync = new LogSync(handle, file.lsnAt(offset));
+    this.sync = new LogSync(handle, file.lsnAt(offset), this::flushForSync);
     int bytes = Math.min(BUFFER_BYTES, file.fileBytes());
     this.buffer = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
@@ -97,10 +102,11 @@ final class LogWriter implements Runnable {
    * Writes an entry on the caller's thread, which is to apply it or to have it applied; false,
    * having done nothing, when others wait or a new file is needed. Any thread with room on its
    * stack. Steps stay in the buffer until something follows that has to be in the file: what they
-   * belong to is not decided before.
+   * belong to is not decided before. A commit stays there until its sync, which writes the entries
+   * of all waiting commits at once.
    */
   boolean writeNow(Proposal proposal) {
-    writing.lock();
+    Locks.lockSoon(writing);
     try {
       int bytes = LogRecord.bytesOf(proposal.entry().remaining());
       int end = offset + buffer.position() + bytes;
@@ -110,7 +116,7 @@ final class LogWriter implements Runnable {
       }
       try {
         write(proposal);
-        if (!proposal.isStep()) {
+        if (!proposal.isStep() && !proposal.isCommit()) {
           flush();
         }
       } catch (IOException e) {
@@ -125,18 +131,23 @@ final class LogWriter implements Runnable {
 
   /** Makes all durable that has its place in the log. Any thread. */
   void syncAll() throws IOException {
-    long end;
-    writing.lock();
+    flushForSync();
+    sync.await(sync.writtenLsn());
+  }
+
+  private void flushForSync() throws IOException {
+    Locks.lockSoon(writing);
     try {
-      flush();
-      end = sync.writtenLsn();
-    } catch (IOException e) {
-      failed = fail(e);
-      throw e;
+      sync.requireIntact();
+      try {
+        flush();
+      } catch (IOException e) {
+        failed = fail(e);
+        throw e;
+      }
     } finally {
       writing.unlock();
     }
-    sync.await(end);
   }
 
   /** What to throw where the log cannot be written or synced. */
@@ -217,7 +228,7 @@ final class LogWriter implements Runnable {
   /** Goes on in another file, with a record so long; all of this one is durable first. */
   private void goOn(int recordBytes) throws IOException {
     flush();
-    sync.await(sync.writtenLsn());
+    sync.syncWritten();
     Opened next = pool.next(sync.syncedLsn(), recordBytes);
     sync.goOn(next.handle());
     handle.close();
@@ -235,11 +246,23 @@ final class LogWriter implements Runnable {
 
   /** Writes what was put into a buffer. */
   private void write(ByteBuffer records) throws IOException {
-    records.flip();
-    int bytes = records.remaining();
-    handle.write(offset, records);
+    int bytes = records.position();
+    fillPage(records);
+    handle.write(offset, records.flip());
     offset += bytes;
     sync.wrote(file.lsnAt(offset));
+  }
+
+  /**
+   * Adds zeros up to the end of a page that the records are the first to enter. A write of a part
+   * of a page that is not in the cache would wait for the disk to read the rest.
+   */
+  private void fillPage(ByteBuffer records) {
+    int end = offset + records.position();
+    int zeros = Math.min(-end & (PAGE_BYTES - 1), file.fileBytes() - end);
+    if (offset <= (end & -PAGE_BYTES) && zeros <= records.remaining()) {
+      records.put(ZEROS, 0, zeros);
+    }
   }
 
   private void refuse(List<Proposal> proposals, OrreryException error) {
@@ -254,7 +277,7 @@ final class LogWriter implements Runnable {
       if (isIntact) {
         encode(buffer, 0, LogRecord.CLOSE, 0, NO_PAYLOAD);
         flush();
-        sync.await(sync.writtenLsn());
+        sync.syncWritten();
       }
       handle.close();
     } catch (IOException e) {

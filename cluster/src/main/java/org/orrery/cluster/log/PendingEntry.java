@@ -17,5 +17,14 @@ public interface PendingEntry {
    * @throws org.orrery.base.error.OrreryException what the future of {@link ReplicatedLog#append}
    *     fails with
    */
-  void await();
+  default void await() {
+    await(() -> {});
+  }
+
+  /**
+   * The same, and has {@code then} run before it returns, unless it throws.
+   *
+   * @param then short, and throws nothing; it may run on the thread of another proposer
+   */
+  void await(Runnable then);
 }

@@ -58,7 +58,17 @@ final class Proposal implements PendingEntry {
 
   /** Whether the thread that proposes it may write and apply it. */
   boolean isStep() {
-    return durability == Durability.STEP && entry.remaining() <= STEP_BYTES_MAX;
+    return durability == Durability.STEP && isShort();
+  }
+
+  /** Whether its proposer syncs it after it is applied. */
+  boolean isCommit() {
+    return durability == Durability.COMMIT && !isLeft;
+  }
+
+  /** Whether applying it takes so little time that the proposer of a later step may do it. */
+  boolean isShort() {
+    return entry.remaining() <= STEP_BYTES_MAX;
   }
 
   long index() {
@@ -99,11 +109,13 @@ final class Proposal implements PendingEntry {
   }
 
   @Override
-  public void await() {
+  public void await(Runnable then) {
     help();
     Proposals.await(future);
     if (durability == Durability.COMMIT) {
-      group.awaitDurable(endLsn);
+      group.awaitDurable(endLsn, then);
+    } else {
+      then.run();
     }
   }
 }

@@ -24,6 +24,9 @@ final class ChunkOwner implements AutoCloseable {
   private final RowGuard rows;
   private @Nullable KeyGuard keys;
 
+  /** Whether {@link ShardLocks} lists this owner. */
+  boolean isLocking;
+
   /**
    * An owner that knows nothing yet but the chunk.
    *

@@ -37,8 +37,12 @@ final class KeyGuard implements AutoCloseable {
   /** Instead of a row's name. */
   static final long NO_CONFLICT = -1;
 
-  /** Key hashes of a proposal that may not be applied yet, one set per key. */
-  private record InFlight(CompletableFuture<?> applied, List<LongSet> hashes) {}
+  /**
+   * A proposal that may not be applied yet.
+   *
+   * @param hashes of its keys, one set per key; null when it may have any
+   */
+  private record InFlight(CompletableFuture<?> applied, @Nullable List<LongSet> hashes) {}
 
   private final Chunk chunk;
   private final TableSchema schema;
@@ -53,10 +57,8 @@ final class KeyGuard implements AutoCloseable {
   /** No row proposed so far is later than this. */
   private long highWater;
 
-  private List<LongSet> hashes = List.of();
-
-  /** Whether others may have the keys of the rows that are being checked. */
-  private boolean mayBeTaken = true;
+  /** Of the write that was checked last; see {@link InFlight}. */
+  private @Nullable List<LongSet> hashes;
 
   /**
    * A guard of the keys of {@code schema}.
@@ -119,11 +121,10 @@ final class KeyGuard implements AutoCloseable {
    * @throws OrreryException {@code 23505}, {@code 40001}
    */
   void check(byte[] rows, long transactionId, boolean areSuccessors) {
-    mayBeTaken = !areSuccessors;
-    try {
-      check(rows, transactionId, Set.of());
-    } finally {
-      mayBeTaken = true;
+    if (areSuccessors) {
+      hashes = null;
+    } else {
+      long[] _ = check(rows, transactionId, Set.of());
     }
   }
 
@@ -137,13 +138,12 @@ final class KeyGuard implements AutoCloseable {
    * @throws OrreryException {@code 23505} for the other keys, {@code 40001}
    */
   long[] check(byte[] rows, long transactionId, Set<Integer> arbiters) {
-    while (!inFlight.isEmpty() && inFlight.getFirst().applied.isDone()) {
-      inFlight.removeFirst();
-    }
-    hashes = new ArrayList<>();
+    forgetApplied();
+    List<LongSet> own = new ArrayList<>(probes.size());
     for (int i = 0; i < probes.size(); i++) {
-      hashes.add(new LongSet());
+      own.add(new LongSet());
     }
+    hashes = own;
     long latest = highWater;
     boolean hasTwins = false;
     long[] conflicts = {};
@@ -152,11 +152,11 @@ final class KeyGuard implements AutoCloseable {
       long[] found = new long[arbiters.isEmpty() ? 0 : batch.rowCount()];
       Arrays.fill(found, NO_CONFLICT);
       for (int key : arbiters) {
-        hasTwins |= check(batch, key, transactionId, found);
+        hasTwins |= check(batch, key, own.get(key), transactionId, found);
         selectFree(batch, found);
       }
       for (int key = 0; key < probes.size(); key++) {
-        hasTwins |= !arbiters.contains(key) && check(batch, key, transactionId, null);
+        hasTwins |= !arbiters.contains(key) && check(batch, key, own.get(key), transactionId, null);
       }
       conflicts = concat(conflicts, found);
       if (timeColumn >= 0) {
@@ -242,16 +242,27 @@ final class KeyGuard implements AutoCloseable {
 
   /** The write that was checked last is on its way. */
   void proposed(CompletableFuture<?> applied) {
-    inFlight.addLast(new InFlight(applied, hashes));
+    forgetApplied();
+    if (!applied.isDone()) {
+      inFlight.addLast(new InFlight(applied, hashes));
+    }
+  }
+
+  private void forgetApplied() {
+    while (!inFlight.isEmpty() && inFlight.getFirst().applied.isDone()) {
+      inFlight.removeFirst();
+    }
   }
 
   /**
    * Whether two rows of the write may have the same key.
    *
+   * @param own takes the hashes of the keys
    * @param conflicts takes the names of rows that have a row's key; null to refuse such rows
    */
-  private boolean check(Batch batch, int key, long transactionId, long @Nullable [] conflicts) {
-    Suspects suspects = suspects(batch, key);
+  private boolean check(
+      Batch batch, int key, LongSet own, long transactionId, long @Nullable [] conflicts) {
+    Suspects suspects = suspects(batch, key, own);
     if (suspects.areInFlight) {
       inFlight.forEach(each -> each.applied.exceptionally(_ -> null).join());
       inFlight.clear();
@@ -280,9 +291,9 @@ final class KeyGuard implements AutoCloseable {
     }
   }
 
-  private Suspects suspects(Batch batch, int key) {
+  private Suspects suspects(Batch batch, int key, LongSet own) {
     KeyEncoder encoder = encoders.get(key);
-    LongSet own = hashes.get(key);
+
     long[] times = hasTime[key] ? ((LongVector) batch.column(timeColumn)).values() : null;
     var suspects = new Suspects(batch.rowCount());
     for (int i = 0; i < batch.size(); i++) {
@@ -290,7 +301,7 @@ final class KeyGuard implements AutoCloseable {
       if (encoder.encode(batch, row)) {
         long hash = encoder.hash64();
         suspects.hasTwins |= !own.add(hash);
-        if (mayBeTaken && (times == null || times[row] <= highWater)) {
+        if (times == null || times[row] <= highWater) {
           suspects.rows[suspects.count++] = row;
           suspects.areInFlight = suspects.areInFlight || isInFlight(key, hash);
         }
@@ -301,7 +312,7 @@ final class KeyGuard implements AutoCloseable {
 
   private boolean isInFlight(int key, long hash) {
     for (InFlight each : inFlight) {
-      if (each.hashes.get(key).contains(hash)) {
+      if (each.hashes == null || each.hashes.get(key).contains(hash)) {
         return true;
       }
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** A set of longs, for key hashes. Grows only. One thread. */
 final class LongSet {
 
-  private long[] slots = new long[64];
+  private long[] slots = new long[4];
   private int size;
   private boolean hasZero;
 
@@ -33,7 +33,7 @@ final class LongSet {
 
   private void grow() {
     long[] old = slots;
-    slots = new long[old.length * 2];
+    slots = new long[old.length * (old.length < 1024 ? 8 : 2)];
     int mask = slots.length - 1;
     for (long value : old) {
       if (value != 0) {

@@ -20,8 +20,13 @@ public final class OwnerErrors {
 
   /** Another transaction has committed a change of what this one wants to change. */
   public static OrreryException changed() {
+    return changed(Long.MAX_VALUE);
+  }
+
+  /** The same, by a commit that is not later than a timestamp. */
+  static OrreryException changed(long timestamp) {
     return OrreryException.expected(
-        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange());
+        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange(timestamp));
   }
 
   /** Another open transaction holds a row. */

@@ -21,7 +21,7 @@ public final class ProposedCommit {
   /** Makes the rows durable, applies them and ends the commit, unless the log fails. */
   public TimestampOracle.Commit finish() {
     try {
-      entry.await();
+      entry.await(() -> oracle.endCommit(commit));
     } catch (OrreryException e) {
       if (e.state() == SqlState.DISK_FULL) {
         // Nothing was logged. After other errors nobody knows: the node has failed.
@@ -29,7 +29,6 @@ public final class ProposedCommit {
       }
       throw OwnerErrors.ofDecision(e);
     }
-    oracle.endCommit(commit);
     return commit;
   }
 }

@@ -223,6 +223,9 @@ final class RowGuard {
     while (!inFlight.isEmpty() && inFlight.getFirst().applied.isDone()) {
       inFlight.removeFirst();
     }
+    if (inFlight.isEmpty()) {
+      return Map.of();
+    }
     Map<Long, Long> proposed = new HashMap<>();
     for (InFlight each : inFlight) {
       for (long rowId : each.rowIds) {
@@ -250,7 +253,8 @@ final class RowGuard {
           throw held(holder, name);
         }
       }
-      case DeleteConflict.Deleted _, DeleteConflict.Moved _ -> throw OwnerErrors.changed();
+      case DeleteConflict.Deleted(long csn) -> throw OwnerErrors.changed(csn);
+      case DeleteConflict.Moved _ -> throw OwnerErrors.changed();
     }
     long holder = locks.holder(name, snapshot.transactionId(), wanted);
     if (holder != 0) {
@@ -293,26 +297,31 @@ final class RowGuard {
     held.keys().forEach(key -> keyLocks.take(key.indexOid(), key.hash(), transactionId, 0));
   }
 
+  /** Whether there is anything for {@link #release}. */
+  boolean hasLocks() {
+    return !locks.isEmpty() || !keyLocks.isEmpty() || !replaceOnly.isEmpty();
+  }
+
   /** Whether nobody holds anything in the chunk. */
   boolean isIdle() {
-    return locks.isEmpty()
-        && keyLocks.isEmpty()
-        && replaceOnly.isEmpty()
-        && inFlight.stream().allMatch(each -> each.applied.isDone());
+    return !hasLocks() && inFlight.stream().allMatch(each -> each.applied.isDone());
   }
 
   /** The deletion is on its way. */
   void proposedDelete(CompletableFuture<?> applied, long transactionId, long[] rowIds) {
-    inFlight.addLast(new InFlight(applied, transactionId, rowIds));
+    if (!applied.isDone()) {
+      inFlight.addLast(new InFlight(applied, transactionId, rowIds));
+    }
   }
 
   /** Releases locks of a transaction that were taken from a sub-transaction on. */
   void release(long transactionId, int firstSub) {
-    if (locks.isEmpty() && keyLocks.isEmpty() && replaceOnly.isEmpty()) {
-      return;
+    if (!locks.isEmpty()) {
+      locks.release(transactionId, firstSub);
     }
-    locks.release(transactionId, firstSub);
-    keyLocks.release(transactionId, firstSub);
+    if (!keyLocks.isEmpty()) {
+      keyLocks.release(transactionId, firstSub);
+    }
     if (firstSub == 0) {
       replaceOnly.remove(transactionId);
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ public final class ShardOwners implements AutoCloseable {
 
   private static final long SUBMIT_NANOS_MAX = 10_000_000_000L;
 
+  /** The writer of more bytes has further rows to prepare while the owner is busy. */
+  private static final int AWAITED_BYTES_MAX = 4 << 10;
+
   /** Rows named in one entry. */
   private static final int DELETES_MAX = 32_768;
 
@@ -71,6 +75,8 @@ public final class ShardOwners implements AutoCloseable {
 
   /** Reads rows on their way to the log; used on the mailbox's thread. */
   private final BatchEntryCodec.Reader reader = new BatchEntryCodec.Reader();
+
+  private final ShardLocks locks = new ShardLocks();
 
   /** So many owners are to be looked through for idle ones. */
   private int ownersMax = IDLE_MAX;
@@ -105,23 +111,47 @@ public final class ShardOwners implements AutoCloseable {
 
   /** Runs a message on the mailbox; what it returns ends the answer. */
   private <T> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> message) {
+    return ask(true, message);
+  }
+
+  /**
+   * The same.
+   *
+   * @param isAwaited whether the caller has nothing else to do until it has the answer
+   */
+  private <T> CompletableFuture<T> ask(boolean isAwaited, Supplier<CompletableFuture<T>> message) {
+    if (!mailbox.enter(isAwaited)) {
+      return queue(message);
+    }
+    try {
+      return answer(message);
+    } finally {
+      mailbox.leave();
+    }
+  }
+
+  private <T> CompletableFuture<T> queue(Supplier<CompletableFuture<T>> message) {
     var answer = new CompletableFuture<T>();
-    mailbox.submit(
+    mailbox.queue(
         () -> {
-          try {
-            // Transactions that a failed log could not undo hold what they held: do not wait.
-            log.requireIntact();
-            dismissIdle();
-            CompletableFuture<T> _ =
-                message.get().whenComplete((value, error) -> complete(answer, value, error));
-          } catch (OrreryException e) {
-            answer.completeExceptionally(e);
-          } catch (RuntimeException | Error e) {
-            answer.completeExceptionally(Invariant.broken("an owner failed").causedBy(e));
-          }
+          var _ = answer(message).whenComplete((value, error) -> complete(answer, value, error));
         },
         clock.nanos() + SUBMIT_NANOS_MAX);
     return answer;
+  }
+
+  private <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> message) {
+    try {
+      // Transactions that a failed log could not undo hold what they held: do not wait.
+      log.requireIntact();
+      locks.releaseNoted();
+      dismissIdle();
+      return message.get();
+    } catch (OrreryException e) {
+      return CompletableFuture.failedFuture(e);
+    } catch (RuntimeException | Error e) {
+      return CompletableFuture.failedFuture(Invariant.broken("an owner failed").causedBy(e));
+    }
   }
 
   private static <T> void complete(
@@ -161,6 +191,7 @@ public final class ShardOwners implements AutoCloseable {
   /** Stages rows of chunks of this shard in one entry. */
   public CompletableFuture<Long> stage(long transactionId, int sub, List<OwnerWrite> writes) {
     return ask(
+        sizeOf(writes) <= AWAITED_BYTES_MAX,
         () -> {
           prepare(writes);
           for (OwnerWrite write : writes) {
@@ -193,7 +224,7 @@ public final class ShardOwners implements AutoCloseable {
           ChunkOwner owner = activate(write.place(), write.schema());
           long[] conflicts = owner.checkRows(write.rows(), transactionId, arbiters);
           if (lock != null) {
-            owner.rows().lockFound(conflicts, transactionId, sub, lock);
+            locks.in(owner).lockFound(conflicts, transactionId, sub, lock);
           }
           byte[] rows = freeRows(write, conflicts);
           CompletableFuture<Long> applied = CompletableFuture.completedFuture(0L);
@@ -271,8 +302,8 @@ public final class ShardOwners implements AutoCloseable {
           long chunkId = place.info().chunkId();
           ChunkOwner owner = activate(place, schema);
           long[] names =
-              owner
-                  .rows()
+              locks
+                  .in(owner)
                   .checkDelete(
                       new Snapshot(snapshot.readTimestamp(), transactionId),
                       sub,
@@ -287,7 +318,9 @@ public final class ShardOwners implements AutoCloseable {
             owner
                 .rows()
                 .proposedDelete(applied, transactionId, Arrays.copyOfRange(names, from, to));
-            answer = answer.thenCombine(applied, (count, _) -> count);
+            if (applied.state() != Future.State.SUCCESS) {
+              answer = answer.thenCombine(applied, (count, _) -> count);
+            }
           }
           return answer;
         });
@@ -297,7 +330,7 @@ public final class ShardOwners implements AutoCloseable {
   public CompletableFuture<boolean[]> lock(
       TableSchema schema, ChunkPlace place, RowLockRequest request) {
     return ask(
-        () -> CompletableFuture.completedFuture(activate(place, schema).rows().lock(request)));
+        () -> CompletableFuture.completedFuture(locks.in(activate(place, schema)).lock(request)));
   }
 
   /** Locks keys of a chunk FOR KEY SHARE; see {@link ChunkOwner#lockKeys}. */
@@ -309,18 +342,24 @@ public final class ShardOwners implements AutoCloseable {
       long transactionId,
       int sub) {
     return ask(
-        () ->
-            CompletableFuture.completedFuture(
-                activate(place, schema).lockKeys(key.indexOid(), keys, transactionId, sub)));
+        () -> {
+          ChunkOwner owner = activate(place, schema);
+          var _ = locks.in(owner);
+          return CompletableFuture.completedFuture(
+              owner.lockKeys(key.indexOid(), keys, transactionId, sub));
+        });
   }
 
-  /** Releases the row locks that a transaction took from a sub-transaction on. */
-  public CompletableFuture<Integer> unlock(long transactionId, int firstSub) {
-    return ask(
-        () -> {
-          owners.values().forEach(each -> each.rows().release(transactionId, firstSub));
-          return CompletableFuture.completedFuture(0);
-        });
+  /**
+   * Releases the row locks that a transaction took from a sub-transaction on. No message that is
+   * sent later meets them.
+   *
+   * @param areMany whether they take so much memory that they should not wait for such a message
+   */
+  public void unlock(long transactionId, int firstSub, boolean areMany) {
+    if (locks.noteRelease(transactionId, firstSub) || areMany) {
+      CompletableFuture<Integer> _ = ask(false, () -> CompletableFuture.completedFuture(0));
+    }
   }
 
   /** What a transaction holds of the shard's chunks beside the rows that it writes. */
@@ -345,10 +384,10 @@ public final class ShardOwners implements AutoCloseable {
           for (HeldRows rows : held) {
             Chunk chunk = shard.chunk(rows.chunkId());
             if (chunk != null) {
-              owners
-                  .computeIfAbsent(rows.chunkId(), _ -> new ChunkOwner(chunk, formatter, reader))
-                  .rows()
-                  .hold(transactionId, rows);
+              ChunkOwner owner =
+                  owners.computeIfAbsent(
+                      rows.chunkId(), _ -> new ChunkOwner(chunk, formatter, reader));
+              locks.in(owner).hold(transactionId, rows);
             }
           }
           return CompletableFuture.completedFuture(held.size());
@@ -358,6 +397,7 @@ public final class ShardOwners implements AutoCloseable {
   /** Removes chunks that the meta group has dropped. */
   public CompletableFuture<Long> drop(List<Long> chunkIds) {
     return ask(
+        false,
         () -> {
           CompletableFuture<Long> dropped = CompletableFuture.completedFuture(0L);
           for (int from = 0; from < chunkIds.size(); from += DROPS_MAX) {
@@ -400,6 +440,7 @@ public final class ShardOwners implements AutoCloseable {
   /** Makes chunks that have only a place, and gives the others at least this schema. */
   public CompletableFuture<Integer> prepare(TableSchema schema, List<ChunkPlace> places) {
     return ask(
+        false,
         () -> {
           var preparation = new Preparation();
           places.forEach(place -> preparation.add(place, schema));

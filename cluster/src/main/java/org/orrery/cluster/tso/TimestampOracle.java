@@ -2,7 +2,9 @@ package org.orrery.cluster.tso;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -144,7 +146,7 @@ public final class TimestampOracle {
 
   /** The commit is applied in all its chunks, or will never be in any. Idempotent. */
   public void endCommit(Commit commit) {
-    Deque<Commit> visible = new ArrayDeque<>();
+    List<Commit> visible = new ArrayList<>(1);
     lock.lock();
     try {
       commit.isEnded = true;
@@ -161,11 +163,19 @@ public final class TimestampOracle {
 
   /** Completes when all commits that have begun by now are visible; fails as they do. */
   public CompletableFuture<Void> pendingVisible() {
+    return pendingVisible(Long.MAX_VALUE);
+  }
+
+  /** Completes when the commits up to a timestamp are visible; fails as they do. */
+  public CompletableFuture<Void> pendingVisible(long timestamp) {
     lock.lock();
     try {
-      return pending.isEmpty()
-          ? CompletableFuture.completedFuture(null)
-          : pending.getLast().visible;
+      for (Commit each : pending.reversed()) {
+        if (each.timestamp <= timestamp) {
+          return each.visible;
+        }
+      }
+      return CompletableFuture.completedFuture(null);
     } finally {
       lock.unlock();
     }

@@ -37,6 +37,11 @@ public final class ChunkViews {
       placed = List.copyOf(placed);
     }
 
+    /** Whether the transaction sees chunks as all others do. */
+    boolean isNone() {
+      return dropped.isEmpty() && placed.isEmpty();
+    }
+
     /** The placed chunk that holds a row; null when none does. */
     @Nullable ChunkPlace find(long storageId, long time, Point point) {
       for (ChunkPlace place : placed) {
@@ -55,7 +60,7 @@ public final class ChunkViews {
      * @param places what others see of a storage in a range of time
      */
     public List<ChunkPlace> seen(long storageId, Slice time, List<ChunkPlace> places) {
-      if (equals(NONE)) {
+      if (isNone()) {
         return places;
       }
       Set<Long> replaced = new HashSet<>(dropped);
@@ -108,7 +113,7 @@ public final class ChunkViews {
   }
 
   void set(long transactionId, View view) {
-    if (view.equals(View.NONE)) {
+    if (view.isNone()) {
       views.remove(transactionId);
     } else {
       views.put(transactionId, view);

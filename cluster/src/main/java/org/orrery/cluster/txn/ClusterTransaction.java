@@ -79,8 +79,7 @@ public final class ClusterTransaction implements Transaction {
   /** Shards that hold intents, the first one touched first. */
   private final Set<Integer> participants = new LinkedHashSet<>();
 
-  /** Shards that may hold row locks. */
-  private final Set<Integer> lockedShards = new LinkedHashSet<>();
+  private final LockedShards lockedShards;
 
   private long transactionId;
   private long number;
@@ -102,6 +101,7 @@ public final class ClusterTransaction implements Transaction {
     this.locks = locks;
     SerialTransaction notes = context.conflicts().begin(isolation);
     this.serial = notes;
+    this.lockedShards = new LockedShards(context);
     this.unseen = new UnseenCommits(context);
     this.waits = new HolderWaits(locks, unseen, notes == null ? error -> error : notes::explain);
     this.window = new StagingWindow(WriteBuffers.WINDOW_BYTES, context.writeMemory(), waits);
@@ -148,13 +148,6 @@ public final class ClusterTransaction implements Transaction {
     requireOpen();
     return snapshots.join(
         readTimestamp, serial == null ? context.oracle()::joinSnapshot : serial::join);
-  }
-
-  /** Releases row locks from a sub-transaction on, before anyone learns that they are free. */
-  private void unlock(int firstSub) {
-    for (int shard : lockedShards) {
-      CompletableFuture<Integer> _ = context.shard(shard).unlock(transactionId, firstSub);
-    }
   }
 
   private void requireOpen() {
@@ -244,7 +237,8 @@ public final class ClusterTransaction implements Transaction {
       serial.wrote(schema, rows);
     }
     buffers.stage();
-    List<Integer> oids = arbiters.stream().map(UniqueKey::indexOid).toList();
+    List<Integer> oids = new ArrayList<>(arbiters.size());
+    arbiters.forEach(each -> oids.add(each.indexOid()));
     router.route(
         schema,
         rows,
@@ -274,11 +268,9 @@ public final class ClusterTransaction implements Transaction {
     }
     participants.add(place.shard());
     writes.forEach(unseen::staging);
-    if (lock != null) {
-      lockedShards.add(place.shard());
-    }
     long transaction = id();
-    ShardOwners owners = context.shard(place.shard());
+    ShardOwners owners =
+        lock == null ? context.shard(place.shard()) : lockedShards.add(place.shard(), rows.size());
     long[] names = new long[rows.size()];
     int done = 0;
     for (OwnerWrite write : writes) {
@@ -289,7 +281,7 @@ public final class ClusterTransaction implements Transaction {
       System.arraycopy(answer.conflicts(), 0, names, done, answer.conflicts().length);
       done += answer.conflicts().length;
     }
-    unseen.conflicted(names);
+    unseen.conflicted(place, names, transaction);
     if (isolation.isRepeatable()) {
       requireVisible(place, names);
     }
@@ -316,7 +308,10 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public Batch read(TableSchema schema, long chunkId, int[] columns, long[] rowIds, int count) {
     requireOpen();
-    List<ColumnSchema> wanted = Arrays.stream(columns).mapToObj(schema.columns()::get).toList();
+    List<ColumnSchema> wanted = new ArrayList<>(columns.length);
+    for (int column : columns) {
+      wanted.add(schema.columns().get(column));
+    }
     return chunk(chunkId).read(wanted, transactionId, rowIds, count);
   }
 
@@ -353,9 +348,8 @@ public final class ClusterTransaction implements Transaction {
     requireOpen();
     ChunkPlace place = lockedPlace(schema, chunkId);
     participants.add(place.shard());
-    lockedShards.add(place.shard());
     long transaction = id();
-    ShardOwners owners = context.shard(place.shard());
+    ShardOwners owners = lockedShards.add(place.shard(), names.length);
     if (serial != null) {
       noteDeleted(serial, schema, place, names);
     }
@@ -396,11 +390,10 @@ public final class ClusterTransaction implements Transaction {
       RowWait wait) {
     requireOpen();
     ChunkPlace place = lockedPlace(schema, chunkId);
-    lockedShards.add(place.shard());
     var request =
         new RowLockRequest(
             id(), sub, snapshot, Arrays.copyOf(rowIds, count), lock, wait == RowWait.SKIP_LOCKED);
-    ShardOwners owners = context.shard(place.shard());
+    ShardOwners owners = lockedShards.add(place.shard(), count);
     if (wait == RowWait.BLOCK) {
       return waits.await(() -> owners.lock(schema, place, request));
     }
@@ -435,9 +428,8 @@ public final class ClusterTransaction implements Transaction {
       ChunkPlace place,
       List<Integer> wanted,
       boolean[] isThere) {
-    lockedShards.add(place.shard());
     long transaction = id();
-    ShardOwners owners = context.shard(place.shard());
+    ShardOwners owners = lockedShards.add(place.shard(), wanted.size());
     var part = new Batch(keys.columns(), keys.rowCount());
     part.select(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
     long[] names = waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, sub));
@@ -460,8 +452,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void flush() {
     requireOpen();
-    boolean mayFold = participants.isEmpty() && buffers.singleShard() != 0;
-    if (!mayFold || buffers.haveKeys()) {
+    if (!participants.isEmpty() || buffers.haveKeys() || buffers.singleShard() == 0) {
       buffers.stage();
     }
     // Else nothing but the log can refuse the rows, and a commit that follows takes one entry.
@@ -541,7 +532,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void rollbackTo(int savepoint) {
     undo(savepoint);
-    unlock(savepoint);
+    lockedShards.unlock(transactionId, savepoint);
     locks.undone();
   }
 
@@ -560,7 +551,7 @@ public final class ClusterTransaction implements Transaction {
     buffers.clear();
     window.abandon();
     edits.rollbackTo(savepoint);
-    if (!ownChunks.view().equals(ChunkViews.View.NONE)) {
+    if (!ownChunks.view().isNone()) {
       ownChunks.follow(id(), edits);
     }
     proposeToAll(() -> new EntryBuilder(32).hideSub(transactionId, savepoint));
@@ -671,7 +662,7 @@ public final class ClusterTransaction implements Transaction {
       context.numbers().end(number, timestamp);
     }
     ownChunks.end(transactionId);
-    unlock(0);
+    lockedShards.unlock(transactionId, 0);
     locks.releaseTransaction();
     snapshots.close();
   }

@@ -18,6 +18,7 @@ import org.orrery.cluster.meta.MetaResult;
 import org.orrery.cluster.meta.Prepared;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.owner.OwnerWrite;
+import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.shard.EntryBuilder;
 import org.orrery.cluster.tso.TimestampOracle.Commit;
@@ -57,10 +58,13 @@ final class CommitProtocol {
     return commit.timestamp();
   }
 
-  /** Waits for a decision; an error that leaves its fate open becomes {@code 08007}. */
-  private static void awaitDecision(PendingEntry decision) {
+  /**
+   * Waits until a decision is applied; an error that leaves its fate open becomes {@code 08007}.
+   */
+  private static void awaitApplied(PendingEntry decision) {
     try {
-      decision.await();
+      decision.help();
+      Proposals.await(decision.applied());
     } catch (OrreryException e) {
       throw OwnerErrors.ofDecision(e);
     }
@@ -74,21 +78,35 @@ final class CommitProtocol {
     }
   }
 
-  /** Commits staged rows; the first participant is home. */
+  /**
+   * Commits staged rows; the first participant is home. The others are told before the sync: their
+   * entries follow the decision in the log, so no crash keeps them without it. Then nothing is left
+   * to do after the sync but to end the timestamp, which the syncing thread does for all commits.
+   */
   long commitStaged(long transactionId, List<Integer> participants, Durability durability) {
-    int home = participants.getFirst();
+    ShardOwners home = context.shard(participants.getFirst());
     List<Integer> others = participants.subList(1, participants.size());
     Commit commit = begin.get();
+    PendingEntry decision;
     try {
       var entry = new EntryBuilder(64).commit(transactionId, commit.timestamp(), others);
-      awaitDecision(context.shard(home).decide(entry, durability));
+      decision = home.decide(entry, durability);
+      awaitApplied(decision);
     } catch (OrreryException e) {
       endUnlessUnknown(commit, e);
       throw e;
     }
-    resolve(transactionId, commit, others);
-    context.shard(home).shard().forget(transactionId);
-    return finish(commit);
+    if (!others.isEmpty()) {
+      resolve(transactionId, commit, others);
+      home.shard().forget(transactionId);
+    }
+    try {
+      decision.await(() -> context.oracle().endCommit(commit));
+    } catch (OrreryException e) {
+      throw OwnerErrors.outcomeUnknown(e);
+    }
+    awaitVisible(commit);
+    return commit.timestamp();
   }
 
   private void endUnlessUnknown(Commit commit, OrreryException error) {

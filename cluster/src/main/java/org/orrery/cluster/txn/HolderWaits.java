@@ -51,7 +51,7 @@ final class HolderWaits {
           if (!(e.getCause() instanceof HeldByOther held)) {
             if (e.state() == SqlState.SERIALIZATION_FAILURE
                 || e.state() == SqlState.UNIQUE_VIOLATION) {
-              unseen.await();
+              unseen.awaitCauseOf(e);
             }
             throw explain.apply(e);
           }

@@ -59,7 +59,9 @@ final class OwnChunks {
 
   /** The transaction has ended. */
   void end(long transactionId) {
-    context.chunkViews().set(transactionId, ChunkViews.View.NONE);
+    if (!view.isNone()) {
+      context.chunkViews().set(transactionId, ChunkViews.View.NONE);
+    }
   }
 
   /**

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +207,7 @@ public final class PreparedEnds implements PreparedTransactions {
     }
     context.numbers().end(transaction.label().number(), timestamp);
     for (ShardOwners each : context.shards()) {
-      CompletableFuture<Integer> _ = each.unlock(transaction.transactionId(), 0);
+      each.unlock(transaction.transactionId(), 0, true);
     }
     rest.locks().close();
     closeSnapshot(rest.snapshot());

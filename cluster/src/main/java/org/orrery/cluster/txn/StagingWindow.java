@@ -3,6 +3,7 @@ package org.orrery.cluster.txn;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -20,7 +21,7 @@ final class StagingWindow {
   private final long bytesMax;
   private final WriteMemory memory;
   private final HolderWaits waits;
-  private final Deque<Pending> pending = new ArrayDeque<>();
+  private final Deque<Pending> pending = new ArrayDeque<>(1);
   private long bytes;
   private @Nullable OrreryException failure;
 
@@ -41,8 +42,11 @@ final class StagingWindow {
 
   /** Makes a proposal, which may be made again when another transaction was in its way. */
   void propose(Supplier<CompletableFuture<Long>> proposal, long size) {
-    pending.addLast(new Pending(proposal.get(), proposal, size));
-    count(size);
+    CompletableFuture<Long> applied = proposal.get();
+    if (applied.state() != Future.State.SUCCESS) {
+      pending.addLast(new Pending(applied, proposal, size));
+      count(size);
+    }
   }
 
   private void count(long more) {

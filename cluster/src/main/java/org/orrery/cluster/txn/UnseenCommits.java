@@ -2,10 +2,12 @@ package org.orrery.cluster.txn;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.error.OrreryException;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.placement.ChunkPlace;
+import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.RecentDeletes;
@@ -34,6 +36,13 @@ final class UnseenCommits {
     Proposals.await(context.oracle().pendingVisible());
   }
 
+  /** Waits until the commits are visible on which an owner's refusal may rest. */
+  void awaitCauseOf(OrreryException refusal) {
+    long timestamp =
+        refusal.getCause() instanceof ConcurrentChange change ? change.timestamp() : Long.MAX_VALUE;
+    Proposals.await(context.oracle().pendingVisible(timestamp));
+  }
+
   /** Rows are about to be staged. */
   void staging(OwnerWrite write) {
     boolean hasNewKeys = !write.areSuccessors() && !write.schema().uniqueKeys().isEmpty();
@@ -60,9 +69,14 @@ final class UnseenCommits {
   }
 
   /** An owner has named the rows that have the keys of new rows; negative for none. */
-  void conflicted(long[] names) {
+  void conflicted(ChunkPlace place, long[] names, long transactionId) {
+    if (context.oracle().pendingVisible().isDone()) {
+      return;
+    }
+    Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
+    var present = new Snapshot(context.oracle().visibleTimestamp(), transactionId);
     for (long name : names) {
-      if (name >= 0 && !Chunk.isStaged(name)) {
+      if (name >= 0 && (chunk == null || !chunk.isVisible(name, present))) {
         await();
         return;
       }

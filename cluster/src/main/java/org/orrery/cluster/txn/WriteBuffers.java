@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.shard.EntryBuilder;
@@ -30,7 +31,7 @@ final class WriteBuffers {
   private final ClusterContext context;
   private final Stage stage;
   private final long bytesMax;
-  private final Map<Long, OwnerBuffer> buffers = new LinkedHashMap<>();
+  private final SequencedMap<Long, OwnerBuffer> buffers = new LinkedHashMap<>();
   private long bytes;
 
   /** Bytes that the node's memory of writes counts. */
@@ -83,6 +84,19 @@ final class WriteBuffers {
    * once applied, into the window's memory.
    */
   void stage() {
+    if (buffers.size() > 1) {
+      stageByShard();
+    } else if (!buffers.isEmpty()) {
+      OwnerBuffer only = buffers.firstEntry().getValue();
+      OwnerWrite write = only.isEmpty() ? null : only.take();
+      clear();
+      if (write != null) {
+        stage.accept(write.place().shard(), List.of(write));
+      }
+    }
+  }
+
+  private void stageByShard() {
     Map<Integer, List<OwnerWrite>> byShard = new LinkedHashMap<>();
     Map<Integer, Integer> sizes = new LinkedHashMap<>();
     for (OwnerBuffer buffer : buffers.values()) {
@@ -106,12 +120,18 @@ final class WriteBuffers {
 
   /** Heap that writes take once they are applied, roughly. */
   static long decodedBytes(List<OwnerWrite> writes) {
-    return writes.stream().mapToLong(OwnerWrite::decodedBytes).sum();
+    long bytes = 0;
+    for (int i = 0; i < writes.size(); i++) {
+      bytes += writes.get(i).decodedBytes();
+    }
+    return bytes;
   }
 
   /** Drops everything. */
   void clear() {
-    buffers.values().forEach(OwnerBuffer::close);
+    for (OwnerBuffer buffer : buffers.values()) {
+      buffer.close();
+    }
     buffers.clear();
     bytes = 0;
     count();
@@ -124,7 +144,12 @@ final class WriteBuffers {
 
   /** Whether a table with rows here has unique keys. */
   boolean haveKeys() {
-    return buffers.values().stream().anyMatch(each -> !each.schema().uniqueKeys().isEmpty());
+    for (OwnerBuffer buffer : buffers.values()) {
+      if (!buffer.schema().uniqueKeys().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The shard of all rows if they fit one entry; 0 otherwise. */
@@ -143,7 +168,10 @@ final class WriteBuffers {
 
   /** Takes all rows out, to be committed at once. */
   List<OwnerWrite> take() {
-    List<OwnerWrite> writes = buffers.values().stream().map(OwnerBuffer::take).toList();
+    List<OwnerWrite> writes = new ArrayList<>(buffers.size());
+    for (OwnerBuffer buffer : buffers.values()) {
+      writes.add(buffer.take());
+    }
     clear();
     return writes;
   }

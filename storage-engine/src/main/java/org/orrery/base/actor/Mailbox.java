@@ -1,6 +1,5 @@
 package org.orrery.base.actor;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,10 +28,9 @@ public final class Mailbox implements AutoCloseable {
   /** Orders the last messages and the end mark. */
   private final ReentrantLock closing = new ReentrantLock();
 
-  @GuardedBy("closing")
-  private boolean isClosed;
+  private volatile boolean isClosed;
 
-  /** Messages that have not ended. */
+  /** Queued messages that have not ended. */
   private final AtomicInteger unfinished = new AtomicInteger();
 
   /** Held by who runs a message. */
@@ -63,38 +61,49 @@ public final class Mailbox implements AutoCloseable {
    *     closed
    */
   public void submit(Runnable message, long deadlineNanos) {
-    if (begin()) {
+    if (enter(false)) {
       try {
         run(message);
       } finally {
-        running.unlock();
+        leave();
       }
     } else {
       queue(message, deadlineNanos);
     }
   }
 
-  /** Whether the caller is to run its message now, and then to unlock. */
-  private boolean begin() {
-    if (unfinished.get() != 0 || !StackRoom.isAmple()) {
+  /**
+   * Lets the caller do a message's work itself, until it calls {@link #leave}.
+   *
+   * @param mayWait whether to wait for another sender that is inside. That suits a sender which
+   *     needs the answer anyway: a queued message costs two switches of threads, and has all later
+   *     messages queued behind it.
+   * @return false when the message has to be queued
+   * @throws OrreryException {@code 57P01} when closed
+   */
+  public boolean enter(boolean mayWait) {
+    if (unfinished.get() != 0 || running.isHeldByCurrentThread() || !StackRoom.isAmple()) {
       return false;
     }
-    closing.lock();
-    try {
-      if (isClosed) {
-        throw shuttingDown();
-      }
-      boolean isCallers = unfinished.get() == 0 && running.tryLock();
-      if (isCallers) {
-        int _ = unfinished.incrementAndGet();
-      }
-      return isCallers;
-    } finally {
-      closing.unlock();
+    if (mayWait) {
+      Locks.lockSoon(running);
+    } else if (!running.tryLock()) {
+      return false;
     }
+    if (isClosed) {
+      running.unlock();
+      throw shuttingDown();
+    }
+    return true;
   }
 
-  private void queue(Runnable message, long deadlineNanos) {
+  /** Ends the work that {@link #enter} has allowed. */
+  public void leave() {
+    running.unlock();
+  }
+
+  /** Leaves a message to the mailbox's thread; waits and throws as {@link #submit}. */
+  public void queue(Runnable message, long deadlineNanos) {
     long slot = slots.acquire(1, deadlineNanos);
     closing.lock();
     try {
@@ -134,6 +143,7 @@ public final class Mailbox implements AutoCloseable {
       try {
         run(message);
       } finally {
+        int _ = unfinished.decrementAndGet();
         running.unlock();
       }
     }
@@ -144,8 +154,6 @@ public final class Mailbox implements AutoCloseable {
       message.run();
     } catch (RuntimeException | Error e) {
       LOG.error("mailbox.message.failed mailbox={}", name, e);
-    } finally {
-      int _ = unfinished.decrementAndGet();
     }
   }
 

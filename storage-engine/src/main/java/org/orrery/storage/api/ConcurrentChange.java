@@ -7,8 +7,21 @@ package org.orrery.storage.api;
  */
 public final class ConcurrentChange extends RuntimeException {
 
-  /** Without a stack trace, which the error has. */
+  private final long timestamp;
+
+  /** A change by a commit that is not known. */
   public ConcurrentChange() {
+    this(Long.MAX_VALUE);
+  }
+
+  /** A change by a commit with this timestamp. It has no stack trace, which the error has. */
+  public ConcurrentChange(long timestamp) {
     super("changed by another transaction", null, false, false);
+    this.timestamp = timestamp;
+  }
+
+  /** A snapshot from this timestamp on sees the change. */
+  public long timestamp() {
+    return timestamp;
   }
 }

@@ -89,6 +89,31 @@ class MailboxTest {
     }
   }
 
+  @Test
+  void aSenderThatMayWaitEntersAfterTheOneInside() throws InterruptedException {
+    var order = new ArrayList<String>();
+    var refused = new CountDownLatch(1);
+    try (var mailbox = new Mailbox("test", 8, clock, scheduler)) {
+      assertThat(mailbox.enter(false)).isTrue();
+      assertThat(mailbox.enter(true)).as("from within").isFalse();
+      Runnable second =
+          () -> {
+            boolean hasEnteredAtOnce = mailbox.enter(false);
+            refused.countDown();
+            if (!hasEnteredAtOnce && mailbox.enter(true)) {
+              order.add("second");
+              mailbox.leave();
+            }
+          };
+      var sender = scheduler.spawn("sender", second);
+      awaitUninterruptibly(refused);
+      order.add("first");
+      mailbox.leave();
+      sender.join();
+    }
+    assertThat(order).containsExactly("first", "second");
+  }
+
   /** Whether there is no ample room at some depth where calls still work. */
   private static boolean isEverShort() {
     try {
