@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +36,8 @@ import org.orrery.storage.api.Transaction;
 public final class ExecutionContext implements EvaluationContext, AutoCloseable {
 
   private final EvaluationContext session;
-  private final TableAccess access;
-  private final Transaction transaction;
+  private final @Nullable TableAccess access;
+  private final @Nullable Transaction transaction;
   private Snapshot snapshot;
   private @Nullable List<KeyChanges> heldChanges;
   private final @Nullable Object[] parameters;
@@ -54,8 +55,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * A new execution.
    *
    * @param session what functions may know
-   * @param access the tables
-   * @param transaction the session's transaction
+   * @param access the tables; null for a fragment, which gets its rows as pieces
+   * @param transaction the session's transaction; null for a fragment
    * @param snapshot what this statement sees
    * @param parameters values as of {@link org.orrery.data.Vector#get}
    * @param scheduler threads for parallel operators
@@ -63,8 +64,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    */
   public ExecutionContext(
       EvaluationContext session,
-      TableAccess access,
-      Transaction transaction,
+      @Nullable TableAccess access,
+      @Nullable Transaction transaction,
       Snapshot snapshot,
       @Nullable Object[] parameters,
       Scheduler scheduler,
@@ -115,12 +116,12 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
 
   /** The tables. */
   public TableAccess access() {
-    return access;
+    return Objects.requireNonNull(access);
   }
 
   /** The session's transaction. */
   public Transaction transaction() {
-    return transaction;
+    return Objects.requireNonNull(transaction);
   }
 
   /** What this statement sees. */
@@ -142,7 +143,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * Goes on as a new statement, which sees all writes so far; only some stored results are kept.
    */
   public void nextStatement(Set<Integer> kept) {
-    snapshot = transaction.snapshot();
+    snapshot = transaction().snapshot();
     namings.clear();
     forget(
         spools.keySet().stream()

@@ -2,8 +2,10 @@ package org.orrery.sql.exec;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -22,9 +24,39 @@ public final class PlanMeasures {
     private final LongAdder removed = new LongAdder();
     private final LongAdder blocks = new LongAdder();
     private final Map<Long, LongAdder> rowsOfChunks = Collections.synchronizedMap(new TreeMap<>());
+    private final List<NodeWork> nodes = new CopyOnWriteArrayList<>();
     private int operators;
     private int loops;
     private @Nullable Object lastRun;
+
+    /** What another node's operators have counted of the same run. */
+    public void add(Counts other) {
+      rows.add(other.rows());
+      removed.add(other.removed());
+      blocks.add(other.blocks());
+      other
+          .rowsOfChunks()
+          .forEach(
+              (chunkId, kept) ->
+                  rowsOfChunks.computeIfAbsent(chunkId, _ -> new LongAdder()).add(kept));
+    }
+
+    /** Notes what became of a part of a scan that was meant for another node. */
+    public void add(NodeWork work) {
+      nodes.add(work);
+    }
+
+    /** What was counted, once all operators have ended. */
+    public Counts counts() {
+      var ofChunks = new TreeMap<Long, Long>();
+      rowsOfChunks.forEach((chunkId, kept) -> ofChunks.put(chunkId, kept.sum()));
+      return new Counts(rows(), removed(), blocks(), ofChunks);
+    }
+
+    /** See {@link #add(NodeWork)}. */
+    public List<NodeWork> nodes() {
+      return nodes;
+    }
 
     /** One more operator begins; operators of the same run are one loop. */
     public synchronized void begin(@Nullable Object run) {
@@ -87,6 +119,25 @@ public final class PlanMeasures {
       return (double) nanos.sum() / Math.max(1, operators);
     }
   }
+
+  /** The counts of a {@link Measure}. */
+  public record Counts(long rows, long removed, long blocks, Map<Long, Long> rowsOfChunks) {}
+
+  /**
+   * What a node of the cluster did for a scan.
+   *
+   * @param node null when no node could be asked
+   * @param rows those that it read, before the filter
+   * @param bytes of its answer
+   * @param refusal why the leader read the rows in its place; null when it did not
+   */
+  public record NodeWork(
+      @Nullable String node,
+      int chunks,
+      long rows,
+      long nanos,
+      long bytes,
+      @Nullable String refusal) {}
 
   /** The measure of a node, made when first asked for. */
   public Measure of(PhysicalPlan node) {

@@ -10,6 +10,11 @@ public final class ReadCounters {
   private final LongAdder rows = new LongAdder();
   private final @Nullable ReadCounters total;
 
+  /** Counters of their own. */
+  public ReadCounters() {
+    this(null);
+  }
+
   /** Counts into {@code total} too, unless that is null. */
   ReadCounters(@Nullable ReadCounters total) {
     this.total = total;

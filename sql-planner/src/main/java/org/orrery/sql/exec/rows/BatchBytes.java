@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
@@ -26,7 +28,7 @@ import org.orrery.data.type.SqlType;
  *          i32 scales, i32 number of big values, each i32 row, i32 length, its text
  * </pre>
  */
-final class BatchBytes {
+public final class BatchBytes {
 
   private BatchBytes() {}
 
@@ -204,12 +206,34 @@ final class BatchBytes {
     }
   }
 
-  private static Numeric numeric(String text) {
+  /** The number that {@link Numeric#toString} has written. */
+  public static Numeric numeric(String text) {
     return switch (text) {
       case "NaN" -> Numeric.NAN;
       case "Infinity" -> Numeric.INFINITY;
       case "-Infinity" -> Numeric.NEGATIVE_INFINITY;
       default -> Numeric.of(new BigDecimal(text));
     };
+  }
+
+  /** Writes all rows of a store that is in memory. */
+  public static void writeAll(RowStore rows, ByteSink sink) {
+    sink.writeInt(Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX));
+    for (int first = 0; first < rows.rowCount(); first += Batch.ROWS_MAX) {
+      int count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
+      int size = size(rows.pageOf(first), count);
+      sink.ensure(size);
+      write(rows.pageOf(first), count, ByteBuffer.wrap(sink.array(), sink.length(), size));
+      sink.advance(size);
+    }
+  }
+
+  /** Reads what {@link #writeAll} has written. */
+  public static List<Batch> readAll(List<SqlType> types, ByteBuffer source) {
+    var batches = new ArrayList<Batch>();
+    for (int left = source.getInt(); left > 0; left--) {
+      batches.add(read(types, source));
+    }
+    return batches;
   }
 }

@@ -47,6 +47,11 @@ public final class QueryMemory {
     return files;
   }
 
+  /** What an operator that hashes may hold before rows should go to files. */
+  public long hashBytes() {
+    return Math.min((long) (workBytes * hashFactor), pool.queryBytesMax() / LARGE_DIVISOR);
+  }
+
   /** A share for one operator; {@code what} names it in the error. */
   public Share share(String what) {
     return new Share(what, workBytes);

@@ -68,6 +68,13 @@ public final class SpillFiles {
         files, directory, Math.min(FREE_BYTES_MIN, files.volumeBytes() / FREE_DIVISOR_MIN));
   }
 
+  /** For work that has to fail when its rows do not fit into memory. */
+  public static SpillFiles none(FileStore readOnly) {
+    var none = new SpillFiles(readOnly, Path.of(""), 0);
+    none.limit(0);
+    return none;
+  }
+
   /** A new, empty file for rows of these types. */
   public SpillFile create(List<SqlType> types) {
     Path path = directory.resolve(nextNumber.incrementAndGet() + ".spill");

@@ -1,0 +1,75 @@
+package org.orrery.sql.exec.fragment;
+
+import java.util.function.BooleanSupplier;
+import org.orrery.base.error.Notice;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Rng;
+import org.orrery.data.type.FormatSettings;
+import org.orrery.data.type.ObjectNames;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.EvaluationContext;
+
+/**
+ * What functions know on a node that runs a fragment: formats and times. A function that asks for
+ * more ends the fragment, and the leader reads its rows.
+ */
+public record FragmentSession(Fragment fragment, Clock clock, BooleanSupplier isAbandoned)
+    implements EvaluationContext {
+
+  /** Stands for the names of catalog objects, which only a session knows. */
+  static final ObjectNames NO_NAMES =
+      new ObjectNames() {
+        @Override
+        public String nameOf(SqlType regType, long oid) {
+          throw needsSession();
+        }
+
+        @Override
+        public long oidOf(SqlType regType, String name) {
+          throw needsSession();
+        }
+      };
+
+  private static NotPortable needsSession() {
+    return new NotPortable("a function needs the session");
+  }
+
+  @Override
+  public FormatSettings format() {
+    return fragment.format();
+  }
+
+  @Override
+  public long transactionMicros() {
+    return fragment.transactionMicros();
+  }
+
+  @Override
+  public long statementMicros() {
+    return fragment.statementMicros();
+  }
+
+  @Override
+  public Rng rng() {
+    throw needsSession();
+  }
+
+  @Override
+  public void notice(Notice notice) {
+    throw needsSession();
+  }
+
+  @Override
+  public void checkCancelled() {
+    if (isAbandoned.getAsBoolean()) {
+      throw OrreryException.of(SqlState.QUERY_CANCELED, "the leader no longer waits");
+    }
+  }
+
+  @Override
+  public <T> T session(Class<T> type) {
+    throw needsSession();
+  }
+}
