@@ -2,11 +2,12 @@ package org.orrery.it;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.orrery.it.harness.DumpPrograms.load;
+import static org.orrery.it.harness.DumpPrograms.program;
+import static org.orrery.it.harness.DumpPrograms.statements;
 
-import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,15 +16,14 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.orrery.bench.process.Commands;
+import org.orrery.it.harness.DumpPrograms;
 import org.orrery.it.harness.Oracle;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.SqlFile;
@@ -92,9 +92,7 @@ class DumpIT {
 
   @BeforeAll
   void start() throws SQLException {
-    Assumptions.assumeTrue(
-        Commands.isOnPath("pg_dump"),
-        "skipped: pg_dump is not installed (.ci/install-test-packages)");
+    DumpPrograms.require();
     subject = Subject.share();
     execute("plain");
     execute("hypertables");
@@ -256,30 +254,6 @@ class DumpIT {
   }
 
   private Path dump(int port, String database, String name, String... options) {
-    Path file = requireNonNull(directory).resolve(name);
-    List<String> command = program("pg_dump", port);
-    command.addAll(List.of("-f", file.toString()));
-    command.addAll(List.of(options));
-    command.add(database);
-    String _ = Commands.run(command);
-    return file;
-  }
-
-  private static String load(int port, String database, Path file) {
-    List<String> command = program("psql", port);
-    command.addAll(List.of("-X", "-q", "-v", "ON_ERROR_STOP=1", "-f", file.toString(), database));
-    return Commands.run(command);
-  }
-
-  private static List<String> program(String name, int port) {
-    return new ArrayList<>(
-        List.of(name, "-w", "-h", "127.0.0.1", "-U", "postgres", "-p", String.valueOf(port)));
-  }
-
-  /** A dump without what differs each time. */
-  private static String statements(Path dump) throws IOException {
-    return Files.readAllLines(dump).stream()
-        .filter(line -> !line.startsWith("--") && !line.startsWith("\\"))
-        .collect(Collectors.joining("\n"));
+    return DumpPrograms.dump(port, database, requireNonNull(directory).resolve(name), options);
   }
 }

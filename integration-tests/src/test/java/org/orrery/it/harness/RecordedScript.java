@@ -33,8 +33,27 @@ public final class RecordedScript {
 
   /** A resource below {@code org/orrery/it}. */
   public RecordedScript(String name) {
+    this(name, SqlFile.read(name));
+  }
+
+  private RecordedScript(String name, List<SqlFile.Question> questions) {
     this.name = name;
-    this.questions = SqlFile.read(name);
+    this.questions = questions;
+  }
+
+  /** The part before the statement that begins with {@code sql}. */
+  public RecordedScript before(String sql) {
+    return new RecordedScript(
+        name, questions.stream().takeWhile(each -> !each.sql().startsWith(sql)).toList());
+  }
+
+  /** The part from that statement on. */
+  public RecordedScript from(String sql) {
+    List<SqlFile.Question> rest = questions.subList(before(sql).questions.size(), questions.size());
+    if (rest.isEmpty()) {
+      throw new IllegalArgumentException(name + " has no statement " + sql);
+    }
+    return new RecordedScript(name, rest);
   }
 
   /** Runs the statements on Orrery; returns the answers that differ from the record. */

@@ -138,121 +138,51 @@ public record TableEntry(
 
     /** The same with chunks of another width from now on. */
     public Hypertable withInterval(long interval) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          interval,
-          chunkSchema,
-          chunkPrefix,
-          columnstore,
-          further,
-          integerNow,
-          timeFunction,
-          skipping,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.chunkInterval = interval;
+      return copy.build();
     }
 
     /** The same with its chunks in another schema. */
     public Hypertable withChunkSchema(String schema) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          schema,
-          chunkPrefix,
-          columnstore,
-          further,
-          integerNow,
-          timeFunction,
-          skipping,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.chunkSchema = schema;
+      return copy.build();
     }
 
     /** The same with other settings. */
     public Hypertable withColumnstore(Columnstore settings) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          chunkSchema,
-          chunkPrefix,
-          settings,
-          further,
-          integerNow,
-          timeFunction,
-          skipping,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.columnstore = settings;
+      return copy.build();
     }
 
     /** The same with other dimensions beside time. */
     public Hypertable withFurther(List<Dimension> dimensions) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          chunkSchema,
-          chunkPrefix,
-          columnstore,
-          dimensions,
-          integerNow,
-          timeFunction,
-          skipping,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.further = dimensions;
+      return copy.build();
     }
 
     /** The same with another clock. */
     public Hypertable withIntegerNow(int functionOid) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          chunkSchema,
-          chunkPrefix,
-          columnstore,
-          further,
-          functionOid,
-          timeFunction,
-          skipping,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.integerNow = functionOid;
+      return copy.build();
     }
 
     /** The same with other columns by whose ranges chunks are to be skipped. */
     public Hypertable withSkipping(List<Integer> columns) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          chunkSchema,
-          chunkPrefix,
-          columnstore,
-          further,
-          integerNow,
-          timeFunction,
-          columns,
-          frozen);
+      var copy = new HypertableCopy();
+      copy.skipping = columns;
+      return copy.build();
     }
 
     /** The same with other chunks that nobody may change. */
     public Hypertable withFrozen(List<Long> chunkIds) {
-      return new Hypertable(
-          id,
-          dimensionId,
-          timeColumn,
-          chunkInterval,
-          chunkSchema,
-          chunkPrefix,
-          columnstore,
-          further,
-          integerNow,
-          timeFunction,
-          skipping,
-          chunkIds);
+      var copy = new HypertableCopy();
+      copy.frozen = chunkIds;
+      return copy.build();
     }
 
     private Hypertable over(List<ColumnEntry> columns) {
@@ -282,6 +212,38 @@ public record TableEntry(
     /** Whether rows are cut into chunks by a column. */
     public boolean isPartitionedBy(int column) {
       return partitioningColumns().contains(column);
+    }
+
+    /** The components, of which a method changes some before it builds the copy. */
+    private final class HypertableCopy {
+      int id = Hypertable.this.id;
+      int dimensionId = Hypertable.this.dimensionId;
+      int timeColumn = Hypertable.this.timeColumn;
+      long chunkInterval = Hypertable.this.chunkInterval;
+      String chunkSchema = Hypertable.this.chunkSchema;
+      String chunkPrefix = Hypertable.this.chunkPrefix;
+      Columnstore columnstore = Hypertable.this.columnstore;
+      List<Dimension> further = Hypertable.this.further;
+      int integerNow = Hypertable.this.integerNow;
+      @Nullable PartitioningFunction timeFunction = Hypertable.this.timeFunction;
+      List<Integer> skipping = Hypertable.this.skipping;
+      List<Long> frozen = Hypertable.this.frozen;
+
+      Hypertable build() {
+        return new Hypertable(
+            id,
+            dimensionId,
+            timeColumn,
+            chunkInterval,
+            chunkSchema,
+            chunkPrefix,
+            columnstore,
+            further,
+            integerNow,
+            timeFunction,
+            skipping,
+            frozen);
+      }
     }
   }
 
@@ -332,66 +294,35 @@ public record TableEntry(
 
   /** The same as another version. */
   public TableEntry withVersion(int newVersion) {
-    return new TableEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        storageId,
-        newVersion,
-        columns,
-        lastColumnNumber,
-        checks,
-        hypertable,
-        keepsWriters);
+    var copy = new Copy();
+    copy.version = newVersion;
+    return copy.build();
   }
 
   /** The same under another name, in another schema or of another owner. */
   public TableEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
-    return new TableEntry(
-        oid,
-        newSchemaOid,
-        newName,
-        newOwnerOid,
-        storageId,
-        version,
-        columns,
-        lastColumnNumber,
-        checks,
-        hypertable,
-        keepsWriters);
+    var copy = new Copy();
+    copy.schemaOid = newSchemaOid;
+    copy.name = newName;
+    copy.ownerOid = newOwnerOid;
+    return copy.build();
   }
 
   /** The same with its rows elsewhere. */
   public TableEntry withStorage(long newStorageId) {
-    return new TableEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        newStorageId,
-        version,
-        columns,
-        lastColumnNumber,
-        checks,
-        hypertable,
-        keepsWriters);
+    var copy = new Copy();
+    copy.storageId = newStorageId;
+    return copy.build();
   }
 
   /** The same with other columns and constraints. */
   public TableEntry with(List<ColumnEntry> newColumns, int lastNumber, List<CheckEntry> newChecks) {
-    return new TableEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        storageId,
-        version,
-        newColumns,
-        lastNumber,
-        newChecks,
-        hypertable == null ? null : hypertable.over(newColumns),
-        keepsWriters);
+    var copy = new Copy();
+    copy.columns = newColumns;
+    copy.lastColumnNumber = lastNumber;
+    copy.checks = newChecks;
+    copy.hypertable = hypertable == null ? null : hypertable.over(newColumns);
+    return copy.build();
   }
 
   /** The same with other columns, none of them new. */
@@ -409,18 +340,9 @@ public record TableEntry(
 
   /** The same as another hypertable. */
   public TableEntry withHypertable(@Nullable Hypertable changed) {
-    return new TableEntry(
-        oid,
-        schemaOid,
-        name,
-        ownerOid,
-        storageId,
-        version,
-        columns,
-        lastColumnNumber,
-        checks,
-        changed,
-        keepsWriters);
+    var copy = new Copy();
+    copy.hypertable = changed;
+    return copy.build();
   }
 
   /**
@@ -446,13 +368,33 @@ public record TableEntry(
     throw Invariant.broken("no column " + number + " in " + name);
   }
 
-  /** A live column by name, or null. */
-  public @Nullable ColumnEntry column(String columnName) {
-    for (ColumnEntry column : columns) {
-      if (column.name().equals(columnName)) {
-        return column;
-      }
+  /** The components, of which a method changes some before it builds the copy. */
+  private final class Copy {
+    int oid = TableEntry.this.oid;
+    int schemaOid = TableEntry.this.schemaOid;
+    String name = TableEntry.this.name;
+    int ownerOid = TableEntry.this.ownerOid;
+    long storageId = TableEntry.this.storageId;
+    int version = TableEntry.this.version;
+    List<ColumnEntry> columns = TableEntry.this.columns;
+    int lastColumnNumber = TableEntry.this.lastColumnNumber;
+    List<CheckEntry> checks = TableEntry.this.checks;
+    @Nullable Hypertable hypertable = TableEntry.this.hypertable;
+    boolean keepsWriters = TableEntry.this.keepsWriters;
+
+    TableEntry build() {
+      return new TableEntry(
+          oid,
+          schemaOid,
+          name,
+          ownerOid,
+          storageId,
+          version,
+          columns,
+          lastColumnNumber,
+          checks,
+          hypertable,
+          keepsWriters);
     }
-    return null;
   }
 }
