@@ -2,8 +2,8 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -11,42 +11,19 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.plan.RelSizes.Size;
 
 /**
- * What connects the inputs of a chain of joins, and how many rows come out of them in an order.
- * Columns that must be equal are kept as classes: of {@code a = b AND b = c} follows {@code a = c}.
+ * What connects the inputs of a chain of joins, and how many rows a join of two parts of the chain
+ * gives. Columns that must be equal are kept as classes: from {@code a = b AND b = c} follows
+ * {@code a = c}. Columns are counted through the row of the whole chain.
  */
 final class JoinGraph {
-
-  private static final double CONDITION_SHARE = 0.3;
-
-  /** What pairing inputs without an equality costs beside its rows. */
-  private static final double LOOP_COST = 10_000;
-
-  /**
-   * An input of a chain.
-   *
-   * @param first the place of its first column in the chain's row
-   */
-  record Input(RelNode rel, int first, ImmutableBitSet columns, Size size) {
-    Input(RelNode rel, int first, Size size) {
-      this(
-          rel, first, ImmutableBitSet.range(first, first + rel.getRowType().getFieldCount()), size);
-    }
-
-    /** Its own columns among those of the chain, as it counts them. */
-    ImmutableBitSet own(ImmutableBitSet all) {
-      return all.intersect(columns).shift(-first);
-    }
-  }
 
   /** Columns that must be equal by one operator. */
   private record Equal(RexCall sample, List<RexInputRef> columns, ImmutableBitSet places) {}
 
   /** A condition besides, with what it reads. */
   private record Condition(RexNode rex, ImmutableBitSet read) {
-
     /** Whether it is an equality of something of one side and something of the other. */
     private boolean connects(ImmutableBitSet left, ImmutableBitSet right) {
       if (rex.getKind() != SqlKind.EQUALS || !read.intersects(left) || !read.intersects(right)) {
@@ -60,22 +37,26 @@ final class JoinGraph {
     }
   }
 
-  private final List<Input> inputs;
+  /** The columns of each input. */
+  private final List<ImmutableBitSet> inputs;
+
   private final List<Equal> classes = new ArrayList<>();
   private final List<Condition> others = new ArrayList<>();
 
-  JoinGraph(List<Input> inputs, List<RexNode> conjuncts) {
+  JoinGraph(List<ImmutableBitSet> inputs, List<RexNode> conjuncts) {
     this.inputs = inputs;
     for (RexNode conjunct : conjuncts) {
+      ImmutableBitSet read = RelOptUtil.InputFinder.bits(conjunct);
       if (conjunct instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
           && call.getOperands().get(0) instanceof RexInputRef a
           && call.getOperands().get(1) instanceof RexInputRef b
           && PgRelType.typeOf(a.getType()) == PgRelType.typeOf(b.getType())
-          && HashKeys.areComparable(PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))) {
+          && HashKeys.areComparable(PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))
+          && inputs.stream().noneMatch(input -> input.contains(read))) {
         add(call, a, b);
       } else {
-        others.add(new Condition(conjunct, RelOptUtil.InputFinder.bits(conjunct)));
+        others.add(new Condition(conjunct, read));
       }
     }
   }
@@ -97,137 +78,130 @@ final class JoinGraph {
     classes.add(new Equal(call, columns, places));
   }
 
-  /** Whether equalities follow from others that are not written. */
-  boolean hasImplied() {
-    return classes.stream().anyMatch(each -> each.columns.size() > 2);
-  }
-
-  /** Conditions that are no equalities of columns. */
-  List<RexNode> conditions() {
-    return others.stream().map(Condition::rex).toList();
-  }
-
-  /** The equalities that an input adds to those of the columns joined before. */
-  List<RexNode> equalities(ImmutableBitSet before, ImmutableBitSet added) {
-    var equalities = new ArrayList<RexNode>();
+  /** What the join of two parts must test, given that each part has tested what it can. */
+  List<RexNode> conditions(ImmutableBitSet left, ImmutableBitSet right) {
+    var conditions = new ArrayList<RexNode>();
     for (Equal each : classes) {
-      RexInputRef anchor = null;
-      for (RexInputRef column : each.columns) {
-        anchor = before.get(column.getIndex()) ? column : anchor;
-      }
-      for (RexInputRef column : each.columns) {
-        if (added.get(column.getIndex())) {
-          if (anchor != null) {
-            equalities.add(each.sample.clone(each.sample.getType(), List.of(anchor, column)));
-          } else {
-            anchor = column;
-          }
-        }
+      List<RexInputRef> ofLeft = untested(each, left);
+      List<RexInputRef> ofRight = untested(each, right);
+      if (!ofLeft.isEmpty() && !ofRight.isEmpty()) {
+        ofRight.forEach(column -> conditions.add(equality(each, ofLeft.getFirst(), column)));
+        ofLeft.stream()
+            .skip(1)
+            .forEach(column -> conditions.add(equality(each, column, ofRight.getFirst())));
       }
     }
-    return equalities;
-  }
-
-  /** The sum of the rows that come out of the joins in an order. */
-  double cost(int[] order) {
-    double cost = 0;
-    double rows = inputs.get(order[0]).size().rows();
-    ImmutableBitSet joined = inputs.get(order[0]).columns();
-    for (int i = 1; i < order.length; i++) {
-      Input next = inputs.get(order[i]);
-      rows = rows(rows, joined, next);
-      cost += rows + (isConnected(joined, next) ? 0 : LOOP_COST);
-      joined = joined.union(next.columns());
-    }
-    return cost;
-  }
-
-  /** An order that begins with an input, each followed by the one that leaves the fewest rows. */
-  int[] orderFrom(int start) {
-    var order = new int[inputs.size()];
-    order[0] = start;
-    var rest = new ArrayList<Integer>();
-    for (int i = 0; i < order.length; i++) {
-      if (i != start) {
-        rest.add(i);
+    ImmutableBitSet both = left.union(right);
+    for (Condition each : others) {
+      if (isTestedIn(each, both) && !isTestedIn(each, left) && !isTestedIn(each, right)) {
+        conditions.add(each.rex);
       }
     }
-    double rows = inputs.get(start).size().rows();
-    ImmutableBitSet joined = inputs.get(start).columns();
-    for (int i = 1; i < order.length; i++) {
-      Integer best = null;
-      double least = 0;
-      for (Integer candidate : rest) {
-        Input next = inputs.get(candidate);
-        double cost = rows(rows, joined, next) + (isConnected(joined, next) ? 0 : LOOP_COST);
-        if (best == null || cost < least) {
-          best = candidate;
-          least = cost;
-        }
-      }
-      int chosen = best == null ? rest.getFirst() : best;
-      order[i] = chosen;
-      rest.removeIf(each -> each == chosen);
-      rows = rows(rows, joined, inputs.get(order[i]));
-      joined = joined.union(inputs.get(order[i]).columns());
-    }
-    return order;
-  }
-
-  /** Whether something of an input must be equal to something of the columns joined before. */
-  private boolean isConnected(ImmutableBitSet joined, Input next) {
-    return classes.stream()
-            .anyMatch(
-                each -> each.places.intersects(joined) && each.places.intersects(next.columns()))
-        || others.stream().anyMatch(each -> each.connects(joined, next.columns()));
+    return conditions;
   }
 
   /**
-   * How many values there are in columns of several inputs that must be equal. Where they are the
-   * key of one input, the others reference it, and have no more.
+   * The columns of a class in a part that are not known to be equal yet: all if they are of one
+   * input; else one, because the joins in the part have compared them.
    */
-  private double values(ImmutableBitSet equal) {
-    double most = 1;
-    double ofKeys = 0;
-    for (Input input : inputs) {
-      ImmutableBitSet own = input.own(equal);
-      if (!own.isEmpty()) {
-        double values = input.size().values(own);
-        most = Math.max(most, values);
-        ofKeys = input.size().isKey(own) ? Math.max(ofKeys, values) : ofKeys;
-      }
-    }
-    return ofKeys > 0 ? ofKeys : most;
+  private List<RexInputRef> untested(Equal equal, ImmutableBitSet part) {
+    List<RexInputRef> columns =
+        equal.columns.stream().filter(column -> part.get(column.getIndex())).toList();
+    ImmutableBitSet places = equal.places.intersect(part);
+    return inputs.stream().anyMatch(input -> input.contains(places))
+        ? columns
+        : List.of(columns.getFirst());
   }
 
-  /** Rows of a join of {@code rows} rows, of the columns joined before, with another input. */
-  private double rows(double rows, ImmutableBitSet joined, Input next) {
-    ImmutableBitSet.Builder equalBefore = ImmutableBitSet.builder();
-    ImmutableBitSet.Builder equalNext = ImmutableBitSet.builder();
+  private static RexNode equality(Equal of, RexInputRef a, RexInputRef b) {
+    return of.sample.clone(of.sample.getType(), List.of(a, b));
+  }
+
+  /** Whether a join within a part tests a condition. One without columns waits for the last. */
+  private boolean isTestedIn(Condition condition, ImmutableBitSet part) {
+    return condition.read.isEmpty()
+        ? inputs.stream().allMatch(part::contains)
+        : part.contains(condition.read) && inputs.stream().noneMatch(input -> input.contains(part));
+  }
+
+  /** The columns of a part that later joins read. */
+  ImmutableBitSet readLater(ImmutableBitSet part) {
+    ImmutableBitSet.Builder read = ImmutableBitSet.builder();
+    for (Equal each : classes) {
+      if (!part.contains(each.places)) {
+        untested(each, part).forEach(column -> read.set(column.getIndex()));
+      }
+    }
+    for (Condition each : others) {
+      if (!isTestedIn(each, part)) {
+        read.addAll(each.read.intersect(part));
+      }
+    }
+    return read.build();
+  }
+
+  /** Whether something of one part must be equal to something of another. */
+  boolean areConnected(ImmutableBitSet left, ImmutableBitSet right) {
+    return classes.stream()
+            .anyMatch(each -> each.places.intersects(left) && each.places.intersects(right))
+        || others.stream().anyMatch(each -> each.connects(left, right));
+  }
+
+  /**
+   * The share of all pairs of rows of two parts that their join keeps.
+   *
+   * @param sources where the values of each column that a condition reads come from
+   */
+  double share(
+      ImmutableBitSet left,
+      ImmutableBitSet right,
+      RowEstimates estimates,
+      IntFunction<ColumnSource> sources) {
+    List<ImmutableBitSet> equal = new ArrayList<>();
     double share = 1;
     for (Equal each : classes) {
-      if (each.places.intersects(joined) && each.places.intersects(next.columns())) {
-        equalBefore.addAll(each.places.intersect(joined));
-        equalNext.addAll(each.places.intersect(next.columns()));
+      if (each.places.intersects(left) && each.places.intersects(right)) {
+        equal.add(each.places);
       }
     }
-    ImmutableBitSet all = joined.union(next.columns());
-    for (Condition condition : others) {
-      if (all.contains(condition.read)
-          && condition.read.intersects(joined)
-          && condition.read.intersects(next.columns())) {
-        if (condition.rex.getKind() == SqlKind.EQUALS) {
-          equalBefore.addAll(condition.read.intersect(joined));
-          equalNext.addAll(condition.read.intersect(next.columns()));
-        } else {
-          share *= CONDITION_SHARE;
-        }
+    for (Condition each : others) {
+      if (each.connects(left, right)) {
+        equal.add(each.read);
+      } else if (each.read.intersects(left)
+          && each.read.intersects(right)
+          && left.union(right).contains(each.read)) {
+        share *= Selectivity.UNKNOWN;
       }
     }
-    ImmutableBitSet ofNext = equalNext.build();
-    if (!ofNext.isEmpty()) {
-      share /= values(ofNext.union(equalBefore.build()));
+    return equal.isEmpty()
+        ? share
+        : share
+            * estimates.equalShare(
+                compared(equal, left, estimates, sources),
+                compared(equal, right, estimates, sources));
+  }
+
+  /**
+   * A column of a part for each set of equal columns. If single inputs have them all, the columns
+   * of the input with the fewest values are taken, for the others' values are among these.
+   */
+  private List<ColumnSource> compared(
+      List<ImmutableBitSet> equal,
+      ImmutableBitSet part,
+      RowEstimates estimates,
+      IntFunction<ColumnSource> sources) {
+    List<ColumnSource> best = null;
+    for (ImmutableBitSet input : inputs) {
+      if (part.intersects(input) && equal.stream().allMatch(input::intersects)) {
+        List<ColumnSource> own = first(equal, input, sources);
+        best = best == null || estimates.values(own) < estimates.values(best) ? own : best;
+      }
     }
-    return Math.max(1, rows * next.size().rows() * share);
+    return best == null ? first(equal, part, sources) : best;
+  }
+
+  private static List<ColumnSource> first(
+      List<ImmutableBitSet> equal, ImmutableBitSet among, IntFunction<ColumnSource> sources) {
+    return equal.stream().map(places -> sources.apply(places.intersect(among).nth(0))).toList();
   }
 }

@@ -32,12 +32,15 @@ final class JoinLowering {
   }
 
   Lowered join(LogicalJoin join, ImmutableBitSet needed) {
+    if (JoinOrder.isChain(join)) {
+      return new JoinOrder(join, this, context.estimates()).lower(plans, needed);
+    }
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(join.getCondition()));
     Lowered left = plans.lower(join.getLeft(), used.get(0, leftWidth));
     Lowered right = plans.lower(join.getRight(), ofRight(used, leftWidth));
     JoinCondition condition = condition(left, right, RelOptUtil.conjunctions(join.getCondition()));
-    return join(kind(join.getJoinType()), left, right, condition);
+    return join(kind(join.getJoinType()), left, right, condition).narrowed(needed::get);
   }
 
   /** The right input's columns among those of a join. */

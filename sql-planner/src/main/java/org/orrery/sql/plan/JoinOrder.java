@@ -1,61 +1,89 @@
 package org.orrery.sql.plan;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
-import org.orrery.sql.algebra.PlanShuttle;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.RulePlanner;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 
 /**
- * Orders chains of inner joins so that few rows come out of each: from the first input on, the one
- * follows next that leaves the fewest. Outer joins stay as written, and so does a chain whose order
- * is good enough.
+ * Lowers one chain of inner joins in an order that leaves few rows between them. Again and again
+ * the two parts are joined whose join gives the fewest rows (greedy operator ordering: Fegaras,
+ * 1998), so small tables meet each other before they meet a large one. Outer joins stay as written,
+ * and so does a chain whose order is good enough.
  */
 final class JoinOrder {
 
-  /** Rows in between that are not worth another order. */
-  private static final double ROWS_MIN = 2_000;
+  /** A cost, in rows, that is not worth another order. */
+  private static final double COST_MIN = 2_000;
 
   /** Another order must save so much, because sizes are guesses. */
-  private static final double GAIN_MIN = 2;
+  private static final double GAIN_MIN = 1.5;
 
-  /** So many inputs, the smallest ones, are tried as the first; fewer in a long chain. */
-  private static final int STARTS_MAX = 6;
+  /** A row that is kept in a hash table costs as much as so many that pass through a join. */
+  private static final double KEPT_ROW_COST = 3;
 
-  private static final int INPUTS_A_START = 16;
+  /** What pairing parts without an equality costs beside its rows. */
+  private static final double LOOP_COST = 10_000;
 
-  /** Longer chains stay as written, so that planning ends. */
+  /** Longer chains are ordered in pieces, so that planning ends. */
   private static final int INPUTS_MAX = 100;
 
-  private final PlanContext context;
-  private final RelSizes sizes;
+  /**
+   * An input, or a join of two parts.
+   *
+   * @param columns in the row of the whole chain
+   * @param cost of all joins in it
+   */
+  private record Part(
+      ImmutableBitSet columns,
+      double rows,
+      double cost,
+      @Nullable Part left,
+      @Nullable Part right) {}
 
-  JoinOrder(PlanContext context) {
-    this.context = context;
-    this.sizes = new RelSizes(context);
+  /** A lowered part, and the column of the chain that each of its logical columns is. */
+  private record Built(Lowered lowered, List<Integer> columns) {}
+
+  private final LogicalJoin root;
+  private final JoinLowering joins;
+  private final RowEstimates estimates;
+  private final Map<ImmutableBitSet, Built> inputs = new HashMap<>();
+  private final Map<Integer, ColumnSource> sources = new HashMap<>();
+  private final List<RelNode> nodes = new ArrayList<>();
+  private final List<ImmutableBitSet> columns = new ArrayList<>();
+  private final List<RexNode> conjuncts = new ArrayList<>();
+  private final JoinGraph graph;
+
+  JoinOrder(LogicalJoin root, JoinLowering joins, RowEstimates estimates) {
+    this.root = root;
+    this.joins = joins;
+    this.estimates = estimates;
+    collect(root, 0);
+    this.graph = new JoinGraph(columns, conjuncts);
   }
 
-  /** Reorders all chains of a plan; the row type stays the same. */
-  RelNode rewrite(RelNode plan) {
-    return plan.accept(
-        new PlanShuttle() {
-          @Override
-          public RelNode visit(RelNode node) {
-            RulePlanner.check(node);
-            return isChained(node) ? new Chain((LogicalJoin) node).ordered() : visitChildren(node);
-          }
-        });
+  /** Whether a join is the top of a chain that has several orders. */
+  static boolean isChain(LogicalJoin join) {
+    int count = inputCount(join);
+    return count > 2 && count <= INPUTS_MAX;
+  }
+
+  private static int inputCount(RelNode node) {
+    return isChained(node) ? inputCount(node.getInput(0)) + inputCount(node.getInput(1)) : 1;
   }
 
   private static boolean isChained(RelNode node) {
@@ -65,122 +93,125 @@ final class JoinOrder {
         && RexUtil.isDeterministic(join.getCondition());
   }
 
-  /** One tree of inner joins. */
-  private final class Chain {
+  private static int width(RelNode node) {
+    return node.getRowType().getFieldCount();
+  }
 
-    private final LogicalJoin root;
-    private final List<JoinGraph.Input> inputs = new ArrayList<>();
-    private final List<RexNode> conjuncts = new ArrayList<>();
-
-    Chain(LogicalJoin root) {
-      this.root = root;
-    }
-
-    RelNode ordered() {
-      RelNode written = collect(root, 0);
-      if (inputs.size() < 3 || inputs.size() > INPUTS_MAX) {
-        return written;
-      }
-      var graph = new JoinGraph(inputs, conjuncts);
-      int[] asWritten = IntStream.range(0, inputs.size()).toArray();
-      double cost = graph.cost(asWritten);
-      // As written, inputs are connected by what is written alone.
-      int[] best = graph.hasImplied() ? asWritten : null;
-      if (cost < ROWS_MIN) {
-        return best == null ? written : build(best, graph);
-      }
-      List<Integer> starts = IntStream.of(asWritten).boxed().collect(Collectors.toList());
-      starts.sort(Comparator.comparingDouble(i -> inputs.get(i).size().rows()));
-      int tried = Math.min(starts.size(), Math.max(1, STARTS_MAX - starts.size() / INPUTS_A_START));
-      boolean isBetter = false;
-      for (int start : starts.subList(0, tried)) {
-        int[] order = graph.orderFrom(start);
-        double costOfOrder = graph.cost(order);
-        if (costOfOrder * (isBetter ? 1 : GAIN_MIN) < cost) {
-          best = order;
-          cost = costOfOrder;
-          isBetter = true;
-        }
-      }
-      return best == null ? written : build(best, graph);
-    }
-
-    /** Finds the inputs and conditions below a node, whose own chains it orders. */
-    private RelNode collect(RelNode node, int offset) {
-      if (!isChained(node)) {
-        RelNode ordered = rewrite(node);
-        inputs.add(new JoinGraph.Input(ordered, offset, sizes.of(ordered)));
-        return ordered;
-      }
-      var join = (LogicalJoin) node;
-      RelNode left = collect(join.getLeft(), offset);
-      RelNode right =
-          collect(join.getRight(), offset + join.getLeft().getRowType().getFieldCount());
+  /** Finds the inputs and conditions below a node. */
+  private void collect(RelNode node, int offset) {
+    if (node instanceof LogicalJoin join && isChained(join)) {
+      collect(join.getLeft(), offset);
+      collect(join.getRight(), offset + width(join.getLeft()));
       conjuncts.addAll(RelOptUtil.conjunctions(RexUtil.shift(join.getCondition(), offset)));
-      return left.equals(join.getLeft()) && right.equals(join.getRight())
-          ? join
-          : join.copy(join.getTraitSet(), List.of(left, right));
+    } else {
+      // The place behind all columns names the input, which may have no column of its own.
+      columns.add(
+          ImmutableBitSet.range(offset, offset + width(node)).set(width(root) + nodes.size()));
+      nodes.add(node);
     }
+  }
 
-    private RelNode build(int[] order, JoinGraph graph) {
-      var places = new int[root.getRowType().getFieldCount()];
-      List<RexNode> pending = new ArrayList<>(graph.conditions());
-      RelNode rel = null;
-      ImmutableBitSet joined = ImmutableBitSet.of();
-      for (int number : order) {
-        JoinGraph.Input input = inputs.get(number);
-        int first = rel == null ? 0 : rel.getRowType().getFieldCount();
-        for (int column : input.columns()) {
-          places[column] = first + column - input.first();
-        }
-        ImmutableBitSet before = joined;
-        joined = joined.union(input.columns());
-        if (rel == null) {
-          pending.addAll(graph.equalities(before, joined));
-          rel = input.rel();
-        } else {
-          rel = join(rel, input, before, joined, pending, graph, places);
-        }
+  /** Lowers the chain, whose columns in {@code needed} are used. */
+  Lowered lower(PlanLowering plans, ImmutableBitSet needed) {
+    ImmutableBitSet used = needed.union(CorrelatedRows.read(conjuncts));
+    List<Part> parts = new ArrayList<>();
+    int offset = 0;
+    for (int i = 0; i < nodes.size(); i++) {
+      ImmutableBitSet own = ImmutableBitSet.range(offset, offset + width(nodes.get(i)));
+      Lowered input = plans.lower(nodes.get(i), JoinLowering.ofRight(used.intersect(own), offset));
+      for (int column : used.intersect(own)) {
+        sources.put(column, ColumnSource.of(input.plan(), input.column(column - offset)));
       }
-      if (rel == null) {
-        return root;
-      }
-      List<RexNode> columns = new ArrayList<>();
-      for (int place : places) {
-        columns.add(context.rexBuilder().makeInputRef(rel, place));
-      }
-      return LogicalProject.create(
-          rel, List.of(), columns, root.getRowType().getFieldNames(), Set.of());
+      inputs.put(columns.get(i), new Built(input, own.asList()));
+      parts.add(new Part(columns.get(i), Math.max(1, estimates.rows(input.plan())), 0, null, null));
+      offset += own.cardinality();
     }
+    Part order = written(root, new ArrayList<>(parts));
+    if (order.cost >= COST_MIN) {
+      Part greedy = greedy(parts);
+      order = greedy.cost * GAIN_MIN < order.cost ? greedy : order;
+    }
+    Built all = build(order, needed);
+    var places = new int[offset];
+    for (int i = 0; i < places.length; i++) {
+      places[all.columns.get(i)] = all.lowered.columns()[i];
+    }
+    return new Lowered(all.lowered.plan(), places);
+  }
 
-    private RelNode join(
-        RelNode left,
-        JoinGraph.Input right,
-        ImmutableBitSet before,
-        ImmutableBitSet joined,
-        List<RexNode> pending,
-        JoinGraph graph,
-        int[] places) {
-      boolean isLast = joined.cardinality() == places.length;
-      List<RexNode> condition = new ArrayList<>(graph.equalities(before, right.columns()));
-      for (RexNode conjunct : List.copyOf(pending)) {
-        ImmutableBitSet read = RelOptUtil.InputFinder.bits(conjunct);
-        if (isLast || (!read.isEmpty() && joined.contains(read))) {
-          pending.remove(conjunct);
-          condition.add(conjunct);
-        }
-      }
-      List<RexNode> moved =
-          condition.stream()
-              .map(each -> CorrelatedRows.moved(each, column -> places[column]))
-              .toList();
-      return LogicalJoin.create(
-          left,
-          right.rel(),
-          List.of(),
-          RexUtil.composeConjunction(context.rexBuilder(), moved),
-          Set.of(),
-          JoinRelType.INNER);
+  /** The joins below a node as they are written; takes its inputs from the start of the list. */
+  private Part written(RelNode node, List<Part> rest) {
+    if (!isChained(node)) {
+      return rest.removeFirst();
     }
+    Part left = written(node.getInput(0), rest);
+    return joined(left, written(node.getInput(1), rest));
+  }
+
+  private Part greedy(List<Part> parts) {
+    var done = new ArrayList<Part>();
+    var candidates = new ArrayList<Part>();
+    parts.forEach(part -> add(part, done, candidates));
+    while (done.size() > 1) {
+      RulePlanner.check(root);
+      Part best = candidates.stream().min(Comparator.comparingDouble(this::rank)).orElseThrow();
+      done.removeIf(part -> part.columns.intersects(best.columns));
+      candidates.removeIf(part -> part.columns.intersects(best.columns));
+      add(best, done, candidates);
+    }
+    return done.getFirst();
+  }
+
+  private void add(Part part, List<Part> done, List<Part> candidates) {
+    done.forEach(other -> candidates.add(joined(other, part)));
+    done.add(part);
+  }
+
+  /** What the last join of a part costs. */
+  private double rank(Part join) {
+    return join.left == null || join.right == null
+        ? 0
+        : join.cost - join.left.cost - join.right.cost;
+  }
+
+  private Part joined(Part left, Part right) {
+    double share =
+        graph.share(
+            left.columns, right.columns, estimates, column -> requireNonNull(sources.get(column)));
+    double rows = Math.clamp(left.rows * right.rows * share, 1, Float.MAX_VALUE);
+    double cost =
+        graph.areConnected(left.columns, right.columns)
+            ? rows + KEPT_ROW_COST * Math.min(left.rows, right.rows)
+            : left.rows * right.rows + LOOP_COST;
+    return new Part(
+        left.columns.union(right.columns), rows, left.cost + right.cost + cost, left, right);
+  }
+
+  private Built build(Part part, ImmutableBitSet needed) {
+    if (part.left == null || part.right == null) {
+      return requireNonNull(inputs.get(part.columns));
+    }
+    Built left = build(part.left, needed);
+    Built right = build(part.right, needed);
+    var both = new ArrayList<>(left.columns);
+    both.addAll(right.columns);
+    var places = new int[width(root)];
+    Arrays.fill(places, Lowered.ABSENT);
+    for (int i = 0; i < both.size(); i++) {
+      places[both.get(i)] = i;
+    }
+    List<RexNode> conditions =
+        graph.conditions(part.left.columns, part.right.columns).stream()
+            .map(each -> CorrelatedRows.moved(each, column -> places[column]))
+            .toList();
+    Lowered joined =
+        joins.join(
+            JoinKind.INNER,
+            left.lowered,
+            right.lowered,
+            joins.condition(left.lowered, right.lowered, conditions));
+    estimates.assume(joined.plan(), part.rows);
+    ImmutableBitSet kept = needed.union(graph.readLater(part.columns));
+    return new Built(joined.narrowed(column -> kept.get(both.get(column))), both);
   }
 }

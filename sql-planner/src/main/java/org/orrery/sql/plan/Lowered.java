@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
@@ -80,6 +81,23 @@ record Lowered(PhysicalPlan plan, int[] columns) {
       }
     }
     return new Lowered(project.input(), places);
+  }
+
+  /** The logical columns that are wanted, and no others, so that later joins keep less. */
+  Lowered narrowed(IntPredicate isWanted) {
+    List<SqlType> types = plan.types();
+    List<Expr> outputs = new ArrayList<>();
+    var places = new int[columns.length];
+    for (int i = 0; i < places.length; i++) {
+      places[i] = ABSENT;
+      if (columns[i] != ABSENT && isWanted.test(i)) {
+        places[i] = outputs.size();
+        outputs.add(new Expr.Input(columns[i], types.get(columns[i])));
+      }
+    }
+    return outputs.size() == types.size()
+        ? this
+        : new Lowered(new PhysicalPlan.Project(plan, outputs), places);
   }
 
   /** The same columns behind another operator that keeps them. */

@@ -12,7 +12,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -34,8 +33,7 @@ final class PlanContext {
   private final Catalog catalog;
   private final PgTypeFactory types;
   private final RexBuilder rexBuilder;
-  private final TableStatistics statistics;
-  private final RowEstimates estimates = new RowEstimates(this::rowsOf);
+  private final RowEstimates estimates;
   private final AtomicInteger nextCorrelation;
 
   PlanContext(Catalog catalog, RexBuilder rexBuilder, TableStatistics statistics) {
@@ -51,7 +49,7 @@ final class PlanContext {
     this.catalog = catalog;
     this.types = (PgTypeFactory) rexBuilder.getTypeFactory();
     this.rexBuilder = rexBuilder;
-    this.statistics = statistics;
+    this.estimates = new RowEstimates(catalog, statistics);
   }
 
   Catalog catalog() {
@@ -68,7 +66,7 @@ final class PlanContext {
 
   /** Rows of a table, roughly. */
   double rowsOf(int tableOid) {
-    return catalog.relation(tableOid) instanceof TableEntry table ? statistics.rowCount(table) : 0;
+    return estimates.rowsOf(tableOid);
   }
 
   /** Sizes of the statement's results. */

@@ -9,7 +9,6 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.rule.LogicalOptimizer;
 
@@ -41,10 +40,7 @@ public final class Planner {
 
   /** Rows that a node of a plan may give, roughly. */
   public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
-    return new RowEstimates(
-            oid ->
-                catalog.relation(oid) instanceof TableEntry table ? statistics.rowCount(table) : 0)
-        .rows(node);
+    return new RowEstimates(catalog, statistics).rows(node);
   }
 
   /** Optimizes a plan and the plans of the subqueries in its expressions, inner ones first. */
@@ -58,7 +54,7 @@ public final class Planner {
                 return visitChildren(node).accept(new SubqueryOptimizer(context));
               }
             });
-    return new JoinOrder(context).rewrite(LogicalOptimizer.optimize(withSubqueries));
+    return LogicalOptimizer.optimize(withSubqueries);
   }
 
   /** The condition of a filter with plans for its subqueries. */

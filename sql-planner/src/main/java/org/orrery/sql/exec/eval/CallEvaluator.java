@@ -3,13 +3,23 @@ package org.orrery.sql.exec.eval;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.ScalarKernel;
 
-/** A function call; removes rows with NULL arguments for strict functions. */
+/**
+ * A function call; removes rows with NULL arguments for strict functions. A built-in function that
+ * is not volatile is computed once for a batch if no argument depends on the row, and once for each
+ * different value if only one does and that comes as codes of a dictionary.
+ */
 final class CallEvaluator implements Evaluator {
+
+  private static final int NONE = -1;
+  private static final int SEVERAL = -2;
 
   private final EvaluationContext context;
   private final ScalarKernel kernel;
@@ -17,24 +27,56 @@ final class CallEvaluator implements Evaluator {
   private final Evaluator[] arguments;
   private final Vector[] values;
   private final Scratch scratch;
+  private final SqlType type;
+
+  /** The one argument that differs between rows; {@link #SEVERAL} also if each call counts. */
+  private final int varying;
+
   private int[] notNull = new int[0];
+  private @Nullable ConstantEvaluator repeated;
+  private @Nullable CodedCalls byCodes;
 
   CallEvaluator(
       EvaluationContext context,
       ScalarKernel kernel,
-      boolean isStrict,
+      FunctionDef function,
       List<Evaluator> arguments,
       SqlType type) {
     this.context = context;
     this.kernel = kernel;
-    this.isStrict = isStrict;
+    this.isStrict = function.isStrict();
+    this.type = type;
     this.arguments = arguments.toArray(Evaluator[]::new);
     this.values = new Vector[this.arguments.length];
     this.scratch = new Scratch(type.kind());
+    boolean isPure = function.volatility() != Volatility.VOLATILE && !function.runsStatements();
+    int found = isPure ? NONE : SEVERAL;
+    for (int i = 0; i < values.length; i++) {
+      if (!this.arguments[i].isUniform()) {
+        found = found == NONE ? i : SEVERAL;
+      }
+    }
+    this.varying = found;
   }
 
   @Override
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+    if (!isUniform() || count <= 1) {
+      return compute(input, selection, count);
+    }
+    Object value = compute(input, null, 1).get(0);
+    if (repeated == null || !repeated.is(value)) {
+      repeated = new ConstantEvaluator(type, value);
+    }
+    return repeated.evaluate(input, selection, count);
+  }
+
+  @Override
+  public boolean isUniform() {
+    return varying == NONE;
+  }
+
+  private Vector compute(Batch input, int @Nullable [] selection, int count) {
     boolean mayHaveNulls = false;
     for (int i = 0; i < arguments.length; i++) {
       values[i] = arguments[i].evaluate(input, selection, count);
@@ -42,7 +84,7 @@ final class CallEvaluator implements Evaluator {
     }
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (!isStrict || !mayHaveNulls) {
-      kernel.evaluate(context, values, selection, count, result);
+      call(selection, count, result);
       return result;
     }
     notNull = Scratch.positions(notNull, count);
@@ -56,9 +98,23 @@ final class CallEvaluator implements Evaluator {
       }
     }
     if (kept > 0) {
-      kernel.evaluate(context, values, notNull, kept, result);
+      call(notNull, kept, result);
     }
     return result;
+  }
+
+  private void call(int @Nullable [] selection, int count, Vector result) {
+    if (varying >= 0
+        && values[varying] instanceof BytesVector strings
+        && (isStrict || !strings.mayHaveNulls())
+        && CodedCalls.isWorth(strings, count)) {
+      byCodes = byCodes == null ? new CodedCalls() : byCodes;
+      int different = byCodes.choose(strings, selection, count);
+      kernel.evaluate(context, values, byCodes.chosen(), different, result);
+      byCodes.spread(strings, selection, count, result);
+    } else {
+      kernel.evaluate(context, values, selection, count, result);
+    }
   }
 
   private boolean hasNull(int row) {

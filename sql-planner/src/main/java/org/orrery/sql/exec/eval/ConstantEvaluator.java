@@ -1,11 +1,14 @@
 package org.orrery.sql.exec.eval;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
+import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
@@ -53,5 +56,17 @@ final class ConstantEvaluator implements Evaluator {
       vector = repeated(type, value, Scratch.capacity(extent));
     }
     return vector;
+  }
+
+  @Override
+  public boolean isUniform() {
+    return true;
+  }
+
+  /** Whether its value is this one in every respect, such as the scale of a number. */
+  boolean is(@Nullable Object other) {
+    return (value instanceof Numeric || value instanceof Interval)
+        ? value.toString().equals(String.valueOf(other))
+        : Objects.deepEquals(value, other);
   }
 }

@@ -26,4 +26,9 @@ public interface Evaluator {
     Vector values = evaluate(input, selection, count);
     return Selections.whereTrue(values, selection, count, target);
   }
+
+  /** Whether all rows of a batch get the same value, for which no input is read. */
+  default boolean isUniform() {
+    return false;
+  }
 }

@@ -161,7 +161,7 @@ public final class ExpressionCompiler {
     return new CallEvaluator(
         context,
         kernel(call.function(), Exprs.types(call.arguments()), call.type()),
-        call.function().isStrict(),
+        call.function(),
         arguments(call),
         call.type());
   }

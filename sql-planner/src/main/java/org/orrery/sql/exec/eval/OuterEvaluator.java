@@ -26,4 +26,9 @@ final class OuterEvaluator implements Evaluator {
     Object value = context.outer(correlation, index, type);
     return ConstantEvaluator.repeated(type, value, Selections.extent(selection, count));
   }
+
+  @Override
+  public boolean isUniform() {
+    return true;
+  }
 }

@@ -25,6 +25,10 @@ final class AggregateOperator implements Operator {
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
+
+  /** Filters on the keys of the groups, which the input gets too. */
+  private final List<KeyFilter> filters;
+
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
   private final Queue<Grouping> created = new ConcurrentLinkedQueue<>();
   private final Queue<Overflow> overflows = new ArrayDeque<>();
@@ -41,7 +45,19 @@ final class AggregateOperator implements Operator {
    */
   private record Overflow(int set, SpillFile rows, int level) {}
 
-  AggregateOperator(PhysicalPlan.HashAggregate plan, OperatorFactory factory) {
+  /** An operator of whose groups those that pass some filters are enough. */
+  AggregateOperator(
+      PhysicalPlan.HashAggregate plan, OperatorFactory factory, List<KeyFilter> wanted) {
+    this.filters =
+        wanted.isEmpty()
+            ? wanted
+            : wanted.stream()
+                .filter(
+                    each ->
+                        each.longs() != null
+                            && each.column() < plan.keys().size()
+                            && plan.groupingSets().size() == 1)
+                .toList();
     this.plan = plan;
     this.factory = factory;
     this.summaries = BlockSummaries.of(plan);
@@ -49,6 +65,23 @@ final class AggregateOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    while (true) {
+      Batch batch = nextGroups();
+      if (batch == null || filters.isEmpty()) {
+        return batch;
+      }
+      // A group that fails a filter may lack some of its rows, so nothing may be computed from it.
+      var selection = new int[batch.size()];
+      for (KeyFilter filter : filters) {
+        batch.select(selection, filter.select(batch, batch.selection(), batch.size(), selection));
+      }
+      if (batch.size() > 0) {
+        return batch;
+      }
+    }
+  }
+
+  private @Nullable Batch nextGroups() {
     if (!isComputed) {
       start(compute(), 0);
       isComputed = true;
@@ -101,7 +134,9 @@ final class AggregateOperator implements Operator {
     }
     boolean isMergeable = plan.calls().stream().allMatch(GroupedCall::isMergeable);
     Function<Operator, List<Grouping>> reader = input -> aggregate(input, newGroupings(), 0);
-    List<List<Grouping>> parts = ParallelParts.read(plan.input(), factory, isMergeable, reader);
+    List<List<Grouping>> parts =
+        ParallelParts.read(
+            plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), isMergeable, reader);
     List<Grouping> result = parts.getFirst();
     for (int i = 0; i < result.size() && parts.size() > 1; i++) {
       int set = i;

@@ -1,208 +1,175 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.rows.QueryMemory;
-import org.orrery.sql.exec.rows.RowStore;
-import org.orrery.sql.exec.rows.SpillPartitions;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 
 /**
- * Joins on equal keys; the right input is kept in a hash table. When that holds too much memory,
- * both inputs go to files by the hash of their keys, which are joined one after the other.
+ * Joins left rows with the rows of a {@link JoinBuild} that have equal keys. Several operators may
+ * share the build, each with a part of the left rows.
  *
- * <p>Rows that may be partners by one of several keys are in a hash table for each of these. A pair
- * counts for the first one that finds it.
+ * <p>Rows that may be partners by one of several keys are in a table for each of these. A pair
+ * counts for the first table that finds it.
  */
 final class HashJoinOperator implements Operator {
 
-  private final PhysicalPlan.HashJoin join;
+  private final JoinBuild build;
   private final OperatorFactory factory;
-  private final Supplier<Operator> rightInput;
-  private final int level;
+  private final List<JoinTable> tables;
+  private final JoinTable.Finder[] finders;
+  private final int[] foundCounts;
   private final JoinPairs pairs;
-  private final QueryMemory.Share memory;
-  private List<JoinTable> tables;
-  private RowStore right;
-  private @Nullable PartitionedJoin partitioned;
-  private @Nullable Operator left;
+  private final @Nullable SinglePartners single;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
-  private boolean isBuilt;
+  private final IntFunction<Operator> leftOfTable;
+
+  /** How many tables find the partners in one reading of the left rows: all, or one. */
+  private final int tablesAReading;
+
+  private @Nullable Operator left;
   private @Nullable Batch leftBatch;
-  private int leftIndex;
-
-  /** The tables that find partners of the left rows now: all, or one after the other. */
+  private boolean isProbed;
+  private boolean isLast;
   private int firstTable;
-
-  private int endTable;
   private int table;
+  private int index;
   private int chain = JoinTable.NONE;
 
-  HashJoinOperator(PhysicalPlan.HashJoin join, OperatorFactory factory) {
-    this(join, factory, null, () -> factory.create(join.right()), 0);
-  }
-
   /**
-   * A join of inputs that take the place of the plan's.
+   * An operator that reads the left rows once, or once for each table.
    *
-   * @param left null for the plan's, which is started when the right one is known
-   * @param level how often they have been partitioned
+   * @param leftOfTable starts the left rows, of which a table's partners are enough if {@code
+   *     isOneByOne}
+   * @param wanted the output columns that are read, while others may be null; null for all
    */
   HashJoinOperator(
-      PhysicalPlan.HashJoin join,
+      JoinBuild build,
       OperatorFactory factory,
-      @Nullable Operator left,
-      Supplier<Operator> rightInput,
-      int level) {
-    this.join = join;
+      IntFunction<Operator> leftOfTable,
+      boolean isOneByOne,
+      @Nullable BitSet wanted) {
+    this.build = build;
     this.factory = factory;
-    this.left = left;
-    this.rightInput = rightInput;
-    this.level = level;
-    this.memory = factory.context().memory().hashShare("A hash join");
-    this.right = new RowStore(join.right().types());
-    this.tables = newTables();
-    this.pairs =
-        new JoinPairs(
-            join.kind(),
-            join.left().types(),
-            join.right().types(),
-            join.residual() == null ? null : factory.expressions().compile(join.residual()));
+    this.leftOfTable = leftOfTable;
+    this.tables = build.tables();
+    this.tablesAReading = isOneByOne ? 1 : tables.size();
+    this.finders = tables.stream().map(JoinTable::finder).toArray(JoinTable.Finder[]::new);
+    this.foundCounts = new int[finders.length];
+    PhysicalPlan.HashJoin join = build.join();
+    Evaluator residual =
+        join.residual() == null ? null : factory.expressions().compile(join.residual());
+    BitSet read = read(join, wanted);
+    this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
+    pairs.copyOnly(read, build.columns());
+    boolean isOneEnough =
+        residual == null && (join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI);
+    this.single =
+        tables.size() == 1 && (isOneEnough || tables.getFirst().isUnique())
+            ? new SinglePartners(build, residual, read, pairs.rightMatched())
+            : null;
+    build.beginProbe();
   }
 
-  private List<JoinTable> newTables() {
-    return join.alternatives().stream()
-        .map(keys -> new JoinTable(keys, join.right().types(), join.nullsMatch()))
-        .toList();
+  /** The columns of a pair that are read. */
+  private static BitSet read(PhysicalPlan.HashJoin join, @Nullable BitSet wanted) {
+    var read = new BitSet();
+    if (join.kind().givesPairs()) {
+      read.set(0, join.left().types().size() + join.right().types().size());
+      if (wanted != null) {
+        read.and(wanted);
+      }
+    }
+    if (join.residual() != null) {
+      Exprs.inputs(join.residual()).forEach(read::set);
+    }
+    return read;
   }
 
   @Override
   public @Nullable Batch next() {
-    if (!isBuilt) {
-      build();
-      isBuilt = true;
-    }
-    if (partitioned != null) {
-      return partitioned.next();
-    }
-    while (true) {
-      if (leftBatch == null && !startLeft()) {
-        return pairs.finishRight(right, unmatched);
-      }
-      Batch batch = leftBatch;
-      if (batch == null) {
-        continue;
-      }
-      boolean isDone = collect(batch);
-      Batch output = pairs.flush();
+    while (!isProbed) {
+      factory.context().checkCancelled();
+      Batch batch = leftBatch == null ? nextLeft() : leftBatch;
+      Batch output =
+          batch == null ? null : single == null ? paired(batch) : single.join(batch, finders[0]);
       if (output != null) {
         return output;
       }
-      if (isDone) {
-        leftBatch = null;
-        Batch rest = pairs.finishLeft(batch);
-        if (rest != null) {
-          return rest;
-        }
-      }
     }
+    return isLast ? pairs.finishRight(build.rows(), unmatched) : null;
   }
 
-  private void build() {
-    try (Operator input = rightInput.get()) {
-      for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        factory.context().checkCancelled();
-        int firstNumber = right.rowCount();
-        right.append(batch);
-        long bytes = right.retainedBytes();
-        for (JoinTable each : tables) {
-          each.add(batch, firstNumber);
-          bytes += each.retainedBytes();
-        }
-        memory.set(bytes);
-        if (memory.isTight() && tables.size() == 1 && level < SpillPartitions.LEVELS_MAX) {
-          partition(input);
-          return;
-        }
-      }
-    }
-  }
-
-  private void partition(Operator restOfRight) {
-    partitioned = new PartitionedJoin(join, factory, level);
-    partitioned.addRight(right.reader()::next);
-    right = new RowStore(join.right().types());
-    tables = newTables();
-    memory.set(0);
-    partitioned.addRight(restOfRight::next);
-    try (Operator rows = left == null ? factory.create(join.left()) : left) {
-      partitioned.addLeft(rows::next);
-    }
-  }
-
-  private boolean startLeft() {
-    factory.context().checkCancelled();
+  /** The next left rows; null at the end of a reading. */
+  private @Nullable Batch nextLeft() {
     if (left == null) {
-      boolean isOneByOne = JoinLookup.isOneByOne(join, tables);
-      endTable = isOneByOne ? firstTable + 1 : tables.size();
-      left =
-          tables.size() == 1 || isOneByOne
-              ? JoinLookup.left(join, tables.get(firstTable), factory)
-              : factory.create(join.left());
-    } else if (endTable == 0) {
-      endTable = tables.size();
+      left = leftOfTable.apply(firstTable);
     }
     Batch batch = left.next();
     if (batch == null) {
-      if (endTable == tables.size()) {
-        return false;
+      close();
+      firstTable += tablesAReading;
+      isProbed = firstTable == tables.size();
+      isLast = isProbed && build.endProbe(pairs.rightMatched());
+    }
+    return batch;
+  }
+
+  /** The next output of a left batch whose rows may have many partners; null for none yet. */
+  private @Nullable Batch paired(Batch batch) {
+    if (leftBatch == null) {
+      leftBatch = batch;
+      for (int i = 0; i < firstTable + tablesAReading; i++) {
+        foundCounts[i] = finders[i].find(batch);
       }
-      left.close();
-      left = null;
-      firstTable = endTable;
-      return startLeft();
+      pairs.startLeft();
+      table = firstTable;
+      index = -1;
+      chain = JoinTable.NONE;
     }
-    leftBatch = batch;
-    for (int i = 0; i < endTable; i++) {
-      tables.get(i).find(batch);
+    boolean isDone = collect(batch);
+    Batch output = pairs.flush();
+    if (output != null || !isDone) {
+      return output;
     }
-    pairs.startLeft();
-    leftIndex = 0;
-    table = firstTable;
-    chain = tables.get(table).first(0);
-    return true;
+    leftBatch = null;
+    return pairs.finishLeft(batch);
   }
 
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
-    while (leftIndex < batch.size()) {
-      int position = batch.position(leftIndex);
+    while (table < firstTable + tablesAReading) {
       JoinTable of = tables.get(table);
-      while (chain != JoinTable.NONE && !pairs.isDecided(position)) {
-        if (pairs.isFull()) {
-          return false;
+      JoinTable.Finder finder = finders[table];
+      while (chain != JoinTable.NONE || ++index < foundCounts[table]) {
+        int position = finder.positions()[index];
+        chain = chain == JoinTable.NONE ? finder.first(index) : chain;
+        for (; chain != JoinTable.NONE && !pairs.isDecided(position); chain = of.next(chain)) {
+          if (pairs.isFull()) {
+            return false;
+          }
+          if (table == 0 || !isKnown(position, chain)) {
+            pairs.add(batch, position, build.rows(), chain);
+          }
         }
-        if (table == 0 || !isKnown(chain)) {
-          pairs.add(batch, position, right, chain);
-        }
-        chain = of.next(chain);
+        chain = JoinTable.NONE;
       }
-      if (++table == endTable) {
-        table = firstTable;
-        leftIndex++;
-      }
-      chain = leftIndex < batch.size() ? tables.get(table).first(leftIndex) : JoinTable.NONE;
+      table++;
+      index = -1;
     }
     return true;
   }
 
   /** Whether an earlier table has found a right row for the same left one. */
-  private boolean isKnown(int row) {
+  private boolean isKnown(int position, int row) {
     for (int i = 0; i < table; i++) {
-      if (tables.get(i).isPartner(leftIndex, row)) {
+      if (finders[i].isPartner(position, row)) {
         return true;
       }
     }
@@ -213,10 +180,7 @@ final class HashJoinOperator implements Operator {
   public void close() {
     if (left != null) {
       left.close();
+      left = null;
     }
-    if (partitioned != null) {
-      partitioned.close();
-    }
-    memory.close();
   }
 }

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.rows.PagedColumn;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
 
@@ -19,18 +21,22 @@ import org.orrery.sql.exec.rows.VectorCopy;
  */
 final class JoinPairs {
 
+  private static final int SMALL_ROWS = 32;
+
   private final JoinKind kind;
   private final int leftWidth;
   private final List<SqlType> types;
   private final @Nullable Evaluator condition;
-  private final int[] leftPositions = new int[Batch.ROWS_MAX];
-  private final int[] rightRows = new int[Batch.ROWS_MAX];
-  private final int[] selection = new int[Batch.ROWS_MAX];
+  private int[] leftPositions = new int[0];
+  private int[] rightRows = new int[0];
+  private int[] selection = new int[0];
   private final BitSet leftMatched = new BitSet(Batch.ROWS_MAX);
   private final BitSet rightMatched = new BitSet();
   private @Nullable Batch leftRows;
   private @Nullable RowStore rightRowStore;
   private @Nullable RowStore copies;
+  private @Nullable BitSet copied;
+  private @Nullable List<PagedColumn> rightColumns;
   private int count;
 
   JoinPairs(
@@ -43,6 +49,21 @@ final class JoinPairs {
     this.types = new ArrayList<>(leftTypes);
     this.types.addAll(rightTypes);
     this.condition = condition;
+  }
+
+  /**
+   * Has only some columns of the pairs copied; the others are null.
+   *
+   * @param right the columns of the one store that all right rows are in
+   */
+  void copyOnly(BitSet columns, List<PagedColumn> right) {
+    copied = columns;
+    rightColumns = right;
+  }
+
+  /** The right rows that have found a partner, where the kind of join needs to know. */
+  BitSet rightMatched() {
+    return rightMatched;
   }
 
   /** Forgets the partners of the last left batch. */
@@ -65,17 +86,27 @@ final class JoinPairs {
     leftRows = left;
     if (condition == null && !kind.givesPairs()) {
       leftMatched.set(leftPosition);
-      if (keepsRight()) {
+      if (keepsRight(kind)) {
         rightMatched.set(rightRow);
       }
       return;
     }
+    makeRoom(count + 1);
     leftPositions[count] = leftPosition;
     if (right == rightRowStore || count == 0) {
       rightRowStore = right;
       rightRows[count++] = rightRow;
     } else {
       addOfAnotherStore(right, rightRow);
+    }
+  }
+
+  private void makeRoom(int rowCount) {
+    if (leftPositions.length < rowCount) {
+      int capacity = rowCount <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX;
+      leftPositions = Arrays.copyOf(leftPositions, capacity);
+      rightRows = Arrays.copyOf(rightRows, capacity);
+      selection = new int[capacity];
     }
   }
 
@@ -107,10 +138,10 @@ final class JoinPairs {
         batch.select(selection, kept);
       }
     }
-    for (int i = 0; i < batch.size(); i++) {
+    for (int i = 0; i < batch.size() && kind != JoinKind.INNER; i++) {
       int pair = batch.position(i);
       leftMatched.set(leftPositions[pair]);
-      if (keepsRight()) {
+      if (keepsRight(kind)) {
         rightMatched.set(rightRows[pair]);
       }
     }
@@ -120,12 +151,20 @@ final class JoinPairs {
   private Batch pairs(int rows) {
     Batch left = Objects.requireNonNull(leftRows);
     RowStore right = Objects.requireNonNull(rightRowStore);
-    Vector[] columns = VectorCopy.allocate(types, rows);
+    var columns = new Vector[types.size()];
     for (int column = 0; column < columns.length; column++) {
+      if (copied != null && !copied.get(column)) {
+        continue;
+      }
       if (column < leftWidth) {
-        VectorCopy.gather(left.column(column), leftPositions, 0, rows, columns[column], 0);
-      } else {
+        columns[column] = VectorCopy.picked(left.column(column), leftPositions, rows);
+        continue;
+      }
+      columns[column] = Vector.allocate(types.get(column).kind(), rows);
+      if (rightColumns == null) {
         right.gather(column - leftWidth, rightRows, 0, rows, columns[column]);
+      } else {
+        rightColumns.get(column - leftWidth).copy(rightRows, null, rows, columns[column]);
       }
     }
     return new Batch(columns, rows);
@@ -142,6 +181,7 @@ final class JoinPairs {
   }
 
   private @Nullable Batch leftRows(Batch left, boolean isMatched) {
+    makeRoom(left.size());
     int kept = 0;
     for (int i = 0; i < left.size(); i++) {
       int row = left.position(i);
@@ -180,9 +220,10 @@ final class JoinPairs {
    * RIGHT_SEMI and RIGHT_ANTI their own columns. Null at the end.
    */
   @Nullable Batch finishRight(RowStore right, RightCursor cursor) {
-    if (!keepsRight()) {
+    if (!keepsRight(kind)) {
       return null;
     }
+    makeRoom(Math.min(Batch.ROWS_MAX, right.rowCount()));
     int rows = 0;
     while (rows < Batch.ROWS_MAX && cursor.next < right.rowCount()) {
       int row = cursor.next++;
@@ -205,7 +246,8 @@ final class JoinPairs {
     return new Batch(padded, rows);
   }
 
-  private boolean keepsRight() {
+  /** Whether a kind of join gives rows after all left rows. */
+  static boolean keepsRight(JoinKind kind) {
     return switch (kind) {
       case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> true;
       case INNER, LEFT, SEMI, ANTI -> false;

@@ -17,6 +17,9 @@ final class MeasuredOperator implements Operator {
   private final @Nullable Object run;
   private boolean hasGiven;
 
+  /** Time that was spent before the operator was made, and is not counted yet. */
+  private long preparedNanos;
+
   private MeasuredOperator(
       Operator measured, PlanMeasures.Measure measure, Clock clock, @Nullable Object run) {
     this.run = run;
@@ -40,6 +43,16 @@ final class MeasuredOperator implements Operator {
     return new MeasuredOperator(operator, measures.of(node), context.clock(), run);
   }
 
+  /** The same for an operator whose node took some time to prepare. */
+  static Operator of(
+      PhysicalPlan node, Operator operator, ExecutionContext context, Object run, long nanos) {
+    Operator result = of(node, operator, context, run);
+    if (result instanceof MeasuredOperator measuring) {
+      measuring.preparedNanos = nanos;
+    }
+    return result;
+  }
+
   /** The operator itself. */
   static Operator inner(Operator operator) {
     return operator instanceof MeasuredOperator measuring ? measuring.measured : operator;
@@ -50,7 +63,8 @@ final class MeasuredOperator implements Operator {
     if (!hasGiven) {
       measure.begin(run);
     }
-    long start = clock.nanos();
+    long start = clock.nanos() - preparedNanos;
+    preparedNanos = 0;
     Batch batch = measured.next();
     measure.gave(batch == null ? 0 : batch.size(), clock.nanos() - start, !hasGiven);
     hasGiven = true;

@@ -86,7 +86,11 @@ public final class OperatorFactory implements Subplans {
 
   @Override
   public Operator create(PhysicalPlan plan) {
-    return MeasuredOperator.of(plan, operator(plan), context, null);
+    Operator operator = operator(plan);
+    // The operators of a join measure themselves, with the time that their right inputs take.
+    return plan instanceof PhysicalPlan.HashJoin
+        ? operator
+        : MeasuredOperator.of(plan, operator, context, null);
   }
 
   private Operator operator(PhysicalPlan plan) {
@@ -103,13 +107,14 @@ public final class OperatorFactory implements Subplans {
           new ProjectOperator(
               input(project.input(), project.expressions()), project.expressions(), expressions);
       case PhysicalPlan.ProjectSet projectSet -> new ProjectSetOperator(projectSet, this);
-      case PhysicalPlan.HashAggregate aggregate -> new AggregateOperator(aggregate, this);
+      case PhysicalPlan.HashAggregate aggregate ->
+          new AggregateOperator(aggregate, this, List.of());
       case PhysicalPlan.Sort sort -> new SortOperator(create(sort.input()), sort, context);
       case PhysicalPlan.Limit limit -> limit(limit);
       case PhysicalPlan.DistinctOn distinct -> distinctOn(distinct);
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);
       case PhysicalPlan.Window window -> new WindowOperator(window, this);
-      case PhysicalPlan.HashJoin join -> new HashJoinOperator(join, this);
+      case PhysicalPlan.HashJoin join -> SharedInput.alone(join, this, List.of());
       case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this);
       case PhysicalPlan.Append append -> new AppendOperator(append, this);
       case PhysicalPlan.SetOperation operation -> new SetOperationOperator(operation, this);

@@ -31,34 +31,46 @@ final class ParallelParts {
       OperatorFactory factory,
       boolean isDivisible,
       Function<Operator, T> reader) {
-    ExecutionContext context = factory.context();
-    PhysicalPlan.TableScan scan = Pipelines.parallelScan(plan);
-    if (scan == null || !isDivisible || !context.isParallelSafe()) {
-      return List.of(reader.apply(factory.create(plan)));
+    return read(plan, factory, List.of(), isDivisible, reader);
+  }
+
+  /** The same for a plan of whose rows those that pass some filters are enough. */
+  static <T> List<T> read(
+      PhysicalPlan plan,
+      OperatorFactory factory,
+      List<KeyFilter> filters,
+      boolean isDivisible,
+      Function<Operator, T> reader) {
+    try (var input = new SharedInput(plan, factory, filters)) {
+      ScanSplits splits = input.splits();
+      return splits == null || !isDivisible
+          ? List.of(reader.apply(input.start()))
+          : read(input::start, factory.context(), splits, reader);
     }
-    return read(plan, factory, TableScanOperator.splits(scan, factory), reader);
   }
 
   /**
-   * Runs a chain over a scan, which several threads may run, to its end.
+   * Runs chains of operators over one scan to their end, a chain for each thread.
    *
-   * @param splits what to read
+   * @param start makes a chain
+   * @param splits what the chains read
    */
   static <T> List<T> read(
-      PhysicalPlan plan, OperatorFactory factory, ScanSplits splits, Function<Operator, T> reader) {
-    ExecutionContext context = factory.context();
+      Supplier<Operator> start,
+      ExecutionContext context,
+      ScanSplits splits,
+      Function<Operator, T> reader) {
     var helpers = new ArrayList<Helper<T>>();
     splits.onMuch(
         () -> {
           for (int worker = 1; worker < context.scheduler().computeThreads(); worker++) {
             helpers.add(
-                Helper.ask(
-                    context.scheduler().compute(), () -> part(plan, factory, splits, reader)));
+                Helper.ask(context.scheduler().compute(), () -> part(start, splits, reader)));
           }
         });
     try {
       var results = new ArrayList<T>();
-      results.add(reader.apply(Pipelines.create(plan, factory, splits)));
+      results.add(reader.apply(start.get()));
       for (Helper<T> helper : helpers) {
         helper.dismiss();
         join(helper.part()).ifPresent(results::add);
@@ -75,10 +87,10 @@ final class ParallelParts {
   }
 
   private static <T> T part(
-      PhysicalPlan plan, OperatorFactory factory, ScanSplits splits, Function<Operator, T> reader) {
+      Supplier<Operator> start, ScanSplits splits, Function<Operator, T> reader) {
     boolean isDone = false;
     try {
-      T part = reader.apply(Pipelines.create(plan, factory, splits));
+      T part = reader.apply(start.get());
       isDone = true;
       return part;
     } finally {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillFiles;
@@ -14,7 +15,7 @@ import org.orrery.sql.exec.rows.SpillPartitions;
  * A hash join whose inputs are in files by the hash of their keys (a grace hash join: Kitsuregawa
  * et al., 1983). Rows that match are in partitions of one number.
  */
-final class PartitionedJoin implements AutoCloseable {
+final class PartitionedJoin implements Operator {
 
   private final PhysicalPlan.HashJoin join;
   private final OperatorFactory factory;
@@ -23,7 +24,8 @@ final class PartitionedJoin implements AutoCloseable {
   private final SpillPartitions right;
   private @Nullable Iterator<SpillFile> leftFiles;
   private @Nullable Iterator<SpillFile> rightFiles;
-  private @Nullable HashJoinOperator current;
+  private @Nullable JoinBuild build;
+  private @Nullable Operator current;
 
   PartitionedJoin(PhysicalPlan.HashJoin join, OperatorFactory factory, int level) {
     this.join = join;
@@ -35,8 +37,12 @@ final class PartitionedJoin implements AutoCloseable {
     this.right = new SpillPartitions(files, join.right().types(), keys.right(), level);
   }
 
-  void addLeft(Supplier<@Nullable Batch> rows) {
-    add(rows, left);
+  /** Puts all left rows into the files, and closes their operator. */
+  PartitionedJoin withLeft(Operator rows) {
+    try (rows) {
+      add(rows::next, left);
+    }
+    return this;
   }
 
   void addRight(Supplier<@Nullable Batch> rows) {
@@ -51,7 +57,8 @@ final class PartitionedJoin implements AutoCloseable {
   }
 
   /** The next joined rows, after all was added; null at the end. */
-  @Nullable Batch next() {
+  @Override
+  public @Nullable Batch next() {
     if (leftFiles == null || rightFiles == null) {
       leftFiles = left.finish().iterator();
       rightFiles = right.finish().iterator();
@@ -62,29 +69,42 @@ final class PartitionedJoin implements AutoCloseable {
         if (batch != null) {
           return batch;
         }
-        current.close();
-        current = null;
+        closeCurrent();
       }
       if (!leftFiles.hasNext()) {
         return null;
       }
       SpillFile leftFile = leftFiles.next();
       SpillFile rightFile = rightFiles.next();
-      current =
-          new HashJoinOperator(
+      build =
+          JoinBuild.of(
               join,
               factory,
-              new SpillScanOperator(leftFile),
-              () -> new SpillScanOperator(rightFile),
-              level + 1);
+              level + 1,
+              reader -> List.of(reader.apply(new SpillScanOperator(rightFile))));
+      PartitionedJoin finer = build.partitioned();
+      current =
+          finer == null
+              ? new HashJoinOperator(
+                  build, factory, _ -> new SpillScanOperator(leftFile), false, null)
+              : finer.withLeft(new SpillScanOperator(leftFile));
+    }
+  }
+
+  private void closeCurrent() {
+    if (current != null) {
+      current.close();
+      current = null;
+    }
+    if (build != null) {
+      build.close();
+      build = null;
     }
   }
 
   @Override
   public void close() {
-    if (current != null) {
-      current.close();
-    }
+    closeCurrent();
     for (SpillPartitions side : List.of(left, right)) {
       side.close();
     }

@@ -54,7 +54,8 @@ final class Pipelines {
     };
   }
 
-  private static boolean isStable(Expr expression) {
+  /** Whether an expression may be computed for more rows or fewer without anybody noticing. */
+  static boolean isStable(Expr expression) {
     var isStable = new boolean[] {!Exprs.mayWrite(expression)};
     Exprs.visit(
         expression,
@@ -93,7 +94,8 @@ final class Pipelines {
     };
   }
 
-  private static boolean isParallelSafe(Expr expression) {
+  /** Whether threads of the compute pool may compute an expression. */
+  static boolean isParallelSafe(Expr expression) {
     var isSafe = new boolean[] {true};
     Exprs.visit(
         expression,

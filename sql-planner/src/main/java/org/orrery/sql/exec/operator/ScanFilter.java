@@ -10,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.LongBounds;
@@ -22,24 +23,29 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 /**
  * The filter of a table scan. Comparisons of integers and times with what is known at the start are
  * one range a column: a block whose statistics lie inside of it is not tested, one whose statistics
- * lie outside is not decoded, others are tested by one loop. Everything else is evaluated.
+ * lie outside is not decoded, others are tested by one loop. The keys that joins want are tested
+ * next. Everything else is evaluated last, conjunct by conjunct, so that a column is decoded only
+ * when rows remain.
  */
 final class ScanFilter {
 
   private final List<Range> ranges;
-  private final @Nullable Evaluator rest;
-  private final int[] restColumns;
+  private final @Nullable KeyTests keys;
+  private final List<Condition> rest;
   private final LateError late;
 
   /** Values from {@code low} to {@code high}, both included, of a column of the output. */
   private record Range(int column, long low, long high) {}
 
+  /** A conjunct and the columns that it reads. */
+  private record Condition(Evaluator test, int[] columns) {}
+
   private ScanFilter(
-      List<Range> ranges, @Nullable Evaluator rest, int[] restColumns, LateError late) {
+      List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, LateError late) {
     this.late = late;
     this.ranges = ranges;
     this.rest = rest;
-    this.restColumns = restColumns;
+    this.keys = keys;
   }
 
   /** Decodes columns of the current block on demand. */
@@ -54,9 +60,15 @@ final class ScanFilter {
    * @param known what the scan's bounds came to
    */
   static @Nullable ScanFilter of(
-      TableScan scan, List<ColumnRange> known, ExpressionCompiler expressions) {
+      TableScan scan,
+      List<ColumnRange> known,
+      List<KeyFilter> ofJoins,
+      ExpressionCompiler expressions) {
+    KeyTests keys = KeyTests.of(ofJoins, scan.columns().size());
     if (scan.filter() == null) {
-      return null;
+      return keys == null
+          ? null
+          : new ScanFilter(List.of(), keys, List.of(), new LateError(List.of()));
     }
     var isRanged = new boolean[scan.columns().size()];
     List<Expr> rest = new ArrayList<>();
@@ -74,11 +86,12 @@ final class ScanFilter {
         ranges.add(range(column, scan.columns().get(column), known));
       }
     }
-    Expr all = rest.size() == 1 ? rest.getFirst() : new Expr.And(rest);
-    return rest.isEmpty()
-        ? new ScanFilter(ranges, null, new int[0], new LateError(rest))
-        : new ScanFilter(
-            ranges, expressions.compile(all), inputs(all, isRanged.length), new LateError(rest));
+    List<Condition> conditions = new ArrayList<>(rest.size());
+    for (Expr conjunct : rest) {
+      conditions.add(
+          new Condition(expressions.compile(conjunct), inputs(conjunct, isRanged.length)));
+    }
+    return new ScanFilter(ranges, keys, conditions, new LateError(rest));
   }
 
   private static int[] inputs(Expr expression, int columnCount) {
@@ -102,7 +115,7 @@ final class ScanFilter {
 
   /** Whether it has nothing but ranges of integers and times. */
   boolean isOfRanges() {
-    return rest == null;
+    return rest.isEmpty() && keys == null;
   }
 
   /** Whether statistics say that all rows of a block pass. */
@@ -141,6 +154,9 @@ final class ScanFilter {
   }
 
   private int select(ScanCursor block, Batch batch, Columns columns, int[] target) {
+    if (keys != null && keys.exclude(block)) {
+      return 0;
+    }
     int[] selection = batch.selection();
     int count = batch.size();
     for (Range range : ranges) {
@@ -162,11 +178,18 @@ final class ScanFilter {
         count = kept;
       }
     }
-    if (rest != null) {
-      for (int column : restColumns) {
+    if (keys != null) {
+      int kept = keys.select(batch, columns, selection, count, target);
+      selection = kept < count ? target : selection;
+      count = kept;
+    }
+    for (int i = 0; i < rest.size() && count > 0; i++) {
+      for (int column : rest.get(i).columns()) {
         columns.load(column);
       }
-      count = rest.filter(batch, selection, count, target);
+      int kept = rest.get(i).test().filter(batch, selection, count, target);
+      selection = kept < count ? target : selection;
+      count = kept;
     }
     return count;
   }
@@ -190,17 +213,19 @@ final class ScanFilter {
   private static int inRange(
       LongVector column, Range range, int @Nullable [] selection, int count, int[] target) {
     long[] values = column.values();
-    long low = range.low();
-    long high = range.high();
-    boolean mayHaveNulls = column.mayHaveNulls();
+    if (range.low() > range.high()) {
+      return 0;
+    }
+    long base = range.low() ^ Long.MIN_VALUE;
+    long width = (range.high() - range.low()) ^ Long.MIN_VALUE;
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
       long value = values[row];
       target[kept] = row;
-      boolean passes = value >= low && value <= high && !(mayHaveNulls && column.isNull(row));
-      kept += passes ? 1 : 0;
+      // One comparison, as of unsigned numbers, for both ends: two would need a branch.
+      kept += value - base <= width ? 1 : 0;
     }
-    return kept;
+    return column.mayHaveNulls() ? Selections.whereNull(column, false, target, kept, target) : kept;
   }
 }

@@ -60,6 +60,15 @@ final class TableScanOperator implements Operator {
   private final boolean hasText;
 
   TableScanOperator(PhysicalPlan.TableScan scan, OperatorFactory factory, ScanSplits splits) {
+    this(scan, factory, splits, List.of());
+  }
+
+  /** A scan that may leave out the rows that fail the filters of joins. */
+  TableScanOperator(
+      PhysicalPlan.TableScan scan,
+      OperatorFactory factory,
+      ScanSplits splits,
+      List<KeyFilter> keys) {
     this.scan = scan;
     this.context = factory.context();
     this.splits = splits;
@@ -69,7 +78,7 @@ final class TableScanOperator implements Operator {
     this.filter =
         splits.request() == null
             ? null
-            : ScanFilter.of(scan, splits.request().ranges(), factory.expressions());
+            : ScanFilter.of(scan, splits.request().ranges(), keys, factory.expressions());
   }
 
   private static boolean hasText(PhysicalPlan.TableScan scan) {

@@ -1,5 +1,8 @@
 package org.orrery.sql.exec.rows;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import org.orrery.base.limit.HeapGuard;
@@ -11,9 +14,12 @@ import org.orrery.data.Dictionary;
  * Numbers distinct byte strings from 0 in order of first sight, so that operators compare longs.
  * Strings that come as codes of a dictionary are hashed once per dictionary, not once per row.
  */
-final class BytesInterner {
+public final class BytesInterner {
 
   private static final int DICTIONARIES_MAX = 64;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] data = new byte[256];
   private int[] offsets = new int[17];
@@ -21,6 +27,23 @@ final class BytesInterner {
   private int last = -1;
   private int[] slots = new int[32];
   private final IdentityHashMap<Dictionary, int[]> idsByDictionary = new IdentityHashMap<>();
+
+  /** An interner without strings. */
+  public BytesInterner() {}
+
+  /** The strings of another interner, for another thread to look up. Neither may add any more. */
+  BytesInterner(BytesInterner complete) {
+    data = complete.data;
+    offsets = complete.offsets;
+    count = complete.count;
+    slots = complete.slots;
+  }
+
+  /** The strings by their numbers; the empty string if there is none, so that 0 is a code. */
+  public Dictionary dictionary() {
+    return new Dictionary(
+        Arrays.copyOf(data, offsets[count]), Arrays.copyOf(offsets, Math.max(1, count) + 1));
+  }
 
   /** Numbers held so far. */
   int count() {
@@ -33,7 +56,7 @@ final class BytesInterner {
    * @param isTrimmed whether trailing blanks do not count
    * @param isAdding whether an unknown value gets a number; otherwise it gives -1
    */
-  int id(BytesVector vector, int row, boolean isTrimmed, boolean isAdding) {
+  public int id(BytesVector vector, int row, boolean isTrimmed, boolean isAdding) {
     int offset = vector.offsets()[row];
     int length = vector.lengths()[row];
     byte[] bytes = vector.data();
@@ -120,12 +143,19 @@ final class BytesInterner {
   }
 
   private static int hash(byte[] bytes, int offset, int length) {
-    int hash = length;
-    for (int i = offset; i < offset + length; i++) {
-      hash = 31 * hash + bytes[i];
+    long hash = length;
+    int end = offset + length;
+    int at = offset;
+    for (; at + Long.BYTES <= end; at += Long.BYTES) {
+      hash = (hash ^ (long) WORDS.get(bytes, at)) * 0x9E3779B97F4A7C15L;
+      hash ^= hash >>> 32;
     }
-    hash *= 0x9E3779B1;
-    return hash ^ (hash >>> 15);
+    long tail = 0;
+    for (; at < end; at++) {
+      tail = tail << Byte.SIZE | (bytes[at] & 0xff);
+    }
+    hash = (hash ^ tail) * 0x9E3779B97F4A7C15L;
+    return (int) (((hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L) >>> 32);
   }
 
   /** Bytes of heap held, roughly. */

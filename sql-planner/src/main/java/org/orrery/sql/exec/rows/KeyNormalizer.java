@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.rows;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -8,6 +9,7 @@ import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -25,14 +27,25 @@ final class KeyNormalizer {
   private static final long UNKNOWN = -1;
 
   private static final int ROWS_SMALL_MAX = 16;
+  private static final int SCALE_BITS = 5;
 
   private final boolean isTrimmed;
   private final SqlType type;
   private final boolean isCanonical;
-  private final BytesInterner interner = new BytesInterner();
+  private final BytesInterner interner;
   private long[] normalized = new long[0];
 
   KeyNormalizer(SqlType type) {
+    this(type, new BytesInterner());
+  }
+
+  /** The values of another normalizer, for another thread to look up. Neither may add any more. */
+  KeyNormalizer(KeyNormalizer complete) {
+    this(complete.type, new BytesInterner(complete.interner));
+  }
+
+  private KeyNormalizer(SqlType type, BytesInterner interner) {
+    this.interner = interner;
     this.isTrimmed = type.oid() == BuiltinTypes.BPCHAR.oid();
     this.type = type;
     this.isCanonical = CanonicalValue.isNeeded(type);
@@ -56,7 +69,7 @@ final class KeyNormalizer {
         for (int i = 0; i < count; i++) {
           int row = selection == null ? i : selection[i];
           if (!vector.isNull(row)) {
-            normalized[row] = intern(CanonicalValue.of(numerics.getNumeric(row)), isAdding);
+            normalized[row] = numeric(numerics, row, isAdding);
           }
         }
         yield normalized;
@@ -71,6 +84,30 @@ final class KeyNormalizer {
         yield normalized;
       }
     };
+  }
+
+  /**
+   * An even long with the digits and the scale of a number without trailing zeros, where they fit;
+   * else an odd one with the number of the interned value.
+   */
+  private long numeric(NumericVector vector, int row, boolean isAdding) {
+    long mantissa = vector.mantissas()[row];
+    int scale = vector.scales()[row];
+    boolean isSmall = !vector.isBig(row);
+    if (!isSmall && vector.getNumeric(row).isFinite()) {
+      BigDecimal trimmed = Numeric.of(vector.getNumeric(row).value().stripTrailingZeros()).value();
+      isSmall = trimmed.unscaledValue().bitLength() < Long.SIZE;
+      mantissa = trimmed.unscaledValue().longValue();
+      scale = trimmed.scale();
+    }
+    while (isSmall && scale > 0 && mantissa % 10 == 0) {
+      mantissa /= 10;
+      scale--;
+    }
+    long shifted = mantissa << (SCALE_BITS + 1);
+    return isSmall && scale < 1 << SCALE_BITS && shifted >> (SCALE_BITS + 1) == mantissa
+        ? shifted | (long) scale << 1
+        : intern(CanonicalValue.of(vector.getNumeric(row)), isAdding) << 1 | 1;
   }
 
   private void ensureRows(int extent) {

@@ -12,8 +12,7 @@ import org.orrery.data.type.SqlType;
 /**
  * Numbers distinct keys from 0 in order of first sight: the hash table of grouping, DISTINCT, IN
  * and hash joins. NULL equals NULL here. Open addressing over fixed-width rows of longs (one per
- * key column, one of NULL bits), which {@link KeyNormalizer} makes; runs of equal keys, as sorted
- * input has them, cost one comparison each.
+ * key column, one of NULL bits), which {@link KeyNormalizer} makes.
  */
 public final class KeyTable {
 
@@ -21,6 +20,9 @@ public final class KeyTable {
   public static final int COLUMNS_MAX = Long.SIZE;
 
   private static final int SMALL_ROWS = 16;
+
+  /** Tables with fewer slots keep most of them free, so that nearly all keys are in their first. */
+  private static final int SPARSE_SLOTS_MAX = 1 << 14;
 
   private final int columns;
   private final int width;
@@ -32,6 +34,14 @@ public final class KeyTable {
   private int[] positions = new int[0];
   private int[] slots = new int[16];
   private int count;
+
+  /** For each row of a look-up its hash, later how it differs from the key in its first slot. */
+  private long[] work = new long[0];
+
+  /** Positions of the rows whose keys the current look-up has added, from {@link #firstAdded}. */
+  private int[] added = new int[0];
+
+  private int firstAdded;
 
   /** A table for keys of these types, at most {@link #COLUMNS_MAX}. */
   public KeyTable(List<SqlType> types) {
@@ -45,6 +55,23 @@ public final class KeyTable {
     this.keys = new RowStore(types);
     this.current = new long[columns][];
     this.rows = new long[8 * width];
+  }
+
+  private KeyTable(KeyTable complete) {
+    this.columns = complete.columns;
+    this.width = complete.width;
+    this.normalizers =
+        Arrays.stream(complete.normalizers).map(KeyNormalizer::new).toArray(KeyNormalizer[]::new);
+    this.keys = complete.keys;
+    this.current = new long[columns][];
+    this.rows = complete.rows;
+    this.slots = complete.slots;
+    this.count = complete.count;
+  }
+
+  /** The same keys, for another thread to {@link #find}. Neither table may add keys any more. */
+  public KeyTable forFinding() {
+    return new KeyTable(this);
   }
 
   /** Keys numbered so far. */
@@ -104,57 +131,66 @@ public final class KeyTable {
       current[column] = normalizers[column].normalize(key[column], selection, rowCount, isAdding);
       mayHaveNulls |= key[column].mayHaveNulls();
     }
-    if (mayHaveNulls) {
-      lookUpWithNulls(key, selection, rowCount, numbers, isAdding);
-    } else if (columns == 1) {
-      lookUpSingle(key, selection, rowCount, numbers, isAdding);
+    if (work.length < rowCount) {
+      work = new long[rowCount <= SMALL_ROWS ? SMALL_ROWS : Math.max(rowCount, Batch.ROWS_MAX)];
+      added = new int[work.length];
+    }
+    int before = count;
+    firstAdded = before;
+    if (mayHaveNulls || rowCount <= SMALL_ROWS) {
+      lookUpEach(key, selection, rowCount, numbers, isAdding);
     } else {
-      lookUpSeveral(key, selection, rowCount, numbers, isAdding);
+      lookUpTogether(selection, rowCount, numbers, isAdding);
+    }
+    if (count > before) {
+      var newKeys = new Batch(key, added[count - before - 1] + 1);
+      newKeys.select(added, count - before);
+      keys.append(newKeys);
     }
   }
 
-  private void lookUpSingle(
-      Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
-    long[] values = current[0];
-    long previous = 0;
-    int number = -1;
-    for (int i = 0; i < rowCount; i++) {
-      int row = selection == null ? i : selection[i];
-      long value = values[row];
-      if (i == 0 || value != previous) {
-        number = probe(key, row, 0, isAdding);
-        previous = value;
-      }
-      numbers[i] = number;
-    }
-  }
-
-  /** Tries the key that was new after the last one first: series in turn come in turn again. */
-  private void lookUpSeveral(
-      Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
-    int previous = -1;
-    int number = -1;
-    for (int i = 0; i < rowCount; i++) {
-      int row = selection == null ? i : selection[i];
-      if (previous < 0 || !isSame(row, previous)) {
-        int next = number + 1;
-        number = next < count && matches(next, row, 0) ? next : probe(key, row, 0, isAdding);
-      }
-      previous = row;
-      numbers[i] = number;
-    }
-  }
-
-  private boolean isSame(int row, int other) {
+  /**
+   * Compares all rows with the keys in their first slots by loops without branches, in which the
+   * processor waits for many cache misses at once. Only rows that differ are probed one by one.
+   */
+  private void lookUpTogether(
+      int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+    Arrays.fill(work, 0, rowCount, 0);
     for (long[] values : current) {
-      if (values[row] != values[other]) {
-        return false;
+      hash(values, selection, rowCount, work);
+    }
+    int mask = slots.length - 1;
+    for (int i = 0; i < rowCount; i++) {
+      numbers[i] = slots[fold(work[i]) & mask] - 1;
+    }
+    for (int i = 0; i < rowCount; i++) {
+      work[i] = (numbers[i] >> 31) | rows[Math.max(0, numbers[i]) * width + columns];
+    }
+    for (int column = 0; column < columns; column++) {
+      compare(column, selection, rowCount, numbers);
+    }
+    for (int i = 0; i < rowCount; i++) {
+      if (work[i] != 0 && (isAdding || numbers[i] >= 0)) {
+        numbers[i] = probe(selection == null ? i : selection[i], 0, isAdding);
       }
     }
-    return true;
   }
 
-  private void lookUpWithNulls(
+  private static void hash(long[] values, int @Nullable [] selection, int count, long[] hashes) {
+    for (int i = 0; i < count; i++) {
+      hashes[i] = mix(hashes[i], values[selection == null ? i : selection[i]]);
+    }
+  }
+
+  private void compare(int column, int @Nullable [] selection, int rowCount, int[] numbers) {
+    long[] values = current[column];
+    for (int i = 0; i < rowCount; i++) {
+      long known = rows[Math.max(0, numbers[i]) * width + column];
+      work[i] |= known ^ values[selection == null ? i : selection[i]];
+    }
+  }
+
+  private void lookUpEach(
       Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
     for (int i = 0; i < rowCount; i++) {
       int row = selection == null ? i : selection[i];
@@ -164,7 +200,7 @@ public final class KeyTable {
           nulls |= 1L << column;
         }
       }
-      numbers[i] = probe(key, row, nulls, isAdding);
+      numbers[i] = probe(row, nulls, isAdding);
     }
   }
 
@@ -172,7 +208,7 @@ public final class KeyTable {
     return (nulls & (1L << column)) != 0 ? 0 : current[column][row];
   }
 
-  private int probe(Vector[] key, int row, long nulls, boolean isAdding) {
+  private int probe(int row, long nulls, boolean isAdding) {
     long hash = nulls;
     for (int column = 0; column < columns; column++) {
       hash = mix(hash, value(column, row, nulls));
@@ -182,7 +218,7 @@ public final class KeyTable {
     while (true) {
       int number = slots[slot] - 1;
       if (number < 0) {
-        return isAdding ? add(key, row, nulls, slot) : -1;
+        return isAdding ? add(row, nulls, slot) : -1;
       }
       if (matches(number, row, nulls)) {
         return number;
@@ -204,7 +240,7 @@ public final class KeyTable {
     return true;
   }
 
-  private int add(Vector[] key, int row, long nulls, int slot) {
+  private int add(int row, long nulls, int slot) {
     if ((count + 1) * width > rows.length) {
       int longer = rows.length * 2;
       rows = HeapGuard.allocate(8L * longer, () -> Arrays.copyOf(rows, longer));
@@ -214,16 +250,16 @@ public final class KeyTable {
       rows[at + column] = value(column, row, nulls);
     }
     rows[at + columns] = nulls;
-    keys.appendRow(key, row);
+    added[count - firstAdded] = row;
     slots[slot] = ++count;
-    if (count * 2 > slots.length) {
+    if (count * (slots.length < SPARSE_SLOTS_MAX ? 8 : 2) > slots.length) {
       rehash();
     }
     return count - 1;
   }
 
   private void rehash() {
-    int longer = slots.length * 2;
+    int longer = slots.length * (slots.length < SPARSE_SLOTS_MAX ? 4 : 2);
     slots = HeapGuard.allocate(4L * longer, () -> new int[longer]);
     int mask = slots.length - 1;
     for (int number = 0; number < count; number++) {

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.rows;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -82,6 +83,34 @@ public final class RowStore implements AutoCloseable {
       rowCount += count;
       done += count;
     }
+  }
+
+  /**
+   * Takes the rows of several stores in memory, which are not used afterwards. Full pages are not
+   * copied, so the rows do not keep their order.
+   */
+  public static RowStore of(List<RowStore> parts) {
+    if (parts.size() == 1) {
+      return parts.getFirst();
+    }
+    var all = new RowStore(parts.getFirst().types);
+    for (RowStore part : parts) {
+      all.pages.addAll(part.pages.subList(0, part.rowCount / ROWS));
+    }
+    all.rowCount = all.pages.size() * ROWS;
+    for (RowStore part : parts) {
+      if (part.rowCount % ROWS > 0) {
+        all.append(new Batch(part.pageOf(part.rowCount - 1), part.rowCount % ROWS));
+      }
+    }
+    return all;
+  }
+
+  /** A column of the rows that are in the store now, none of which may be in a file. */
+  public PagedColumn paged(int column) {
+    var vectors = new Vector[pages.size()];
+    Arrays.setAll(vectors, number -> page(number)[column]);
+    return new PagedColumn(vectors, rowCount);
   }
 
   /** Appends one row, which is at {@code position} of a batch; returns its number. */

@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
@@ -69,6 +70,28 @@ public final class VectorCopy {
         }
       }
     }
+  }
+
+  /**
+   * A new vector with {@code count} rows of {@code source}, from positions in any order. Strings of
+   * a dictionary stay its codes.
+   */
+  public static Vector picked(Vector source, int[] positions, int count) {
+    Vector target = Vector.allocate(source.kind(), count);
+    if (source instanceof BytesVector bytes && !source.mayHaveNulls()) {
+      Dictionary dictionary = bytes.dictionary();
+      int[] codes = bytes.codes();
+      if (dictionary != null && codes != null) {
+        var picked = new int[count];
+        for (int i = 0; i < count; i++) {
+          picked[i] = codes[positions[i]];
+        }
+        ((BytesVector) target).setCodes(dictionary, picked, count);
+        return target;
+      }
+    }
+    gather(source, positions, 0, count, target, 0);
+    return target;
   }
 
   private static void longs(

@@ -1,7 +1,9 @@
 package org.orrery.sql.function.aggregate;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
@@ -10,10 +12,11 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
 
 /**
- * {@code sum} and {@code avg} of numeric. Mantissas of the scale that a group began with are summed
- * as 128-bit integers; everything else goes to a numeric per group.
+ * {@code sum} and {@code avg} of numeric. Mantissas are brought to the largest scale of their group
+ * and summed as 128-bit integers; everything else goes to a numeric per group.
  */
 final class NumericSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
@@ -24,6 +27,9 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
   private int[] scales = new int[0];
   private @Nullable Numeric[] others = new Numeric[0];
   private long[] counts = new long[0];
+
+  /** Groups that have had values of several scales. */
+  private final BitSet mixed = new BitSet(0);
 
   NumericSumAccumulator(boolean isAverage) {
     this.isAverage = isAverage;
@@ -63,12 +69,36 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
   private void addRow(NumericVector input, int row, int group) {
     counts[group]++;
     int scale = input.scales()[row];
-    if (input.isBig(row) || (scales[group] != scale && scales[group] != NO_SCALE)) {
+    if (scales[group] == scale && !input.isBig(row)) {
+      sums.add(group, input.mantissas()[row]);
+    } else if (input.isBig(row) || !addRescaled(group, input.mantissas()[row], scale)) {
       addOther(group, input.getNumeric(row));
-      return;
     }
-    scales[group] = scale;
-    sums.add(group, input.mantissas()[row]);
+  }
+
+  /** Adds a value of another scale than the group's; false when the digits do not fit a long. */
+  private boolean addRescaled(int group, long mantissa, int scale) {
+    if (scales[group] == NO_SCALE) {
+      scales[group] = scale;
+      sums.add(group, mantissa);
+      return true;
+    }
+    int wider = Math.max(scale, scales[group]);
+    long value = SmallNumerics.shifted(mantissa, wider - scale);
+    if (value == SmallNumerics.TOO_LARGE) {
+      return false;
+    }
+    if (wider > scales[group]) {
+      BigInteger sum = sums.get(group).multiply(BigInteger.TEN.pow(wider - scales[group]));
+      if (sum.bitLength() >= Long.SIZE) {
+        return false;
+      }
+      sums.set(group, sum);
+      scales[group] = wider;
+    }
+    sums.add(group, value);
+    mixed.set(group);
+    return true;
   }
 
   private void addOther(int group, Numeric value) {
@@ -78,7 +108,7 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
 
   @Override
   boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    if (others[group] != null) {
+    if (others[group] != null || mixed.get(group)) {
       // Its scale may come from a value that is taken out.
       return false;
     }
@@ -128,6 +158,10 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
       int group = firstGroup + row;
       if (counts[group] == 0) {
         target.setNull(row);
+        continue;
+      }
+      if (!isAverage && others[group] == null && sums.fitsLong(group)) {
+        ((NumericVector) target).setSmall(row, sums.asLong(group), scales[group]);
         continue;
       }
       Numeric sum =

@@ -10,7 +10,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
-import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.CharCodec;
@@ -106,12 +105,7 @@ public final class Casts {
   }
 
   private static void bindNumerics(Bindings to) {
-    to.scalar(
-        Kernels.rows(
-            (_, a, row, result) -> ((NumericVector) result).setSmall(row, longAt(a, 0, row), 0)),
-        "numeric(int2)",
-        "numeric(int4)",
-        "numeric(int8)");
+    to.scalar(SmallNumerics.ofInteger(), "numeric(int2)", "numeric(int4)", "numeric(int8)");
     to.scalar(
         Kernels.toNumeric((_, a, row) -> Numerics.fromDouble(doubleAt(a, 0, row))),
         "numeric(float8)");

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
@@ -49,9 +48,15 @@ enum Comparison {
 
   /** Compares values of any type by an order. */
   ScalarKernel by(RowOrder order) {
-    return Kernels.test(
-        (context, arguments, row) ->
-            holds(order.compare(context, arguments[0], arguments[1], row)));
+    int truths = truths();
+    return (context, arguments, selection, count, result) -> {
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        int sign = Integer.signum(order.compare(context, arguments[0], arguments[1], row));
+        target[row] = truths >> (sign + 1) & 1;
+      }
+    };
   }
 
   /** Compares longs. */
@@ -101,14 +106,45 @@ enum Comparison {
 
   /** Compares numerics. */
   ScalarKernel numerics() {
-    return by((_, a, b, row) -> compare((NumericVector) a, (NumericVector) b, row));
+    int truths = truths();
+    return (_, arguments, selection, count, result) -> {
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        int order = Integer.signum(SmallNumerics.compare(arguments[0], arguments[1], row));
+        target[row] = truths >> (order + 1) & 1;
+      }
+    };
   }
 
-  static int compare(NumericVector a, NumericVector b, int row) {
-    if (!a.isBig(row) && !b.isBig(row) && a.scales()[row] == b.scales()[row]) {
-      return Long.compare(a.mantissas()[row], b.mantissas()[row]);
-    }
-    return a.getNumeric(row).compareTo(b.getNumeric(row));
+  /** The order of two longs, without a branch. */
+  static int order(long a, long b) {
+    return (a > b ? 1 : 0) - (a < b ? 1 : 0);
+  }
+
+  /** Bit {@code n + 1} says whether the comparison holds for the order {@code n}. */
+  private int truths() {
+    return (holds(-1) ? 1 : 0) | (holds(0) ? 2 : 0) | (holds(1) ? 4 : 0);
+  }
+
+  /**
+   * Compares dates with timestamps.
+   *
+   * @param date which of the two arguments is the date
+   */
+  ScalarKernel dateWithTimestamp(int date) {
+    int truths = truths();
+    int sign = date == 0 ? 1 : -1;
+    return (_, arguments, selection, count, result) -> {
+      long[] dates = ((LongVector) arguments[date]).values();
+      long[] times = ((LongVector) arguments[1 - date]).values();
+      long[] target = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        int order = sign * order(Timestamps.dateToMicrosClamped(dates[row]), times[row]);
+        target[row] = truths >> (order + 1) & 1;
+      }
+    };
   }
 
   /** PostgreSQL's order of floats; zeros of both signs are equal. */

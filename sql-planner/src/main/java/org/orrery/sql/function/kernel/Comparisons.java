@@ -95,12 +95,8 @@ final class Comparisons {
   private static void bindDates(Bindings to) {
     for (Comparison comparison : Comparison.values()) {
       String s = comparison.suffix();
-      to.scalar(
-          comparison.by((_, a, b, row) -> Long.compare(fromDate(a, row), value(b, row))),
-          "date_" + s + "_timestamp(date,timestamp)");
-      to.scalar(
-          comparison.by((_, a, b, row) -> Long.compare(value(a, row), fromDate(b, row))),
-          "timestamp_" + s + "_date(timestamp,date)");
+      to.scalar(comparison.dateWithTimestamp(0), "date_" + s + "_timestamp(date,timestamp)");
+      to.scalar(comparison.dateWithTimestamp(1), "timestamp_" + s + "_date(timestamp,date)");
       to.scalar(
           comparison.by(
               (context, a, b, row) ->

@@ -239,7 +239,12 @@ public final class Kernels {
 
   /** The first argument, unchanged: for functions that only relabel a type. */
   public static ScalarKernel identity() {
-    return rows((_, arguments, row, result) -> result.copyFrom(arguments[0], row, row));
+    return (_, arguments, selection, count, result) -> {
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        result.copyFrom(arguments[0], row, row);
+      }
+    };
   }
 
   /** An argument that is a long. */

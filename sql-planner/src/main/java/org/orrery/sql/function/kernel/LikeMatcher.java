@@ -19,6 +19,9 @@ public final class LikeMatcher {
   /** Steps back after which a long search looks whether it was cancelled. */
   private static final int STEPS_PER_CHECK = 1 << 16;
 
+  /** From so many rows on it pays to take the first row's pattern apart. */
+  private static final int ROWS_FOR_PARTS = 8;
+
   private final EvaluationContext context;
 
   /** Whether each byte is a character. */
@@ -42,9 +45,20 @@ public final class LikeMatcher {
       var patterns = (BytesVector) arguments[1];
       long[] target = ((LongVector) result).values();
       var matcher = new LikeMatcher(context, isBinary);
+      int first = selection == null || count == 0 ? 0 : selection[0];
+      LikeParts parts =
+          count < ROWS_FOR_PARTS
+              ? null
+              : LikeParts.of(patterns.data(), patterns.offsets()[first], patterns.lengths()[first]);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        target[row] = matcher.matches(texts, patterns, row) == expected ? 1 : 0;
+        boolean isMatch =
+            (parts != null
+                    && patterns.offsets()[row] == patterns.offsets()[first]
+                    && patterns.lengths()[row] == patterns.lengths()[first])
+                ? parts.matches(texts.data(), texts.offsets()[row], texts.lengths()[row])
+                : matcher.matches(texts, patterns, row);
+        target[row] = isMatch == expected ? 1 : 0;
       }
     };
   }

@@ -5,19 +5,18 @@ import java.math.RoundingMode;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import org.orrery.data.Numeric;
-import org.orrery.data.NumericVector;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 
-/** Operators and rounding functions of numeric. Numbers that fit a long take a short cut. */
+/** Operators and rounding functions of numeric. */
 final class NumericArithmetic {
 
   private NumericArithmetic() {}
 
   static void bind(Bindings to) {
-    to.scalar(sum(1), "numeric_add(numeric,numeric)");
-    to.scalar(sum(-1), "numeric_sub(numeric,numeric)");
-    to.scalar(product(), "numeric_mul(numeric,numeric)");
+    to.scalar(SmallNumerics.sum(false), "numeric_add(numeric,numeric)");
+    to.scalar(SmallNumerics.sum(true), "numeric_sub(numeric,numeric)");
+    to.scalar(SmallNumerics.product(), "numeric_mul(numeric,numeric)");
     to.scalar(binary(Numerics::divide), "numeric_div(numeric,numeric)");
     to.scalar(
         binary(Numerics::divideTruncated),
@@ -113,49 +112,5 @@ final class NumericArithmetic {
 
   private static Numeric sign(Numeric a) {
     return a.kind() == Numeric.Kind.NAN ? a : Numeric.of(BigDecimal.valueOf(Numerics.sign(a)));
-  }
-
-  /** {@code a + factor × b}. */
-  private static ScalarKernel sum(int factor) {
-    return Kernels.rows(
-        (_, arguments, row, result) -> {
-          var a = (NumericVector) arguments[0];
-          var b = (NumericVector) arguments[1];
-          var target = (NumericVector) result;
-          if (!a.isBig(row) && !b.isBig(row) && a.scales()[row] == b.scales()[row]) {
-            long x = a.mantissas()[row];
-            long y = b.mantissas()[row];
-            long sum = x + factor * y;
-            boolean isExact =
-                factor > 0 ? ((x ^ sum) & (y ^ sum)) >= 0 : ((x ^ y) & (x ^ sum)) >= 0;
-            if (isExact) {
-              target.setSmall(row, sum, a.scales()[row]);
-              return;
-            }
-          }
-          Numeric x = a.getNumeric(row);
-          Numeric y = b.getNumeric(row);
-          target.setNumeric(row, factor > 0 ? Numerics.add(x, y) : Numerics.subtract(x, y));
-        });
-  }
-
-  private static ScalarKernel product() {
-    return Kernels.rows(
-        (_, arguments, row, result) -> {
-          var a = (NumericVector) arguments[0];
-          var b = (NumericVector) arguments[1];
-          var target = (NumericVector) result;
-          if (!a.isBig(row) && !b.isBig(row)) {
-            long x = a.mantissas()[row];
-            long y = b.mantissas()[row];
-            long product = x * y;
-            int scale = a.scales()[row] + b.scales()[row];
-            if (Math.multiplyHigh(x, y) == product >> 63 && scale <= Numerics.SCALE_MAX) {
-              target.setSmall(row, product, scale);
-              return;
-            }
-          }
-          target.setNumeric(row, Numerics.multiply(a.getNumeric(row), b.getNumeric(row)));
-        });
   }
 }

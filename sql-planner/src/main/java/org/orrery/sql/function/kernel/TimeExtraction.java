@@ -2,12 +2,12 @@ package org.orrery.sql.function.kernel;
 
 import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
-import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
@@ -41,26 +41,46 @@ final class TimeExtraction {
   /** A field of a row's value; null for NULL. */
   @FunctionalInterface
   private interface Extractor {
-    @Nullable Numeric extract(ZoneOffsets zone, Vector[] arguments, int row);
+    @Nullable Numeric extract(ZoneOffsets zone, UnitName name, Vector[] arguments, int row);
+  }
+
+  @FunctionalInterface
+  private interface Setter {
+    void set(Numeric value, int row, Vector result);
+  }
+
+  /** The name of a unit, which is looked up once for all rows that share its bytes. */
+  private static final class UnitName {
+    private final int offset;
+    private final int length;
+    private final String text;
+    private @Nullable TimeUnit unit;
+
+    UnitName(BytesVector names, int row) {
+      offset = names.offsets()[row];
+      length = names.lengths()[row];
+      text = names.getString(row);
+    }
+
+    TimeUnit unit(String type) {
+      unit = unit == null ? TimeUnit.of(text, type) : unit;
+      return unit;
+    }
   }
 
   private TimeExtraction() {}
 
   static void bind(Bindings to) {
-    bind(to, "timestamp", (_, a, row) -> ofTimestamp(textAt(a, 0, row), longAt(a, 1, row), null));
-    bind(
-        to,
-        "timestamptz",
-        (zone, a, row) -> ofTimestamp(textAt(a, 0, row), longAt(a, 1, row), zone));
-    bind(to, "time", (_, a, row) -> ofTime(textAt(a, 0, row), longAt(a, 1, row)));
-    bind(to, "interval", (_, a, row) -> ofInterval(textAt(a, 0, row), intervalAt(a, 1, row)));
+    bind(to, "timestamp", (_, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), null));
+    bind(to, "timestamptz", (zone, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), zone));
+    bind(to, "time", (_, name, a, row) -> ofTime(name, longAt(a, 1, row)));
+    bind(to, "interval", (_, name, a, row) -> ofInterval(name, intervalAt(a, 1, row)));
     to.scalar(
-        toNumeric((_, a, row) -> ofDate(textAt(a, 0, row), longAt(a, 1, row))),
-        "extract(text,date)");
+        toNumeric((_, name, a, row) -> ofDate(name, longAt(a, 1, row))), "extract(text,date)");
     to.scalar(
         toDouble(
-            (_, a, row) ->
-                ofTimestamp(textAt(a, 0, row), Timestamps.dateToMicros(longAt(a, 1, row)), null)),
+            (_, name, a, row) ->
+                ofTimestamp(name, Timestamps.dateToMicros(longAt(a, 1, row)), null)),
         "date_part(text,date)");
   }
 
@@ -70,27 +90,36 @@ final class TimeExtraction {
   }
 
   private static ScalarKernel toNumeric(Extractor extractor) {
-    return Kernels.rows(
-        (context, a, row, result) -> {
-          Numeric value = extractor.extract(context.format().timeZone(), a, row);
-          if (value == null) {
-            result.setNull(row);
-          } else {
-            ((NumericVector) result).setNumeric(row, value);
-          }
-        });
+    return kernel(
+        extractor, (value, row, result) -> ((NumericVector) result).setNumeric(row, value));
   }
 
   private static ScalarKernel toDouble(Extractor extractor) {
-    return Kernels.rows(
-        (context, a, row, result) -> {
-          Numeric value = extractor.extract(context.format().timeZone(), a, row);
-          if (value == null) {
-            result.setNull(row);
-          } else {
-            ((DoubleVector) result).setDouble(row, Numerics.toDouble(value));
-          }
-        });
+    return kernel(
+        extractor,
+        (value, row, result) -> ((DoubleVector) result).setDouble(row, Numerics.toDouble(value)));
+  }
+
+  private static ScalarKernel kernel(Extractor extractor, Setter setter) {
+    return (context, arguments, selection, count, result) -> {
+      ZoneOffsets zone = context.format().timeZone();
+      var names = (BytesVector) arguments[0];
+      UnitName name = null;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        if (name == null
+            || name.offset != names.offsets()[row]
+            || name.length != names.lengths()[row]) {
+          name = new UnitName(names, row);
+        }
+        Numeric value = extractor.extract(zone, name, arguments, row);
+        if (value == null) {
+          result.setNull(row);
+        } else {
+          setter.set(value, row, result);
+        }
+      }
+    };
   }
 
   private static @Nullable Numeric infinite(TimeUnit unit, boolean isNegative) {
@@ -102,9 +131,9 @@ final class TimeExtraction {
 
   /** A field of a timestamp; with a zone the timestamp is an instant whose fields are local. */
   private static @Nullable Numeric ofTimestamp(
-      String name, long micros, @Nullable ZoneOffsets zone) {
+      UnitName name, long micros, @Nullable ZoneOffsets zone) {
     String type = zone == null ? TIMESTAMP : TIMESTAMPTZ;
-    TimeUnit unit = TimeUnit.of(name, type);
+    TimeUnit unit = name.unit(type);
     if (!Timestamps.isFinite(micros)) {
       return infinite(unit, micros == Timestamps.NEGATIVE_INFINITY);
     }
@@ -125,7 +154,7 @@ final class TimeExtraction {
           }
         };
     if (field == null) {
-      throw TimeUnit.notSupported(name, type);
+      throw TimeUnit.notSupported(name.text, type);
     }
     return field.toNumeric();
   }
@@ -184,8 +213,8 @@ final class TimeExtraction {
     };
   }
 
-  private static @Nullable Numeric ofDate(String name, long date) {
-    TimeUnit unit = TimeUnit.of(name, DATE);
+  private static @Nullable Numeric ofDate(UnitName name, long date) {
+    TimeUnit unit = name.unit(DATE);
     Field field =
         switch (unit) {
           case EPOCH -> Field.whole(date * 86_400);
@@ -193,24 +222,24 @@ final class TimeExtraction {
           default -> dateField(unit, Timestamps.isFiniteDate(date) ? date : 0);
         };
     if (field == null) {
-      throw TimeUnit.notSupported(name, DATE);
+      throw TimeUnit.notSupported(name.text, DATE);
     }
     return Timestamps.isFiniteDate(date)
         ? field.toNumeric()
         : infinite(unit, date == Timestamps.DATE_NEGATIVE_INFINITY);
   }
 
-  private static Numeric ofTime(String name, long time) {
-    TimeUnit unit = TimeUnit.of(name, TIME);
+  private static Numeric ofTime(UnitName name, long time) {
+    TimeUnit unit = name.unit(TIME);
     Field field = unit == TimeUnit.EPOCH ? new Field(time, 6) : timeField(unit, time);
     if (field == null) {
-      throw TimeUnit.notSupported(name, TIME);
+      throw TimeUnit.notSupported(name.text, TIME);
     }
     return field.toNumeric();
   }
 
-  private static Numeric ofInterval(String name, Interval interval) {
-    TimeUnit unit = TimeUnit.of(name, INTERVAL);
+  private static Numeric ofInterval(UnitName name, Interval interval) {
+    TimeUnit unit = name.unit(INTERVAL);
     int year = interval.months() / 12;
     int month = interval.months() % 12;
     Field field =
@@ -229,7 +258,7 @@ final class TimeExtraction {
       return Numeric.of(epoch(interval));
     }
     if (field == null) {
-      throw TimeUnit.notSupported(name, INTERVAL);
+      throw TimeUnit.notSupported(name.text, INTERVAL);
     }
     return field.toNumeric();
   }

@@ -1,0 +1,217 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.Plans;
+
+/**
+ * A plan that is ready to be read, where possible by several threads that share the splits of one
+ * scan. Between the scan and the readers there may be filters, projections and hash joins.
+ *
+ * <p>Preparing goes from the top down. Each join reads its right input, then hands its keys to the
+ * plan below as {@link KeyFilter}s.
+ */
+final class SharedInput implements AutoCloseable {
+
+  private final OperatorFactory factory;
+  private final List<JoinBuild> builds = new ArrayList<>(0);
+  private final Chain top;
+
+  /**
+   * The operators from a node down.
+   *
+   * @param start makes them
+   * @param splits what several such chains share; null when only one may be started
+   */
+  private record Chain(Supplier<Operator> start, @Nullable ScanSplits splits) {
+    Chain below(boolean isParallelSafe, UnaryOperator<Operator> above) {
+      return new Chain(() -> above.apply(start.get()), isParallelSafe ? splits : null);
+    }
+  }
+
+  /** Prepares a plan, of whose rows those that pass the filters are enough. */
+  SharedInput(PhysicalPlan plan, OperatorFactory factory, List<KeyFilter> filters) {
+    this.factory = factory;
+    boolean isPrepared = false;
+    try {
+      this.top = chain(plan, filters, null);
+      isPrepared = true;
+    } finally {
+      if (!isPrepared) {
+        close();
+      }
+    }
+  }
+
+  /** One operator for all rows, which prepares the plan when the first row is asked for. */
+  static Operator alone(PhysicalPlan plan, OperatorFactory factory, List<KeyFilter> filters) {
+    return new Operator() {
+      private @Nullable SharedInput input;
+      private @Nullable Operator rows;
+
+      @Override
+      public @Nullable Batch next() {
+        if (rows == null) {
+          input = new SharedInput(plan, factory, filters);
+          rows = input.start();
+        }
+        return rows.next();
+      }
+
+      @Override
+      public void close() {
+        if (rows != null) {
+          rows.close();
+        }
+        if (input != null) {
+          input.close();
+        }
+      }
+    };
+  }
+
+  /** Operators for one reader, who closes them. Any thread, if there are {@link #splits}. */
+  Operator start() {
+    return top.start.get();
+  }
+
+  /** The splits that readers share; null when the plan can have one reader only. */
+  @Nullable ScanSplits splits() {
+    return top.splits;
+  }
+
+  /**
+   * Prepares a node.
+   *
+   * @param wanted the columns that are read; null for all
+   */
+  private Chain chain(PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    for (KeyFilter filter : filters) {
+      if (filter.isEmpty() && Plans.isRepeatable(plan)) {
+        return new Chain(
+            () -> factory.create(new PhysicalPlan.Values(List.of(), plan.types())), null);
+      }
+    }
+    ExecutionContext context = factory.context();
+    long begin = context.measures() == null ? 0 : context.clock().nanos();
+    Chain chain = unmeasured(plan, filters, wanted);
+    if (chain == null) {
+      return new Chain(() -> factory.create(plan), null);
+    }
+    if (context.measures() == null) {
+      return chain;
+    }
+    long nanos = context.clock().nanos() - begin;
+    return chain.below(true, rows -> MeasuredOperator.of(plan, rows, context, chain, nanos));
+  }
+
+  /** Null for a node that neither is shared nor has a use for filters. */
+  private @Nullable Chain unmeasured(
+      PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> {
+        ScanSplits splits =
+            TableScanOperator.splits(
+                scan, factory, KeyFilter.ranges(filters, scan.columns(), scan.columnTypes()));
+        yield new Chain(
+            () -> new TableScanOperator(scan, factory, splits, filters),
+            Pipelines.parallelScan(scan) == null ? null : splits);
+      }
+      case PhysicalPlan.SystemScan scan ->
+          new Chain(
+              () ->
+                  new SystemScanOperator(
+                      scan, factory, KeyFilter.ranges(filters, scan.columns(), scan.types())),
+              null);
+      case PhysicalPlan.Filter(PhysicalPlan input, Expr condition)
+          when !Exprs.mayWrite(condition) ->
+          chain(input, filters, null)
+              .below(
+                  Pipelines.isParallelSafe(condition),
+                  rows -> new FilterOperator(rows, condition, factory.expressions()));
+      case PhysicalPlan.Project project
+          when project.expressions().stream().allMatch(Pipelines::isStable) ->
+          project(project, filters);
+      case HashJoin join -> join(join, filters, wanted);
+      case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
+          new Chain(() -> new AggregateOperator(groups, factory, filters), null);
+      default -> null;
+    };
+  }
+
+  private Chain project(PhysicalPlan.Project project, List<KeyFilter> filters) {
+    List<Expr> outputs = project.expressions();
+    boolean isParallelSafe = outputs.stream().allMatch(Pipelines::isParallelSafe);
+    BitSet wanted = null;
+    if (isParallelSafe && project.input() instanceof HashJoin) {
+      wanted = new BitSet();
+      for (Expr output : outputs) {
+        Exprs.inputs(output).forEach(wanted::set);
+      }
+    }
+    return chain(project.input(), KeyFilter.moved(filters, i -> input(outputs.get(i))), wanted)
+        .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
+  }
+
+  /** The input column that an expression is; -1 when it computes something. */
+  private static int input(Expr expression) {
+    return switch (expression) {
+      case Expr.Input(int index, var _) -> index;
+      case Expr.Relabel(Expr operand, var _) -> input(operand);
+      default -> -1;
+    };
+  }
+
+  private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    JoinFilters handed = JoinFilters.of(join, filters);
+    JoinBuild build =
+        JoinBuild.of(
+            join,
+            factory,
+            0,
+            reader -> ParallelParts.read(join.right(), factory, handed.right(), true, reader));
+    builds.add(build);
+    PartitionedJoin files = build.partitioned();
+    if (files != null) {
+      files.withLeft(alone(join.left(), factory, handed.left()));
+      return new Chain(() -> files, null);
+    }
+    List<JoinTable> tables = build.tables();
+    if (JoinFilters.isOneByOne(join, tables)) {
+      return new Chain(
+          () ->
+              new HashJoinOperator(
+                  build,
+                  factory,
+                  table -> alone(join.left(), factory, handed.leftWith(join, tables.get(table))),
+                  true,
+                  wanted),
+          null);
+    }
+    Chain left =
+        chain(
+            join.left(),
+            tables.size() == 1 ? handed.leftWith(join, tables.getFirst()) : handed.left(),
+            null);
+    return new Chain(
+        () -> new HashJoinOperator(build, factory, _ -> left.start.get(), false, wanted),
+        join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
+  }
+
+  /** Frees what the joins hold, after all readers have ended. */
+  @Override
+  public void close() {
+    builds.forEach(JoinBuild::close);
+  }
+}

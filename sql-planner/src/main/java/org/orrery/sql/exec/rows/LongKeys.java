@@ -1,0 +1,267 @@
+package org.orrery.sql.exec.rows;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
+
+/**
+ * An immutable set of longs, each with a number from 0: the keys of a hash join. Any thread may
+ * search it.
+ *
+ * <p>Values that lie close together are a bitmap, and a value's number is the count of the bits
+ * before it. That needs no hashing and stays in the processor's cache. Other values are in a hash
+ * table behind a Bloom filter, which rejects most strangers by one word.
+ */
+public abstract sealed class LongKeys {
+
+  /** A bitmap may have so many words for each value; a hash table takes about as much. */
+  private static final int WORDS_A_VALUE = 2;
+
+  /** A bitmap of so many words is cleared in a few microseconds, so few values may have it too. */
+  private static final int SMALL_WORDS = 1 << 13;
+
+  private static final int FEW_VALUES = 16;
+
+  final long min;
+  final long max;
+
+  private LongKeys(long min, long max) {
+    this.min = min;
+    this.max = max;
+  }
+
+  /** The set of the first {@code count} values, which may repeat. */
+  public static LongKeys of(long[] values, int count) {
+    long min = count == 0 ? 0 : values[0];
+    long max = min;
+    for (int i = 0; i < count; i++) {
+      min = Math.min(min, values[i]);
+      max = Math.max(max, values[i]);
+    }
+    return isDense(min, max, count)
+        ? new Bitmap(values, count, min, max)
+        : new Hashed(values, count, min, max);
+  }
+
+  /** Whether so many values of a range make a bitmap. */
+  public static boolean isDense(long min, long max, int count) {
+    long wordsMax = (long) WORDS_A_VALUE * count + (count < FEW_VALUES ? FEW_VALUES : SMALL_WORDS);
+    return (max - min) >>> 6 < Math.min(wordsMax, Integer.MAX_VALUE >> 1);
+  }
+
+  /** How many different values there are. */
+  public abstract int count();
+
+  /**
+   * Selects the rows whose value is in the set.
+   *
+   * @param target takes the rows' positions; may be {@code selection} itself
+   * @param numbers takes the number of the value of the row at the same index of {@code target};
+   *     null when no numbers are wanted
+   * @return how many rows there are
+   */
+  public abstract int find(
+      long[] values,
+      int @Nullable [] selection,
+      int rowCount,
+      int[] target,
+      int @Nullable [] numbers);
+
+  /** Whether a value from {@code low} to {@code high} may be in the set. False is certain. */
+  public boolean mayOverlap(long low, long high) {
+    return low <= max && high >= min;
+  }
+
+  /** The values, in no order. */
+  public abstract long[] values();
+
+  /** Bytes of heap held, roughly. */
+  public abstract long retainedBytes();
+
+  private static long[] longs(int length) {
+    return HeapGuard.allocate(8L * length, () -> new long[length]);
+  }
+
+  private static int[] ints(int length) {
+    return HeapGuard.allocate(4L * length, () -> new int[length]);
+  }
+
+  private static final class Bitmap extends LongKeys {
+    /** Has one more bit than the range, never set, which stands for all values outside. */
+    private final long[] words;
+
+    /** For each word, how many bits are set before it. */
+    private final int[] ranks;
+
+    private final int count;
+
+    Bitmap(long[] values, int valueCount, long min, long max) {
+      super(min, max);
+      words = longs((int) ((max - min + 1) >>> 6) + 1);
+      for (int i = 0; i < valueCount; i++) {
+        long offset = values[i] - min;
+        words[(int) (offset >>> 6)] |= 1L << offset;
+      }
+      ranks = ints(words.length);
+      int before = 0;
+      for (int word = 0; word < words.length; word++) {
+        ranks[word] = before;
+        before += Long.bitCount(words[word]);
+      }
+      count = before;
+    }
+
+    @Override
+    public int count() {
+      return count;
+    }
+
+    @Override
+    public int find(
+        long[] values,
+        int @Nullable [] selection,
+        int rowCount,
+        int[] target,
+        int @Nullable [] numbers) {
+      // With the sign bit flipped, the signed minimum is the unsigned one, which needs no branch.
+      long outside = (max - min + 1) ^ Long.MIN_VALUE;
+      long base = min ^ Long.MIN_VALUE;
+      int kept = 0;
+      for (int i = 0; i < rowCount; i++) {
+        int row = selection == null ? i : selection[i];
+        long offset = Math.min(values[row] - base, outside) ^ Long.MIN_VALUE;
+        target[kept] = row;
+        kept += (int) (words[(int) (offset >>> 6)] >>> offset) & 1;
+      }
+      if (numbers != null) {
+        for (int i = 0; i < kept; i++) {
+          numbers[i] = rank(values[target[i]] - min);
+        }
+      }
+      return kept;
+    }
+
+    private int rank(long offset) {
+      int word = (int) (offset >>> 6);
+      return ranks[word] + Long.bitCount(words[word] & ~(-1L << offset));
+    }
+
+    @Override
+    public boolean mayOverlap(long low, long high) {
+      return super.mayOverlap(low, high)
+          && rank(Math.min(high, max) - min + 1) > rank(Math.max(low, min) - min);
+    }
+
+    @Override
+    public long[] values() {
+      var values = new long[count];
+      int next = 0;
+      for (int word = 0; word < words.length; word++) {
+        for (long bits = words[word]; bits != 0; bits &= bits - 1) {
+          values[next++] = min + ((long) word << 6) + Long.numberOfTrailingZeros(bits);
+        }
+      }
+      return values;
+    }
+
+    @Override
+    public long retainedBytes() {
+      return 12L * words.length;
+    }
+  }
+
+  private static final class Hashed extends LongKeys {
+    /** With half of the slots free, a value has 16 bits or more of the Bloom filter. */
+    private static final int SLOTS_A_WORD = 8;
+
+    private final long[] bloom;
+
+    /** The number of a value, counted from 1; 0 for a free slot. */
+    private final int[] slots;
+
+    private final long[] byNumber;
+    private int count;
+
+    Hashed(long[] values, int valueCount, long min, long max) {
+      super(min, max);
+      slots = ints(Math.clamp(Long.highestOneBit(4L * valueCount), SLOTS_A_WORD, 1 << 30));
+      bloom = longs(slots.length / SLOTS_A_WORD);
+      byNumber = longs(valueCount);
+      for (int i = 0; i < valueCount; i++) {
+        long hash = hash(values[i]);
+        int slot = slot(values[i], hash);
+        if (slots[slot] == 0) {
+          byNumber[count] = values[i];
+          slots[slot] = ++count;
+          bloom[word(hash)] |= bits(hash);
+        }
+      }
+    }
+
+    private static long hash(long value) {
+      long mixed = value * 0x9E3779B97F4A7C15L;
+      return (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
+    }
+
+    private int word(long hash) {
+      return (int) (hash >>> 32) & (bloom.length - 1);
+    }
+
+    private static long bits(long hash) {
+      return 1L << (hash >>> 26) | 1L << (hash >>> 20);
+    }
+
+    /** The slot of a value, or the free slot where it would go. */
+    private int slot(long value, long hash) {
+      int mask = slots.length - 1;
+      int slot = (int) (hash >>> 32) & mask;
+      while (slots[slot] != 0 && byNumber[slots[slot] - 1] != value) {
+        slot = (slot + 1) & mask;
+      }
+      return slot;
+    }
+
+    @Override
+    public int count() {
+      return count;
+    }
+
+    @Override
+    public int find(
+        long[] values,
+        int @Nullable [] selection,
+        int rowCount,
+        int[] target,
+        int @Nullable [] numbers) {
+      int candidates = 0;
+      for (int i = 0; i < rowCount; i++) {
+        int row = selection == null ? i : selection[i];
+        long hash = hash(values[row]);
+        target[candidates] = row;
+        candidates += (bits(hash) & ~bloom[word(hash)]) == 0 ? 1 : 0;
+      }
+      int kept = 0;
+      for (int i = 0; i < candidates; i++) {
+        int row = target[i];
+        int number = slots[slot(values[row], hash(values[row]))] - 1;
+        if (number >= 0) {
+          if (numbers != null) {
+            numbers[kept] = number;
+          }
+          target[kept++] = row;
+        }
+      }
+      return kept;
+    }
+
+    @Override
+    public long[] values() {
+      return Arrays.copyOf(byNumber, count);
+    }
+
+    @Override
+    public long retainedBytes() {
+      return 8L * bloom.length + 4L * slots.length + 8L * byNumber.length;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package org.orrery.sql.exec.rows;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Dictionary;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
+import org.orrery.data.Vector;
+
+/**
+ * One column of a complete {@link RowStore}, from which rows are copied in any order. Thread-safe.
+ *
+ * <p>Strings that are asked for again and again, as the names in a small table of a join are,
+ * become a dictionary. From then on they are not copied, and operators work on their codes.
+ */
+public final class PagedColumn {
+
+  private static final int PAGE_SHIFT = Integer.numberOfTrailingZeros(Batch.ROWS_MAX);
+  private static final int POSITION_MASK = Batch.ROWS_MAX - 1;
+
+  /** Strings become a dictionary once each row has been read so often, on average. */
+  private static final int READS_BEFORE_CODES = 2;
+
+  /** The dictionary is a second copy of the strings, which the query's memory does not count. */
+  private static final long CODED_BYTES_MAX = 16L << 20;
+
+  /** Codes cost time for each position of the target, so fewer rows than this part are copied. */
+  private static final int SPARSE_DIVISOR = 16;
+
+  private final Vector[] pages;
+  private final int rowCount;
+  private final boolean mayHaveNulls;
+  private final AtomicLong readsBeforeCodes;
+  private volatile @Nullable Coded coded;
+
+  private record Coded(Dictionary dictionary, int[] codes) {}
+
+  PagedColumn(Vector[] pages, int rowCount) {
+    this.pages = pages;
+    this.rowCount = rowCount;
+    boolean hasNulls = false;
+    for (Vector page : pages) {
+      hasNulls |= page.mayHaveNulls();
+    }
+    this.mayHaveNulls = hasNulls;
+    this.readsBeforeCodes = new AtomicLong((long) READS_BEFORE_CODES * rowCount + Batch.ROWS_MAX);
+  }
+
+  /**
+   * Copies the first {@code count} of {@code rows} to a fresh or cleared vector.
+   *
+   * @param positions where each row goes, ascending; null for 0 to {@code count - 1}
+   */
+  public void copy(int[] rows, int @Nullable [] positions, int count, Vector target) {
+    switch (target) {
+      case LongVector longs -> longs(rows, positions, count, longs.values());
+      case DoubleVector doubles -> doubles(rows, positions, count, doubles.values());
+      case NumericVector numerics -> numerics(rows, positions, count, numerics);
+      case BytesVector bytes -> bytes(rows, positions, count, bytes);
+      default -> {
+        for (int i = 0; i < count; i++) {
+          target.copyFrom(
+              page(rows[i]), rows[i] & POSITION_MASK, positions == null ? i : positions[i]);
+        }
+      }
+    }
+    for (int i = 0; mayHaveNulls && i < count; i++) {
+      if (page(rows[i]).isNull(rows[i] & POSITION_MASK)) {
+        target.setNull(positions == null ? i : positions[i]);
+      }
+    }
+  }
+
+  private Vector page(int row) {
+    return pages[row >>> PAGE_SHIFT];
+  }
+
+  private void longs(int[] rows, int @Nullable [] positions, int count, long[] target) {
+    for (int i = 0; i < count; i++) {
+      target[positions == null ? i : positions[i]] =
+          ((LongVector) page(rows[i])).values()[rows[i] & POSITION_MASK];
+    }
+  }
+
+  private void doubles(int[] rows, int @Nullable [] positions, int count, double[] target) {
+    for (int i = 0; i < count; i++) {
+      target[positions == null ? i : positions[i]] =
+          ((DoubleVector) page(rows[i])).values()[rows[i] & POSITION_MASK];
+    }
+  }
+
+  private void numerics(int[] rows, int @Nullable [] positions, int count, NumericVector target) {
+    for (int i = 0; i < count; i++) {
+      var page = (NumericVector) page(rows[i]);
+      int from = rows[i] & POSITION_MASK;
+      int to = positions == null ? i : positions[i];
+      if (page.isBig(from)) {
+        target.setNumeric(to, page.getNumeric(from));
+      } else {
+        target.setSmall(to, page.mantissas()[from], page.scales()[from]);
+      }
+    }
+  }
+
+  private void bytes(int[] rows, int @Nullable [] positions, int count, BytesVector target) {
+    int extent = positions == null || count == 0 ? count : positions[count - 1] + 1;
+    Coded known = count == 0 || count * SPARSE_DIVISOR < extent ? null : coded(count);
+    if (known != null) {
+      var codes = new int[target.capacity()];
+      for (int i = 0; i < count; i++) {
+        codes[positions == null ? i : positions[i]] = known.codes()[rows[i]];
+      }
+      target.setCodes(known.dictionary(), codes, extent);
+      return;
+    }
+    long bytes = 0;
+    for (int i = 0; i < count; i++) {
+      var page = (BytesVector) page(rows[i]);
+      int from = rows[i] & POSITION_MASK;
+      bytes += page.isNull(from) ? 0 : page.lengths()[from];
+    }
+    target.expect(bytes);
+    for (int i = 0; i < count; i++) {
+      var page = (BytesVector) page(rows[i]);
+      int from = rows[i] & POSITION_MASK;
+      if (!page.isNull(from)) {
+        int to = positions == null ? i : positions[i];
+        target.setBytes(to, page.data(), page.offsets()[from], page.lengths()[from]);
+      }
+    }
+  }
+
+  /** The dictionary, made by the one reader whose rows reach the threshold; null until then. */
+  private @Nullable Coded coded(int readCount) {
+    if (coded == null) {
+      long left = readsBeforeCodes.addAndGet(-readCount);
+      if (left <= 0 && left + readCount > 0 && Vector.retainedBytes(pages) <= CODED_BYTES_MAX) {
+        var strings = new BytesInterner();
+        var codes = new int[rowCount];
+        for (int row = 0; row < rowCount; row++) {
+          var page = (BytesVector) page(row);
+          int position = row & POSITION_MASK;
+          codes[row] = page.isNull(position) ? 0 : strings.id(page, position, false, true);
+        }
+        coded = new Coded(strings.dictionary(), codes);
+      }
+    }
+    return coded;
+  }
+}

@@ -1,0 +1,65 @@
+package org.orrery.sql.function.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.util.SplittableRandom;
+import java.util.function.BinaryOperator;
+import org.junit.jupiter.api.Test;
+import org.orrery.data.Numeric;
+import org.orrery.data.NumericVector;
+import org.orrery.data.Vector;
+import org.orrery.sql.function.ScalarKernel;
+
+class SmallNumericsTest {
+
+  private static final int ROWS = 5_000;
+  private static final long[] EDGES = {
+    0, 1, -1, Long.MIN_VALUE, Long.MAX_VALUE, Long.MIN_VALUE + 1
+  };
+
+  private final SplittableRandom random = new SplittableRandom(Long.getLong("orrery.seed", 1));
+  private final NumericVector a = numbers();
+  private final NumericVector b = numbers();
+
+  private NumericVector numbers() {
+    var numbers = new NumericVector(ROWS);
+    for (int row = 0; row < ROWS; row++) {
+      long mantissa =
+          random.nextInt(4) == 0
+              ? EDGES[random.nextInt(EDGES.length)]
+              : random.nextLong() >> random.nextInt(Long.SIZE);
+      var value = BigDecimal.valueOf(mantissa, random.nextInt(random.nextBoolean() ? 3 : 25));
+      numbers.setNumeric(
+          row, row % 97 == 0 ? Numeric.NAN : Numeric.of(row % 13 == 0 ? value.pow(2) : value));
+    }
+    return numbers;
+  }
+
+  @Test
+  void arithmeticGivesTheDigitsAndScalesOfBigDecimals() {
+    check(SmallNumerics.sum(false), Numerics::add);
+    check(SmallNumerics.sum(true), Numerics::subtract);
+    check(SmallNumerics.product(), Numerics::multiply);
+  }
+
+  @Test
+  void numbersOfDifferentScalesCompareByValue() {
+    for (int row = 0; row < ROWS; row++) {
+      assertThat(Integer.signum(SmallNumerics.compare(a, b, row)))
+          .isEqualTo(Integer.signum(a.getNumeric(row).compareTo(b.getNumeric(row))));
+    }
+  }
+
+  @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
+  private void check(ScalarKernel kernel, BinaryOperator<Numeric> model) {
+    var result = new NumericVector(ROWS);
+
+    kernel.evaluate(null, new Vector[] {a, b}, null, ROWS, result);
+
+    for (int row = 0; row < ROWS; row++) {
+      assertThat(result.getNumeric(row))
+          .hasToString(model.apply(a.getNumeric(row), b.getNumeric(row)).toString());
+    }
+  }
+}
