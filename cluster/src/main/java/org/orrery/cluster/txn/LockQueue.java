@@ -1,6 +1,7 @@
 package org.orrery.cluster.txn;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.txn.LockTable.Waiter;
+import org.orrery.storage.api.LockGroup;
 import org.orrery.storage.api.LockInfo;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockTag;
@@ -79,6 +81,22 @@ final class LockQueue {
       holders[mode.ordinal()]++;
       held.put(session, own | mode.bit());
     }
+  }
+
+  /** Grants several modes, as bits. */
+  void grant(LockSession session, int modes) {
+    for (LockMode mode : MODES) {
+      if ((modes & mode.bit()) != 0) {
+        grant(session, mode);
+      }
+    }
+  }
+
+  /** Whether somebody holds or awaits a mode that {@link LockGroup#isStrong}. */
+  boolean hasStrong() {
+    return Arrays.stream(MODES)
+            .anyMatch(mode -> LockGroup.isStrong(mode) && holders[mode.ordinal()] > 0)
+        || waiters.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode));
   }
 
   /** Another session, which holds nothing here, takes all over that one holds. */

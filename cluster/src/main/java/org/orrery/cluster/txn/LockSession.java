@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.storage.api.HeldLock;
+import org.orrery.storage.api.LockGroup;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockTag;
 import org.orrery.storage.api.LockWaits;
@@ -19,6 +20,9 @@ import org.orrery.storage.api.SessionLocks;
 /** One session's locks. What it holds is known here without asking the table. */
 @SuppressWarnings("EnumOrdinal") // counts by mode in arrays, in memory only
 final class LockSession implements SessionLocks {
+
+  /** A strong lock looks at each group that is held, so further ones are taken lock by lock. */
+  private static final int GROUPS_MAX = 16;
 
   /** How a thing is held: modes of the transaction as bits, counts of the session's. */
   private static final class Hold {
@@ -38,7 +42,14 @@ final class LockSession implements SessionLocks {
   private final LockWaits waits;
   private final Map<LockTag, Hold> holds = new HashMap<>();
   private final List<HeldLock> taken = new ArrayList<>();
+
+  /** The groups that are held, oldest first. */
+  private final List<Grouped> groups = new ArrayList<>(0);
+
   private LockTag.@Nullable Transaction transaction;
+
+  /** A group, with the {@link #mark} before it was taken. */
+  private record Grouped(LockGroup group, int mark) {}
 
   LockSession(LockTable table, LockWaits waits) {
     this.table = table;
@@ -71,6 +82,30 @@ final class LockSession implements SessionLocks {
       hold.sessionCounts[mode.ordinal()]++;
     }
     return true;
+  }
+
+  @Override
+  public void acquire(LockGroup group) {
+    for (Grouped each : groups) {
+      if (each.group().equals(group)) {
+        return;
+      }
+    }
+    if (groups.size() < GROUPS_MAX && table.acquire(this, group)) {
+      groups.add(new Grouped(group, mark()));
+    } else {
+      acquireEach(group);
+    }
+  }
+
+  private void acquireEach(LockGroup group) {
+    group.locks().forEach(lock -> acquire(lock.tag(), lock.mode(), Scope.TRANSACTION, true));
+  }
+
+  /** The modes in which a thing is held outside of groups, as bits. */
+  int modes(LockTag tag) {
+    Hold hold = holds.get(tag);
+    return hold == null ? 0 : hold.transactionModes | hold.sessionModes();
   }
 
   @Override
@@ -130,13 +165,14 @@ final class LockSession implements SessionLocks {
 
   @Override
   public int mark() {
-    return taken.size();
+    return taken.size() + groups.size();
   }
 
   @Override
   public void releaseTo(int mark) {
-    Invariant.check(mark <= taken.size(), "mark of locks");
-    while (taken.size() > mark) {
+    Invariant.check(mark <= mark(), "mark of locks");
+    releaseGroups(mark);
+    while (mark() > mark) {
       HeldLock last = taken.removeLast();
       Hold hold = holds.get(last.tag());
       if (hold != null) {
@@ -146,8 +182,15 @@ final class LockSession implements SessionLocks {
     }
   }
 
+  private void releaseGroups(int mark) {
+    while (!groups.isEmpty() && groups.getLast().mark() >= mark) {
+      table.release(this, groups.removeLast().group());
+    }
+  }
+
   @Override
   public List<HeldLock> held() {
+    groups.forEach(each -> acquireEach(each.group()));
     for (HeldLock each : taken) {
       Hold hold = holds.get(each.tag());
       if (hold != null && hold.sessionModes() != 0) {
@@ -163,7 +206,9 @@ final class LockSession implements SessionLocks {
   public SessionLocks detach() {
     var detached = new LockSession(table, LockWaits.UNLIMITED);
     Set<LockTag> tags = new HashSet<>();
-    for (HeldLock each : held()) {
+    List<HeldLock> locks = held();
+    releaseGroups(0);
+    for (HeldLock each : locks) {
       tags.add(each.tag());
       Hold hold = holds.remove(each.tag());
       if (hold != null) {

@@ -16,6 +16,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.storage.api.LockGroup;
 import org.orrery.storage.api.LockInfo;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockSpace;
@@ -48,6 +49,9 @@ public final class LockTable implements LockSpace {
 
   @GuardedBy("mutex")
   private final Map<LockTag, LockQueue> queues = new HashMap<>();
+
+  @GuardedBy("mutex")
+  private final HeldGroups groups = new HeldGroups();
 
   /** Waiters, by session. */
   @GuardedBy("mutex")
@@ -105,14 +109,50 @@ public final class LockTable implements LockSpace {
     mutex.lock();
     try {
       LockQueue queue = queue(tag);
-      if (queue.isFree(session, mode)) {
-        queue.grant(session, mode);
-        return true;
+      if (!LockGroup.isStrong(mode) || !(tag instanceof LockTag.Relation)) {
+        return take(queue, session, mode, wait);
       }
-      if (wait) {
-        await(queue, session, mode, false);
+      groups.contest(queue);
+      try {
+        return take(queue, session, mode, wait);
+      } finally {
+        // After a wait in vain, the relation may have another queue, or none.
+        groups.settle(queues.getOrDefault(tag, queue));
       }
-      return wait;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  @GuardedBy("mutex")
+  private boolean take(LockQueue queue, LockSession session, LockMode mode, boolean wait) {
+    if (queue.isFree(session, mode)) {
+      queue.grant(session, mode);
+      return true;
+    }
+    if (wait) {
+      await(queue, session, mode, false);
+    }
+    return wait;
+  }
+
+  /** Takes a group's locks at once; false, and takes none, when somebody may be in the way. */
+  boolean acquire(LockSession session, LockGroup group) {
+    mutex.lock();
+    try {
+      return groups.add(session, group);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Releases a group, but not the modes that the session holds by themselves too. */
+  void release(LockSession session, LockGroup group) {
+    mutex.lock();
+    try {
+      for (LockTag tag : groups.remove(session, group)) {
+        release(session, tag, group.modes(tag) & ~session.modes(tag));
+      }
     } finally {
       mutex.unlock();
     }
@@ -151,7 +191,7 @@ public final class LockTable implements LockSpace {
     try {
       LockQueue queue = queues.get(tag);
       if (queue != null) {
-        queue.release(session, modes);
+        queue.release(session, modes & ~groups.queuedModes(session, tag));
         tidy(queue);
       }
     } finally {
@@ -203,6 +243,7 @@ public final class LockTable implements LockSpace {
 
   @GuardedBy("mutex")
   private void tidy(LockQueue queue) {
+    groups.settle(queue);
     if (queue.isEmpty()) {
       queues.remove(queue.tag());
     }
@@ -358,6 +399,10 @@ public final class LockTable implements LockSpace {
     mutex.lock();
     try {
       queues.values().forEach(queue -> queue.list(list));
+      var grouped = new LinkedHashSet<LockInfo>();
+      groups.list(grouped);
+      list.forEach(grouped::remove);
+      list.addAll(grouped);
     } finally {
       mutex.unlock();
     }
@@ -385,7 +430,7 @@ public final class LockTable implements LockSpace {
   boolean isEmpty() {
     mutex.lock();
     try {
-      return queues.isEmpty();
+      return queues.isEmpty() && groups.isEmpty();
     } finally {
       mutex.unlock();
     }

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
@@ -14,6 +16,8 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.base.seam.sim.SimScheduler;
+import org.orrery.storage.api.HeldLock;
+import org.orrery.storage.api.LockGroup;
 import org.orrery.storage.api.LockInfo;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockTag;
@@ -111,6 +115,73 @@ class LockTableTest {
 
   private static void await(SessionLocks locks, LockTag tag, LockMode mode) {
     assertThat(locks.acquire(tag, mode, Scope.TRANSACTION, true)).isTrue();
+  }
+
+  @Test
+  void aGroupConflictsAndIsReleasedLikeItsLocksTakenOneByOne() {
+    var random = new Random(11);
+    var model = new LockTable(clock, scheduler);
+    List<LockTag> tags = List.of(A, B, new LockTag.Relation(5, 3));
+    List<LockGroup> groups =
+        List.of(
+            new LockGroup(
+                List.of(
+                    new HeldLock(A, LockMode.ACCESS_SHARE),
+                    new HeldLock(B, LockMode.ACCESS_SHARE))),
+            new LockGroup(
+                List.of(
+                    new HeldLock(B, LockMode.ROW_EXCLUSIVE),
+                    new HeldLock(B, LockMode.ACCESS_SHARE))));
+    record Twins(SessionLocks grouped, SessionLocks plain, List<int[]> marks) {}
+    List<Twins> sessions =
+        IntStream.range(1, 4)
+            .mapToObj(id -> new Twins(session(id), model.open(new Settings(id)), new ArrayList<>()))
+            .toList();
+
+    for (int step = 0; step < 20_000; step++) {
+      Twins twins = sessions.get(random.nextInt(sessions.size()));
+      switch (random.nextInt(7)) {
+        case 0, 1 -> {
+          LockGroup group = groups.get(random.nextInt(groups.size()));
+          int mark = twins.plain().mark();
+          if (group.locks().stream()
+              .allMatch(lock -> take(twins.plain(), lock.tag(), lock.mode()))) {
+            twins.grouped().acquire(group);
+          } else {
+            twins.plain().releaseTo(mark);
+          }
+        }
+        case 2, 3 -> {
+          LockTag tag = tags.get(random.nextInt(tags.size()));
+          LockMode mode = List.of(LockMode.values()).get(random.nextInt(LockMode.values().length));
+          assertThat(take(twins.grouped(), tag, mode)).isEqualTo(take(twins.plain(), tag, mode));
+        }
+        case 4 -> twins.marks().add(new int[] {twins.grouped().mark(), twins.plain().mark()});
+        default -> {
+          int[] marks = twins.marks().isEmpty() ? new int[2] : twins.marks().removeLast();
+          twins.grouped().releaseTo(marks[0]);
+          twins.plain().releaseTo(marks[1]);
+        }
+      }
+      assertThat(table.list()).containsExactlyInAnyOrderElementsOf(model.list());
+    }
+
+    sessions.forEach(twins -> twins.grouped().close());
+    assertThat(table.isEmpty()).isTrue();
+  }
+
+  @Test
+  void aStrongLockWaitsForAGroupThatWasHandedOver() {
+    SessionLocks reader = session(1);
+    reader.acquire(new LockGroup(List.of(new HeldLock(A, LockMode.ACCESS_SHARE))));
+    assertThat(take(session(2), A, LockMode.ACCESS_EXCLUSIVE)).isFalse();
+
+    SessionLocks prepared = reader.detach();
+    reader.close();
+
+    assertThat(take(session(2), A, LockMode.ACCESS_EXCLUSIVE)).isFalse();
+    prepared.close();
+    assertThat(table.isEmpty()).isTrue();
   }
 
   @Test

@@ -17,14 +17,11 @@ import org.orrery.sql.cagg.InvalidationLog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.DatabaseEntry;
-import org.orrery.sql.catalog.ForeignTableEntry;
-import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
@@ -66,7 +63,6 @@ import org.orrery.sql.session.StatementRunner;
 import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.Variables;
 import org.orrery.sql.table.TableRows;
-import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.SessionLocks;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
@@ -88,6 +84,7 @@ final class RunningSession implements SessionAccess {
   }
 
   private final OwnPlans ownPlans = new OwnPlans();
+  private final PlanLocks planLocks;
   private final SqlSession session;
   private final SessionTransaction transaction;
   private final ReferentialIntegrity integrity;
@@ -127,6 +124,7 @@ final class RunningSession implements SessionAccess {
   RunningSession(SqlSession session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
+    this.planLocks = new PlanLocks(this, transaction);
     this.integrity = new ReferentialIntegrity(this, transaction.deferred());
     this.invalidations = new InvalidationLog(this, transaction.changedRanges());
     this.runner = new RoutineStatements(session, transaction);
@@ -478,9 +476,9 @@ final class RunningSession implements SessionAccess {
     while (true) {
       CatalogValue known = catalog();
       PlannedStatement plan = plans.get();
-      if (holds(plan, known)) {
+      if (planLocks.hold(plan, known)) {
         if (needsRows) {
-          plan.dependencies().forEach(each -> requirePopulated(each.relation()));
+          planLocks.requirePopulated(plan);
         }
         return plan;
       }
@@ -495,33 +493,7 @@ final class RunningSession implements SessionAccess {
    */
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   boolean lock(PlannedStatement plan, CatalogValue known) {
-    return holds(plan, known) && catalog() == known;
-  }
-
-  private boolean holds(PlannedStatement plan, CatalogValue known) {
-    for (PlannedStatement.Dependency each : plan.dependencies()) {
-      if (!(each.relation() instanceof SystemRelation)) {
-        lock(each.relation(), each.mode());
-      }
-    }
-    for (PlannedStatement.Dependency each : plan.dependencies()) {
-      if (each.mode() != LockMode.ACCESS_SHARE) {
-        settle(each.relation());
-      }
-    }
-    return plan.isValidIn(catalog(), known);
-  }
-
-  private void requirePopulated(Relation relation) {
-    ForeignTableEntry.requireLocal(catalog(), relation);
-    MaterializedViewEntry view = catalog().materializedView(relation.oid());
-    if (view != null && !view.isPopulated()) {
-      throw OrreryException.of(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-              "materialized view \"%s\" has not been populated",
-              relation.name())
-          .withHint("Use the REFRESH MATERIALIZED VIEW command.");
-    }
+    return planLocks.hold(plan, known) && catalog() == known;
   }
 
   @Override

@@ -342,6 +342,11 @@ final class SessionTransaction {
     return ownCatalog;
   }
 
+  /** Whether the transaction has changed the catalog. */
+  boolean hasCatalogChanges() {
+    return !changes.isEmpty();
+  }
+
   /**
    * Makes relations ready to be written to; whether plans for them must be made anew.
    *

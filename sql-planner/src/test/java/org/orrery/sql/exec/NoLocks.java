@@ -2,6 +2,7 @@ package org.orrery.sql.exec;
 
 import java.util.List;
 import org.orrery.storage.api.HeldLock;
+import org.orrery.storage.api.LockGroup;
 import org.orrery.storage.api.LockInfo;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockSpace;
@@ -75,4 +76,7 @@ public final class NoLocks implements LockSpace, SessionLocks {
 
   @Override
   public void close() {}
+
+  @Override
+  public void acquire(LockGroup group) {}
 }

@@ -24,6 +24,12 @@ public interface SessionLocks extends AutoCloseable {
    */
   boolean acquire(LockTag tag, LockMode mode, Scope scope, boolean wait);
 
+  /**
+   * Takes all locks of a group for the transaction, and waits for them. The cost does not grow with
+   * the group, unless somebody holds or wants a strong lock on one of its relations.
+   */
+  void acquire(LockGroup group);
+
   /** Releases a lock of {@link Scope#SESSION} once; false when it is not held. */
   boolean release(LockTag tag, LockMode mode);
 

@@ -2,6 +2,8 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
@@ -20,6 +22,9 @@ final class AppendOperator implements Operator {
   private @Nullable Operator current;
   private int nextInput;
 
+  /** The partitions from here to the last one in order are left out. */
+  private int endOfOrdered;
+
   AppendOperator(PhysicalPlan.Append append, OperatorFactory factory) {
     this.append = append;
     this.factory = factory;
@@ -29,8 +34,9 @@ final class AppendOperator implements Operator {
   public @Nullable Batch next() {
     while (true) {
       if (current == null) {
-        while (nextInput < append.inputs().size() && isLeftOut(nextInput)) {
-          nextInput++;
+        PartitionChoice choice = append.choice();
+        if (choice != null && nextInput < append.inputs().size()) {
+          skipLeftOut(choice);
         }
         if (nextInput == append.inputs().size()) {
           return null;
@@ -46,14 +52,62 @@ final class AppendOperator implements Operator {
     }
   }
 
-  private boolean isLeftOut(int input) {
-    PartitionChoice choice = append.choice();
-    if (choice == null) {
-      return false;
-    }
+  private void skipLeftOut(PartitionChoice choice) {
     if (wanted == null) {
       wanted = values(choice);
+      search(choice, wanted);
     }
+    while (true) {
+      nextInput =
+          nextInput >= endOfOrdered ? Math.max(nextInput, choice.orderedCount()) : nextInput;
+      if (nextInput == append.inputs().size() || !isLeftOut(choice, wanted, nextInput)) {
+        return;
+      }
+      nextInput++;
+    }
+  }
+
+  /** Finds the first and the last of the ordered partitions that may have wanted rows. */
+  private void search(PartitionChoice choice, List<List<Object>> values) {
+    endOfOrdered = choice.orderedCount();
+    int testCount = endOfOrdered == 0 ? 0 : choice.tests().getFirst().size();
+    for (int i = 0; i < testCount; i++) {
+      int test = i;
+      int number = choice.tests().getFirst().get(test).wanted();
+      Comparison comparison = choice.wanted().get(number).comparison();
+      if (values.get(number).size() != 1) {
+        continue;
+      }
+      Object value = values.get(number).getFirst();
+      IntFunction<KeyRange> range = input -> choice.tests().get(input).get(test).range();
+      if (comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL) {
+        nextInput =
+            first(input -> !range.apply(input).excludes(Comparison.GREATER_OR_EQUAL, value));
+      }
+      if (comparison != Comparison.GREATER && comparison != Comparison.GREATER_OR_EQUAL) {
+        endOfOrdered = first(input -> range.apply(input).excludes(Comparison.LESS_OR_EQUAL, value));
+      }
+    }
+  }
+
+  /**
+   * The first of the remaining ordered partitions from which on a condition holds, or their end.
+   */
+  private int first(IntPredicate condition) {
+    int low = nextInput;
+    int high = endOfOrdered;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (condition.test(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  private static boolean isLeftOut(PartitionChoice choice, List<List<Object>> wanted, int input) {
     for (PartitionChoice.Test test : choice.tests().get(input)) {
       Comparison comparison = choice.wanted().get(test.wanted()).comparison();
       if (excludes(test.range(), comparison, wanted.get(test.wanted()))) {
