@@ -229,18 +229,21 @@ public final class ShardSealer {
     try {
       long index = shard.appliedIndex();
       ChunkState state = shard.isPresent(entry) ? entry.chunk.prepareStaged(sealed, index) : null;
-      if (state == null) {
+      if (state == null || !sealed.publishBy(() -> publish(entry.chunk, sealed, state))) {
         sealed.rows().discard();
         return;
       }
-      manifest.put(state);
-      entry.chunk.publishStaged(sealed, state);
       entry.count();
       entry.isDurable(index);
       shard.changed(entry);
     } finally {
       shard.lock.unlock();
     }
+  }
+
+  private void publish(Chunk chunk, SealedStaged sealed, ChunkState state) {
+    manifest.put(state);
+    chunk.publishStaged(sealed, state);
   }
 
   /** Seals chunks in groups: what they wait for the disk is shared. */

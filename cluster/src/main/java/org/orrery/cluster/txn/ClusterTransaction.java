@@ -316,11 +316,11 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public long lastStaged(long chunkId) {
+  public long[] lastStaged(long chunkId, int count) {
     requireOpen();
     buffers.stage();
     window.awaitAll();
-    return StagedNames.last(chunk(chunkId), transactionId);
+    return StagedNames.last(chunk(chunkId), transactionId, count);
   }
 
   private Chunk chunk(long chunkId) {

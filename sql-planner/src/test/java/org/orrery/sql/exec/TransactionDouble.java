@@ -74,7 +74,7 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
-  public long lastStaged(long chunkId) {
+  public long[] lastStaged(long chunkId, int count) {
     throw unexpected();
   }
 

@@ -110,10 +110,10 @@ public interface Transaction extends AutoCloseable {
   Batch read(TableSchema schema, long chunkId, int[] columns, long[] rowIds, int count);
 
   /**
-   * The name of the row that this transaction has appended last to a chunk; those appended before
-   * it have the numbers before. Waits until they are staged.
+   * The names of the rows that this transaction has appended last to a chunk, at most a batch of
+   * them, in the order in which they came. Waits until they are staged.
    */
-  long lastStaged(long chunkId);
+  long[] lastStaged(long chunkId, int count);
 
   /**
    * Deletes rows of a chunk that this statement's snapshot sees.

@@ -567,7 +567,7 @@ public final class Chunk implements AutoCloseable {
 
   /** Opens a scan of the rows that the request's snapshot sees now. */
   public ScanCursor cursor(ScanRequest request) {
-    ChunkVersion seen = version;
+    ChunkVersion seen = StagedNames.lasting(this, request);
     RowLookup lookup = RowLookup.of(request);
     ScanCursor cursor = ChunkScan.open(seen, request, lookup);
     while (cursor == null) {
@@ -582,7 +582,7 @@ public final class Chunk implements AutoCloseable {
 
   /** See {@link org.orrery.storage.api.TableAccess#openInOrder}. */
   public @Nullable ScanCursor cursor(ScanRequest request, IndexOrder order) {
-    ScanCursor cursor = OrderedCursor.open(version, request, order);
+    ScanCursor cursor = OrderedCursor.open(StagedNames.lasting(this, request), request, order);
     if (cursor == null) {
       indexes.miss(request.schema());
     }

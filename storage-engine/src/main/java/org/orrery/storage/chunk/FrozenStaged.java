@@ -1,5 +1,7 @@
 package org.orrery.storage.chunk;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.storage.mvcc.StagedNumbers;
 import org.orrery.storage.mvcc.StagedRows;
 
 /**
@@ -9,5 +11,11 @@ import org.orrery.storage.mvcc.StagedRows;
  * @param container number of the segment they become
  * @param transactionId whose they are
  * @param part the rows
+ * @param numbers has to agree when the rows are sorted; null when they keep their order
  */
-public record FrozenStaged(long chunkId, int container, long transactionId, StagedRows.Part part) {}
+public record FrozenStaged(
+    long chunkId,
+    int container,
+    long transactionId,
+    StagedRows.Part part,
+    @Nullable StagedNumbers numbers) {}

@@ -37,11 +37,7 @@ public final class KeyProbe implements AutoCloseable {
    * @param transactionId the writer's transaction, 0 for none: rows it deletes hold no keys
    */
   public KeyMatches probe(Batch batch, long transactionId) {
-    try {
-      return probe(batch, transactionId, follow(), false);
-    } finally {
-      segments.values().forEach(SegmentKeys::close);
-    }
+    return probe(batch, transactionId, false);
   }
 
   /**
@@ -52,15 +48,28 @@ public final class KeyProbe implements AutoCloseable {
    * @param transactionId the reader's transaction, 0 for none
    */
   public KeyMatches find(Batch batch, long transactionId) {
+    return probe(batch, transactionId, true);
+  }
+
+  private KeyMatches probe(Batch batch, long transactionId, boolean isReading) {
+    StagedRows own = chunk.version().stagedOf(transactionId);
+    boolean areNamesKept = own != null && own.numbers().areKept();
+    Search search;
     try {
-      return probe(batch, transactionId, follow(), true);
+      search = search(batch, transactionId, follow(), isReading);
     } finally {
       segments.values().forEach(SegmentKeys::close);
     }
+    StagedRows named = search.named;
+    if (named == null || areNamesKept) {
+      return search.matches;
+    }
+    // Sealing may have sorted the writer's rows meanwhile; from now on it does not.
+    named.numbers().keep();
+    return probe(batch, transactionId, isReading);
   }
 
-  private KeyMatches probe(
-      Batch batch, long transactionId, ChunkVersion version, boolean isReading) {
+  private Search search(Batch batch, long transactionId, ChunkVersion version, boolean isReading) {
     var search = new Search(version, transactionId, batch, isReading);
     search.inMemory();
     for (PendingSegment pending : version.pending()) {
@@ -76,7 +85,7 @@ public final class KeyProbe implements AutoCloseable {
         search.in(segment, sealed);
       }
     }
-    return search.matches;
+    return search;
   }
 
   /** Brings the indexes up to date with the version that it returns. */
@@ -167,6 +176,9 @@ public final class KeyProbe implements AutoCloseable {
 
     private final KeyEncoder wanted;
     private final KeyMatches matches;
+
+    /** The writer's own rows, once a match has named one of them. */
+    private @Nullable StagedRows named;
 
     /** The indexes of the version's hot tables and of the staged parts. */
     private final KeyIndex[] hotIndexes;
@@ -297,6 +309,9 @@ public final class KeyProbe implements AutoCloseable {
       boolean isOwn = staged.transactionId() == transactionId;
       if (staged.isHidden(row) || (isOwn && staged.deletes().contains(RowIds.staged(row)))) {
         return false;
+      }
+      if (isOwn) {
+        named = staged;
       }
       matches.set(
           index,

@@ -80,7 +80,9 @@ final class PendingRows {
     for (StagedRows staged : version.staged()) {
       StagedRows.Part part = staged.oldestFrozen();
       if (part != null) {
-        return new FrozenStaged(chunkId, container, staged.transactionId(), part);
+        boolean isSorted = !part.schema().sortColumnIds().isEmpty() && staged.isSortable(part);
+        return new FrozenStaged(
+            chunkId, container, staged.transactionId(), part, isSorted ? staged.numbers() : null);
       }
     }
     return null;

@@ -23,6 +23,11 @@ import org.orrery.storage.hot.SeriesDictionary;
  */
 final class RowOrder {
 
+  /** From so many rows on, a pass over them costs more than the counters of a wider digit. */
+  private static final int MANY_ROWS = 4_096;
+
+  private static final int WIDE_DIGIT_BITS = 11;
+
   private RowOrder() {}
 
   /** A column to sort by. */
@@ -90,31 +95,48 @@ final class RowOrder {
   }
 
   private static int[] sort(int[] order, long[] ranks) {
+    long varying = varyingBits(order, ranks);
     int[] from = order;
-    int[] to = new int[order.length];
-    long varying = 0;
-    for (int row : order) {
-      varying |= ranks[row] ^ ranks[order[0]];
-    }
-    for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-      if ((varying >>> shift & 0xFF) == 0) {
-        continue;
-      }
-      int[] starts = new int[257];
-      for (int row : from) {
-        starts[(int) (ranks[row] >>> shift & 0xFF) + 1]++;
-      }
-      for (int i = 0; i < 256; i++) {
-        starts[i + 1] += starts[i];
-      }
-      for (int row : from) {
-        to[starts[(int) (ranks[row] >>> shift & 0xFF)]++] = row;
-      }
+    int[] to = varying == 0 ? order : new int[order.length];
+    int bits = order.length < MANY_ROWS ? Byte.SIZE : WIDE_DIGIT_BITS;
+    int mask = (1 << bits) - 1;
+    while (varying != 0) {
+      int shift = Long.numberOfTrailingZeros(varying);
+      varying &= ~((long) mask << shift);
+      distribute(from, ranks, shift, mask, to);
       int[] swap = from;
       from = to;
       to = swap;
     }
     return from;
+  }
+
+  /**
+   * The bits in which ranks differ; none when the rows are in order, as by time they mostly are.
+   */
+  private static long varyingBits(int[] order, long[] ranks) {
+    long varying = 0;
+    boolean isAscending = true;
+    long last = ranks[order[0]];
+    for (int row : order) {
+      varying |= ranks[row] ^ last;
+      isAscending &= Long.compareUnsigned(last, ranks[row]) <= 0;
+      last = ranks[row];
+    }
+    return isAscending ? 0 : varying;
+  }
+
+  private static void distribute(int[] from, long[] ranks, int shift, int mask, int[] to) {
+    int[] starts = new int[mask + 2];
+    for (int row : from) {
+      starts[((int) (ranks[row] >>> shift) & mask) + 1]++;
+    }
+    for (int i = 0; i <= mask; i++) {
+      starts[i + 1] += starts[i];
+    }
+    for (int row : from) {
+      to[starts[(int) (ranks[row] >>> shift) & mask]++] = row;
+    }
   }
 
   /** A number for each row that orders unsigned as the values do. */

@@ -80,30 +80,48 @@ public final class Sealer {
   }
 
   /**
-   * Seals rows of an open transaction, all of them and in the order in which they came.
+   * Seals rows of an open transaction, all of them: sorted if they may be, else in the order in
+   * which they came.
    *
    * @throws org.orrery.base.error.OrreryException as {@link #seal}
    */
   public SealedStaged sealStaged(FrozenStaged frozen) {
     StagedRows.Part part = frozen.part();
     long id = frozen.transactionId();
+    boolean isSorted = frozen.numbers() != null;
     SegmentMeta meta =
         SegmentFiles.metaOf(
             frozen.chunkId(),
             frozen.container(),
             part.schema(),
-            List.of(),
+            isSorted ? SegmentFiles.sortColumns(part.schema()) : List.of(),
             0,
             new SegmentFiles.Origin(part.firstIndex(), part.frozenIndex(), id, id));
-    int[] order = new int[part.count()];
-    Arrays.setAll(order, i -> i);
+    int[] all = new int[part.count()];
+    Arrays.setAll(all, i -> i);
+    int[] order = isSorted ? RowOrder.of(part.rows(), all.length, all, part.schema()) : all;
     SegmentFile file =
         files.create(
             meta,
             part.schema(),
             List::of,
             writer -> writeRows(part.rows(), part.schema(), order, null, id, writer));
-    return new SealedStaged(frozen, file, files.indexed(meta, file, part.schema()));
+    return new SealedStaged(
+        frozen,
+        file,
+        files.indexed(meta, file, part.schema()),
+        isSorted ? lastOrdinals(order) : new int[0]);
+  }
+
+  private static int[] lastOrdinals(int[] order) {
+    int[] ordinals = new int[Math.min(Batch.ROWS_MAX, order.length)];
+    int first = order.length - ordinals.length;
+    for (int i = 0; i < order.length; i++) {
+      if (order[i] >= first) {
+        ordinals[order[i] - first] = i;
+      }
+    }
+    return ordinals;
   }
 
   private static int[] kept(HotView table, long oldest) {

@@ -224,7 +224,7 @@ final class Sealing {
         int first = 0;
         for (SegmentFile file : each.pending()) {
           SealedRows rows = opener.reopen(chunkId, file);
-          pending.add(new PendingSegment(each.transactionId(), first, file, rows));
+          pending.add(new PendingSegment(each.transactionId(), first, file, rows, new int[0]));
           first += file.rowCount();
         }
       }

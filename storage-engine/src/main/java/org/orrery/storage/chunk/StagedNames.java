@@ -1,6 +1,8 @@
 package org.orrery.storage.chunk;
 
 import org.orrery.base.error.Invariant;
+import org.orrery.data.Batch;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.mvcc.StagedRows;
 
 /** Names of rows that a transaction has staged. */
@@ -8,12 +10,36 @@ public final class StagedNames {
 
   private StagedNames() {}
 
-  /** The name of the row that a transaction has staged last in a chunk. */
-  public static long last(Chunk chunk, long transactionId) {
-    StagedRows staged = chunk.version().stagedOf(transactionId);
-    if (staged == null || staged.rowCount() == 0) {
-      throw Invariant.broken("the transaction has staged no rows in the chunk");
+  /** The chunk's version, for a transaction that may learn the names of its staged rows from it. */
+  static ChunkVersion lasting(Chunk chunk, long transactionId) {
+    ChunkVersion version = chunk.version();
+    StagedRows staged = version.stagedOf(transactionId);
+    if (staged == null) {
+      return version;
     }
-    return RowIds.staged(staged.rowCount() - 1);
+    staged.numbers().keep();
+    return chunk.version();
+  }
+
+  /** The same for the transaction of a scan. */
+  static ChunkVersion lasting(Chunk chunk, ScanRequest request) {
+    return lasting(chunk, request.snapshot().transactionId());
+  }
+
+  /** The names of the rows that a transaction has staged last in a chunk, at most a batch. */
+  public static long[] last(Chunk chunk, long transactionId, int count) {
+    ChunkVersion version = lasting(chunk, transactionId);
+    StagedRows staged = version.stagedOf(transactionId);
+    if (staged == null || staged.rowCount() < count || count > Batch.ROWS_MAX) {
+      throw Invariant.broken("the transaction has not staged such a batch in the chunk");
+    }
+    long[] names = new long[count];
+    for (int i = 0; i < count; i++) {
+      int row = staged.rowCount() - count + i;
+      boolean isSealed = row < staged.sealedRows();
+      names[i] =
+          RowIds.staged(isSealed ? version.pendingOf(transactionId, row).numberOf(row) : row);
+    }
+    return names;
   }
 }

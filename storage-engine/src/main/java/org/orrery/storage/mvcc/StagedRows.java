@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.TableSchema;
+import org.orrery.storage.api.TupleIds;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.hot.VersionRuns;
 
@@ -53,6 +54,7 @@ public final class StagedRows {
   public record Run(int end, int sub, long firstIndex) {}
 
   private final long transactionId;
+  private final StagedNumbers numbers;
   private final int sealedRows;
   private final long sealedIndex;
   private final Part[] parts;
@@ -61,12 +63,14 @@ public final class StagedRows {
 
   private StagedRows(
       long transactionId,
+      StagedNumbers numbers,
       int sealedRows,
       long sealedIndex,
       Part[] parts,
       Run[] runs,
       StagedDeletes deletes) {
     this.transactionId = transactionId;
+    this.numbers = numbers;
     this.sealedRows = sealedRows;
     this.sealedIndex = sealedIndex;
     this.parts = parts;
@@ -76,7 +80,8 @@ public final class StagedRows {
 
   /** Nothing yet. */
   public static StagedRows begin(long transactionId) {
-    return new StagedRows(transactionId, 0, 0, new Part[0], new Run[0], StagedDeletes.EMPTY);
+    return new StagedRows(
+        transactionId, new StagedNumbers(), 0, 0, new Part[0], new Run[0], StagedDeletes.EMPTY);
   }
 
   /**
@@ -89,7 +94,13 @@ public final class StagedRows {
   public static StagedRows recovered(
       long transactionId, int sealedRows, long sealedIndex, List<Run> runs, StagedDeletes deletes) {
     return new StagedRows(
-        transactionId, sealedRows, sealedIndex, new Part[0], runs.toArray(Run[]::new), deletes);
+        transactionId,
+        new StagedNumbers(),
+        sealedRows,
+        sealedIndex,
+        new Part[0],
+        runs.toArray(Run[]::new),
+        deletes);
   }
 
   /** These and the selected rows of a batch of {@code schema}, the current one. */
@@ -109,6 +120,7 @@ public final class StagedRows {
         new Part(open.first(), open.rows(), open.rows().rowCount(), open.firstIndex(), -1, schema);
     return new StagedRows(
         transactionId,
+        numbers,
         sealedRows,
         sealedIndex,
         nextParts,
@@ -136,7 +148,7 @@ public final class StagedRows {
 
   /** The same rows with other deletes. */
   public StagedRows withDeletes(StagedDeletes newDeletes) {
-    return new StagedRows(transactionId, sealedRows, sealedIndex, parts, runs, newDeletes);
+    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, parts, runs, newDeletes);
   }
 
   /**
@@ -151,7 +163,13 @@ public final class StagedRows {
       }
     }
     return new StagedRows(
-        transactionId, sealedRows, sealedIndex, parts, newRuns, deletes.hide(firstSub, index));
+        transactionId,
+        numbers,
+        sealedRows,
+        sealedIndex,
+        parts,
+        newRuns,
+        deletes.hide(firstSub, index));
   }
 
   /**
@@ -172,6 +190,7 @@ public final class StagedRows {
     }
     return new StagedRows(
         transactionId,
+        numbers,
         sealedRows,
         sealedIndex,
         parts,
@@ -194,7 +213,7 @@ public final class StagedRows {
     open.rows().setSchema(schema);
     Part[] next = parts.clone();
     next[last] = new Part(open.first(), open.rows(), open.count(), open.firstIndex(), -1, schema);
-    return new StagedRows(transactionId, sealedRows, sealedIndex, next, runs, deletes);
+    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, next, runs, deletes);
   }
 
   // ---------------------------------------------------------------- sealing
@@ -209,7 +228,7 @@ public final class StagedRows {
     Part[] next = parts.clone();
     next[last] =
         new Part(open.first(), open.rows(), open.count(), open.firstIndex(), index, open.schema());
-    return new StagedRows(transactionId, sealedRows, sealedIndex, next, runs, deletes);
+    return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, next, runs, deletes);
   }
 
   /** The oldest rows in memory if they wait to be sealed; null otherwise. */
@@ -217,11 +236,19 @@ public final class StagedRows {
     return parts.length > 0 && parts[0].isFrozen() ? parts[0] : null;
   }
 
+  /** Whether a part's rows may change places: nobody knows their numbers, and they share a run. */
+  public boolean isSortable(Part part) {
+    return !numbers.areKept()
+        && Arrays.stream(runs).noneMatch(run -> run.end > part.first() && run.end < part.end())
+        && deletes.within(TupleIds.STAGED | part.first(), part.count()).isEmpty();
+  }
+
   /** Without the oldest part, whose rows are in a pending segment now. */
   public StagedRows sealed() {
     Part oldest = parts[0];
     return new StagedRows(
         transactionId,
+        numbers,
         oldest.end(),
         oldest.frozenIndex(),
         Arrays.copyOfRange(parts, 1, parts.length),
@@ -268,6 +295,11 @@ public final class StagedRows {
   /** Whose they are. */
   public long transactionId() {
     return transactionId;
+  }
+
+  /** Whether the rows must keep their numbers. */
+  public StagedNumbers numbers() {
+    return numbers;
   }
 
   /** The rows in memory, hidden ones too. Not to be changed. */

@@ -102,16 +102,19 @@ final class ShardDouble {
     return frozen == null ? null : sealer.sealStaged(frozen);
   }
 
-  /** False when the transaction has ended. */
+  /** False when the transaction has ended, or has looked at rows that were sorted. */
   boolean publish(SealedStaged sealed) {
     ChunkState state = chunk.prepareStaged(sealed, index);
-    if (state == null) {
+    if (state == null || !sealed.publishBy(() -> publish(sealed, state))) {
       sealed.rows().discard();
       return false;
     }
+    return true;
+  }
+
+  private void publish(SealedStaged sealed, ChunkState state) {
     put(state);
     chunk.publishStaged(sealed, state);
-    return true;
   }
 
   /** Merges what is worth it; false when nothing is. */

@@ -1,7 +1,10 @@
 package org.orrery.sql.exec.write;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.PrimitiveIterator;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.storage.api.TableSchema;
@@ -19,12 +22,17 @@ record NewNames(LongVector chunks, LongVector rows) {
   static NewNames of(Transaction transaction, TableSchema schema, Batch stored) {
     var names = new NewNames(new LongVector(stored.rowCount()), new LongVector(stored.rowCount()));
     long[] chunkIds = transaction.chunkIds(schema, stored);
-    Map<Long, long[]> last = new HashMap<>();
-    for (int i = chunkIds.length - 1; i >= 0; i--) {
-      long[] name =
-          last.computeIfAbsent(chunkIds[i], id -> new long[] {transaction.lastStaged(id)});
+    Map<Long, Integer> counts = new HashMap<>();
+    for (long chunkId : chunkIds) {
+      counts.merge(chunkId, 1, Integer::sum);
+    }
+    Map<Long, PrimitiveIterator.OfLong> next = new HashMap<>();
+    counts.forEach(
+        (id, count) -> next.put(id, Arrays.stream(transaction.lastStaged(id, count)).iterator()));
+    for (int i = 0; i < chunkIds.length; i++) {
       names.chunks.setLong(stored.position(i), chunkIds[i]);
-      names.rows.setLong(stored.position(i), name[0]--);
+      names.rows.setLong(
+          stored.position(i), Objects.requireNonNull(next.get(chunkIds[i])).nextLong());
     }
     return names;
   }

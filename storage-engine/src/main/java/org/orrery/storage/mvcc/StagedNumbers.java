@@ -1,0 +1,50 @@
+package org.orrery.storage.mvcc;
+
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Whether the rows that a transaction has staged in a chunk must keep their numbers. Until the
+ * transaction first looks at these rows nobody knows a number, so sealing may sort the rows. Any
+ * thread.
+ */
+public final class StagedNumbers {
+
+  /** Held while rows get other numbers. Taken after the shard's lock. */
+  private final ReentrantLock renumbering = new ReentrantLock();
+
+  private volatile boolean areKept;
+
+  /**
+   * Makes the numbers last. Waits for a renumbering that is under way, so the caller reads the
+   * chunk's version only afterwards.
+   */
+  public void keep() {
+    if (!areKept) {
+      renumbering.lock();
+      try {
+        areKept = true;
+      } finally {
+        renumbering.unlock();
+      }
+    }
+  }
+
+  /** Whether somebody has called {@link #keep}. */
+  public boolean areKept() {
+    return areKept;
+  }
+
+  /** Runs {@code publication}, which gives rows other numbers; false when they must keep theirs. */
+  public boolean renumber(Runnable publication) {
+    renumbering.lock();
+    try {
+      if (areKept) {
+        return false;
+      }
+      publication.run();
+      return true;
+    } finally {
+      renumbering.unlock();
+    }
+  }
+}
