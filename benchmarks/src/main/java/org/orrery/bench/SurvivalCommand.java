@@ -48,15 +48,29 @@ final class SurvivalCommand extends BenchCommand {
   private int rows;
 
   @Option(
+      names = "--hosts",
+      defaultValue = "1000",
+      description = "For the part spread: 4,320 rows each (default: ${DEFAULT-VALUE}).")
+  private int hosts;
+
+  @Option(
+      names = "--chunks",
+      defaultValue = "100000",
+      description = "For the part spread: to plan a query on (default: ${DEFAULT-VALUE}).")
+  private int chunks;
+
+  @Option(
       names = "--seconds",
       defaultValue = "10",
-      description = "For each median, and as long to warm up (default: ${DEFAULT-VALUE}).")
+      description =
+          "For each median, and as long to warm up; spread takes a fifth (default:"
+              + " ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--port",
       defaultValue = "7432",
-      description = "The first of three ports between nodes (default: ${DEFAULT-VALUE}).")
+      description = "The first of four ports between nodes (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
@@ -68,8 +82,9 @@ final class SurvivalCommand extends BenchCommand {
 
   @Override
   void run(PrintWriter out) throws Exception {
-    if (kills < 1 || rows < 1 || seconds < 1) {
-      throw new CommandFailed("--kills, --rows and --seconds must be at least 1");
+    if (kills < 1 || rows < 1 || hosts < 1 || chunks < 1 || seconds < 1) {
+      throw new CommandFailed(
+          "--kills, --rows, --hosts, --chunks and --seconds must be at least 1");
     }
     new Survival(
             new Survival.Plan(
@@ -77,6 +92,8 @@ final class SurvivalCommand extends BenchCommand {
                 targets.isEmpty() ? EnumSet.allOf(Setup.class) : EnumSet.copyOf(targets),
                 kills,
                 rows,
+                hosts,
+                chunks,
                 Duration.ofSeconds(seconds)),
             new NodeProcesses.Options(heap.size, port, !startsJar),
             out)

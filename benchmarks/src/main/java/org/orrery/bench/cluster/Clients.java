@@ -6,6 +6,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.orrery.bench.process.CommandFailed;
 
@@ -45,6 +47,22 @@ final class Clients {
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       return rows.next() ? Objects.requireNonNullElse(rows.getString(1), "") : "";
+    }
+  }
+
+  /** All values that a query answers, row by row. */
+  static List<String> values(String url, String sql) throws SQLException {
+    try (Connection connection = connect(url);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      var values = new ArrayList<String>();
+      int columns = rows.getMetaData().getColumnCount();
+      while (rows.next()) {
+        for (int column = 1; column <= columns; column++) {
+          values.add(String.valueOf(rows.getString(column)));
+        }
+      }
+      return values;
     }
   }
 

@@ -19,7 +19,9 @@ public enum Part {
   /** The leader is frozen. */
   FREEZE,
   /** One node becomes three. */
-  GROW;
+  GROW,
+  /** Queries and loads over chunks on three nodes beside one, and a fourth node. */
+  SPREAD;
 
   /** As the command line takes it. */
   @Override

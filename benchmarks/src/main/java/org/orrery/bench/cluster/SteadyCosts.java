@@ -53,7 +53,7 @@ final class SteadyCosts {
     try (Connection connection = Clients.connect(url);
         PreparedStatement insert = connection.prepareStatement("INSERT INTO commits VALUES (?)")) {
       repeat(insert);
-      Duration before = processorTimeAtRest();
+      Duration before = atRest(processorTime);
       Timings timings = repeat(insert);
       double millis = processorTime.get().minus(before).toNanos() / 1e6 / timings.nanos().length;
       table.put(
@@ -112,9 +112,9 @@ final class SteadyCosts {
     for (int run = -1; run < COPIES; run++) {
       Clients.execute(url, "DROP TABLE IF EXISTS copied");
       readings.create(setup, url, "copied");
-      Duration before = processorTimeAtRest();
+      Duration before = atRest(processorTime);
       nanos[Math.max(0, run)] = readings.copy(url, "copied").toNanos();
-      processorNanos[Math.max(0, run)] = processorTimeAtRest().minus(before).toNanos();
+      processorNanos[Math.max(0, run)] = atRest(processorTime).minus(before).toNanos();
     }
     double seconds = new Timings(nanos).medianMillis() / 1e3;
     double processorSeconds = new Timings(processorNanos).medianMillis() / 1e3;
@@ -123,7 +123,7 @@ final class SteadyCosts {
   }
 
   /** The processor time when the work that a statement has left behind is done. */
-  private Duration processorTimeAtRest() throws InterruptedException {
+  static Duration atRest(Supplier<Duration> processorTime) throws InterruptedException {
     Duration before = processorTime.get();
     for (long look = Clients.WAIT_MAX.dividedBy(REST); look > 0; look--) {
       Thread.sleep(REST);

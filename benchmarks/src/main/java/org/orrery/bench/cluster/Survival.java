@@ -36,9 +36,18 @@ public final class Survival {
    *
    * @param kills of the leader
    * @param rows of each load
+   * @param hosts whose metrics are spread over nodes
+   * @param chunks of the hypertable that queries are planned on
    * @param duration of each warm-up, of each series of statements, and of idling
    */
-  public record Plan(Set<Part> parts, Set<Setup> setups, int kills, int rows, Duration duration) {
+  public record Plan(
+      Set<Part> parts,
+      Set<Setup> setups,
+      int kills,
+      int rows,
+      int hosts,
+      int chunks,
+      Duration duration) {
     public Plan {
       parts = Set.copyOf(parts);
       setups = Set.copyOf(setups);
@@ -67,7 +76,7 @@ public final class Survival {
    * @throws CommandFailed when a row was lost, doubled or missed by a read, or a wait was in vain
    */
   public void run() throws SQLException, IOException, InterruptedException {
-    try (var readings = new Readings(plan.rows())) {
+    try (var readings = new Readings(plan.parts().equals(Set.of(Part.SPREAD)) ? 0 : plan.rows())) {
       if (plan.setups().contains(Setup.ONE) && plan.hasAny(STEADY)) {
         withNodes(nodes -> one(nodes, readings));
       }
@@ -81,6 +90,9 @@ public final class Survival {
         if (plan.has(Part.GROW)) {
           withNodes(nodes -> grow(nodes, readings));
         }
+      }
+      if (plan.has(Part.SPREAD)) {
+        spread();
       }
     } finally {
       if (audit.acknowledged() > 0) {
@@ -168,6 +180,26 @@ public final class Survival {
         outages.freezeLeader();
       }
       audit(outages);
+    }
+  }
+
+  private void spread() throws IOException, InterruptedException {
+    try (var metrics = new HostMetrics(plan.hosts())) {
+      var spreading = new Spreading(metrics, table, plan);
+      if (plan.setups().contains(Setup.ONE)) {
+        withNodes(
+            nodes -> {
+              nodes.startAlone("a");
+              spreading.measure(Setup.ONE, nodes, List.of("a"));
+            });
+      }
+      if (plan.setups().contains(Setup.THREE)) {
+        withNodes(
+            nodes -> {
+              NodeProcesses.NAMES.forEach(nodes::startMember);
+              spreading.measure(Setup.THREE, nodes, Outages.awaitWhole(nodes));
+            });
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes {@code a}, {@code b} and {@code c} of a cluster, each a process on this machine. */
 public final class NodeProcesses implements AutoCloseable {
@@ -35,6 +36,15 @@ public final class NodeProcesses implements AutoCloseable {
     start(name, "--node", name, "--peers", peers);
   }
 
+  /** Starts the node {@code d} or a later one, which waits to be added to the first three. */
+  public void startNewcomer(String name) {
+    String peers =
+        Stream.concat(NAMES.stream(), Stream.of(name))
+            .map(this::peer)
+            .collect(Collectors.joining(","));
+    start(name, "--node", name, "--peers", peers);
+  }
+
   /** Starts a node on an empty directory as a server that knows of no others. */
   public void startAlone(String name) {
     start(name);
@@ -50,7 +60,7 @@ public final class NodeProcesses implements AutoCloseable {
 
   /** A node as {@code name=host:port}. */
   public String peer(String name) {
-    return name + "=127.0.0.1:" + (options.firstPort() + NAMES.indexOf(name));
+    return name + "=127.0.0.1:" + (options.firstPort() + name.charAt(0) - 'a');
   }
 
   /** A node that was started. Its port for clients changes when it starts again. */

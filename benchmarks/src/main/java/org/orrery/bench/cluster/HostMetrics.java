@@ -1,0 +1,138 @@
+package org.orrery.bench.cluster;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.orrery.bench.process.CommandFailed;
+import org.orrery.bench.process.Commands;
+import org.orrery.bench.process.NodeProcesses;
+import org.orrery.bench.target.Dialect;
+import org.orrery.bench.tsbs.CpuData;
+import org.orrery.bench.tsbs.CpuQuery;
+import org.orrery.bench.tsbs.CpuSchema;
+import org.orrery.bench.tsbs.HostColumn;
+import org.postgresql.PGConnection;
+
+/**
+ * Twelve hours of the cpu-only data set in chunks of an hour, and queries that read all of it. The
+ * rows are in three files, one for each of three connections.
+ */
+final class HostMetrics implements AutoCloseable {
+  private static final int HOURS = 12;
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final CpuData data;
+  private final Path directory = Files.createTempDirectory("orrery-metrics");
+
+  HostMetrics(int hosts) throws IOException {
+    data = new CpuData(hosts, Duration.ofHours(HOURS), 1);
+    data.writeTags(directory.resolve("tags"));
+    Path all = directory.resolve("cpu");
+    data.writeCpu(all);
+    int parts = NodeProcesses.NAMES.size();
+    try (BufferedReader lines = Files.newBufferedReader(all)) {
+      for (int part = 0; part < parts; part++) {
+        try (Writer out = Files.newBufferedWriter(part(part))) {
+          for (long row = 0; row < data.rowCount() / parts; row++) {
+            out.append(lines.readLine()).append('\n');
+          }
+        }
+      }
+    }
+    Files.delete(all);
+  }
+
+  private Path part(int number) {
+    return directory.resolve("cpu" + number);
+  }
+
+  long rowCount() {
+    return data.rowCount();
+  }
+
+  /** Makes both tables anew, without measurements. */
+  void create(String url) throws SQLException, IOException {
+    Clients.execute(url, "DROP TABLE IF EXISTS cpu, tags");
+    Clients.execute(
+        url, CpuSchema.statements(Dialect.TIMESCALE, HostColumn.TAGS_ID).toArray(String[]::new));
+    Clients.execute(url, "SELECT set_chunk_time_interval('cpu', interval '1 hour')");
+    copy(url, "tags", directory.resolve("tags"));
+  }
+
+  /** Loads the measurements on three connections, which take turns among some addresses. */
+  Duration load(List<String> urls) throws InterruptedException {
+    long begin = System.nanoTime();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      var copies = new ArrayList<Callable<Long>>();
+      for (int part = 0; part < NodeProcesses.NAMES.size(); part++) {
+        String url = urls.get(part % urls.size());
+        Path file = part(part);
+        copies.add(() -> copy(url, "cpu", file));
+      }
+      for (Future<Long> copy : threads.invokeAll(copies)) {
+        var _ = copy.get();
+      }
+    } catch (ExecutionException e) {
+      throw new CommandFailed("COPY failed: " + e.getCause());
+    }
+    return Duration.ofNanos(System.nanoTime() - begin);
+  }
+
+  private static long copy(String url, String table, Path file) throws SQLException, IOException {
+    try (Connection connection = Clients.connect(url);
+        InputStream bytes = Files.newInputStream(file)) {
+      return connection
+          .unwrap(PGConnection.class)
+          .getCopyAPI()
+          .copyIn("COPY " + table + " FROM STDIN", bytes, BUFFER_BYTES);
+    }
+  }
+
+  /** Queries that read every chunk, by name. */
+  SequencedMap<String, String> scans() {
+    var scans = new LinkedHashMap<String, String>();
+    for (CpuQuery query : List.of(CpuQuery.DOUBLE_GROUPBY_1, CpuQuery.DOUBLE_GROUPBY_ALL)) {
+      scans.put(query.label(), sql(query));
+    }
+    scans.put(
+        "scan with a filter",
+        "SELECT count(*), max(usage_idle) FROM cpu WHERE usage_user + usage_system > 150");
+    return scans;
+  }
+
+  /** Queries that read few rows, by name. */
+  SequencedMap<String, String> lookUps() {
+    var lookUps = new LinkedHashMap<String, String>();
+    lookUps.put(
+        "point query",
+        "SELECT * FROM cpu WHERE tags_id = 1 AND time = '"
+            + CpuData.START.plus(Duration.ofHours(HOURS / 2))
+            + "'");
+    lookUps.put(CpuQuery.LASTPOINT.label(), sql(CpuQuery.LASTPOINT));
+    return lookUps;
+  }
+
+  private String sql(CpuQuery query) {
+    return query.sql(Dialect.TIMESCALE, HostColumn.TAGS_ID, data, 0);
+  }
+
+  @Override
+  public void close() {
+    Commands.deleteTree(directory);
+  }
+}

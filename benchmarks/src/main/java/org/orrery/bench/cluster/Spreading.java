@@ -1,0 +1,203 @@
+package org.orrery.bench.cluster;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
+import org.orrery.bench.process.CommandFailed;
+import org.orrery.bench.process.NodeProcesses;
+import org.orrery.bench.process.ProcessorQuotas;
+import org.orrery.bench.report.Timings;
+
+/**
+ * What spreading chunks over nodes costs and gains: the same loads and queries on one node and on
+ * three. A figure of three nodes comes with its ratio to one node's, which is measured first.
+ */
+final class Spreading {
+  /** Three nodes and the client share the machine's processors. */
+  private static final double SHARE = Math.min(1, Runtime.getRuntime().availableProcessors() / 4.0);
+
+  /** Each series of queries takes this part of the plan's duration. */
+  private static final int DURATION_DIVISOR = 5;
+
+  private final HostMetrics metrics;
+  private final FigureTable table;
+  private final Duration duration;
+  private final int chunks;
+  private final Map<String, Double> ofOneNode = new HashMap<>();
+  private final Map<String, List<String>> answers = new HashMap<>();
+
+  Spreading(HostMetrics metrics, FigureTable table, Survival.Plan plan) {
+    this.metrics = metrics;
+    this.table = table;
+    this.duration = plan.duration().dividedBy(DURATION_DIVISOR);
+    this.chunks = plan.chunks();
+  }
+
+  /** Measures nodes that are empty; the first name is the leader's. */
+  void measure(Setup setup, NodeProcesses nodes, List<String> names)
+      throws SQLException, IOException, InterruptedException {
+    new Trial(setup, nodes, names).run();
+  }
+
+  /** A series of runs of one query; means in milliseconds. */
+  private record Series(Timings timings, double millis, double processorMillis) {}
+
+  private final class Trial {
+    private final Setup setup;
+    private final NodeProcesses nodes;
+    private final List<String> names;
+    private final List<String> urls;
+    private final String leader;
+
+    Trial(Setup setup, NodeProcesses nodes, List<String> names) {
+      this.setup = setup;
+      this.nodes = nodes;
+      this.names = names;
+      this.urls = names.stream().map(name -> nodes.node(name).url()).toList();
+      this.leader = urls.getFirst();
+    }
+
+    void run() throws SQLException, IOException, InterruptedException {
+      // The first load warms up.
+      metrics.create(leader);
+      var _ = metrics.load(urls);
+      metrics.create(leader);
+      Duration before = atRest();
+      put("COPY through all nodes", rowsASecond(metrics.load(urls)), "%,.0f rows/s");
+      Clients.execute(leader, "CHECKPOINT");
+      put(
+          "COPY through all nodes, processor time",
+          atRest().minus(before).toNanos() / 1e9,
+          "%.2f s");
+      for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
+        Series series = warmSeries(scan.getKey(), scan.getValue());
+        put(scan.getKey(), series.timings().medianMillis(), "%.1f ms");
+        put(scan.getKey() + ", processor time", series.processorMillis(), "%.1f ms");
+      }
+      for (Map.Entry<String, String> lookUp : metrics.lookUps().entrySet()) {
+        put(
+            lookUp.getKey(),
+            warmSeries(lookUp.getKey(), lookUp.getValue()).timings().medianMillis(),
+            "%.3f ms");
+      }
+      withQuotas();
+      if (setup == Setup.THREE) {
+        new FourthNode(nodes, leader, table).add();
+        planning();
+      }
+    }
+
+    private void withQuotas() throws SQLException, IOException, InterruptedException {
+      String each = String.format(Locale.ROOT, ", %.2f processors for each node", SHARE);
+      ProcessorQuotas quotas;
+      try {
+        quotas =
+            ProcessorQuotas.hold(
+                names.stream().map(name -> nodes.node(name).pid()).toList(), SHARE);
+      } catch (IOException e) {
+        table.put(setup, "quotas of processor time", "left out: %s", e);
+        return;
+      }
+      try (quotas) {
+        for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
+          Series series = series(_ -> scan.getValue());
+          put(scan.getKey() + each, 1e3 / series.millis(), "%.1f queries/s");
+        }
+        metrics.create(leader);
+        put("COPY through all nodes" + each, rowsASecond(metrics.load(urls)), "%,.0f rows/s");
+      }
+      Clients.execute(leader, "CHECKPOINT");
+    }
+
+    /**
+     * Processor time of a query of one chunk that is planned anew, with one chunk and with many.
+     */
+    private void planning() throws SQLException, InterruptedException {
+      String insert =
+          "INSERT INTO days SELECT timestamptz '2000-01-01 12:00' + g * interval '1 day', g FROM"
+              + " generate_series(%d, %d) g";
+      IntFunction<String> query =
+          run ->
+              "SELECT max(value) AS m"
+                  + run
+                  + " FROM days WHERE time >= '2000-01-01' AND time < '2000-01-02'";
+      Clients.execute(
+          leader,
+          "CREATE TABLE days (time timestamptz NOT NULL, value float8)",
+          "SELECT create_hypertable('days', 'time', chunk_time_interval => interval '1 day')",
+          insert.formatted(0, 0),
+          "CHECKPOINT");
+      var _ = series(query);
+      var _ = series(query);
+      double withOne = series(query).timings().medianMillis();
+      Clients.execute(leader, insert.formatted(1, chunks - 1));
+      var _ = series(query);
+      table.put(
+          setup,
+          String.format(Locale.ROOT, "query that is planned anew, 1 chunk / %,d chunks", chunks),
+          "%.3f / %.3f ms",
+          withOne,
+          series(query).timings().medianMillis());
+    }
+
+    private double rowsASecond(Duration load) {
+      return metrics.rowCount() * 1e9 / load.toNanos();
+    }
+
+    private Duration atRest() throws InterruptedException {
+      return SteadyCosts.atRest(nodes::processorTime);
+    }
+
+    /** Warms a query up, and fails when it answers otherwise than it did on the other setup. */
+    private Series warmSeries(String name, String sql) throws SQLException {
+      List<String> answer = Clients.values(leader, sql);
+      if (!answers.computeIfAbsent(name, _ -> answer).equals(answer)) {
+        throw new CommandFailed(name + " answers otherwise on three nodes than on one");
+      }
+      var _ = series(_ -> sql);
+      return series(_ -> sql);
+    }
+
+    private Series series(IntFunction<String> sql) throws SQLException {
+      try (Connection connection = Clients.connect(leader);
+          Statement statement = connection.createStatement()) {
+        LongStream.Builder nanos = LongStream.builder();
+        Duration before = nodes.processorTime();
+        long begin = System.nanoTime();
+        int runs = 0;
+        long now = begin;
+        while (now - begin < duration.toNanos()) {
+          statement.execute(sql.apply(runs++));
+          long start = now;
+          now = System.nanoTime();
+          nanos.add(now - start);
+        }
+        return new Series(
+            new Timings(nanos.build().toArray()),
+            (now - begin) / 1e6 / runs,
+            nodes.processorTime().minus(before).toNanos() / 1e6 / runs);
+      }
+    }
+
+    private void put(String figure, double value, String format) {
+      String text = String.format(Locale.ROOT, format, value);
+      Double one = ofOneNode.get(figure);
+      if (setup == Setup.ONE) {
+        ofOneNode.put(figure, value);
+      }
+      if (one == null) {
+        table.put(setup, figure, "%s", text);
+      } else {
+        table.put(setup, figure, "%s (%.2f times)", text, value / one);
+      }
+    }
+  }
+}
