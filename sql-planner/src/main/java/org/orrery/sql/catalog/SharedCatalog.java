@@ -357,4 +357,9 @@ public final class SharedCatalog {
       List<SystemRelation> systemRelations,
       ChunkLookup chunks,
       RowTypes rowTypes) {}
+
+  /** The functions that no user has made. */
+  public FunctionRegistry builtins() {
+    return fixed.functions();
+  }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.ExecutionContext;
@@ -83,6 +84,13 @@ public final class Explanation {
                 lines.add(margin + "Rows Removed by Filter: " + removed);
               }
             });
+    for (Map<String, Object> work : figures.nodes(node)) {
+      lines.add(
+          margin
+              + work.entrySet().stream()
+                  .map(figure -> figure.getKey() + ": " + figure.getValue())
+                  .collect(Collectors.joining("  ")));
+    }
     long blocks = figures.hasBlocks() && node.chunk() == null ? figures.blocks(node.plan()) : 0;
     if (blocks > 0) {
       lines.add(margin + "Buffers: shared hit=" + blocks);
@@ -137,6 +145,9 @@ public final class Explanation {
     }
     if (options.isAnalyze() && node.details().containsKey("Filter")) {
       all.put("Rows Removed by Filter", figures.removed(node));
+    }
+    if (!figures.nodes(node).isEmpty()) {
+      all.put("Nodes", figures.nodes(node));
     }
     List<Object> inputs = new ArrayList<>();
     for (PlanNode input : node.inputs()) {

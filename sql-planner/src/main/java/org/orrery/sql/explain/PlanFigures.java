@@ -153,6 +153,30 @@ final class PlanFigures {
     };
   }
 
+  /** What other nodes did for a scan, a map of figures for each; none for other operators. */
+  List<Map<String, Object>> nodes(PlanNode node) {
+    PlanMeasures.Measure scan = node.chunk() == null ? scan(node.plan()) : null;
+    return scan == null ? List.of() : scan.nodes().stream().map(this::figures).toList();
+  }
+
+  private Map<String, Object> figures(PlanMeasures.NodeWork work) {
+    Map<String, Object> figures = new LinkedHashMap<>();
+    if (work.node() != null) {
+      figures.put("Node", work.node());
+      figures.put("Chunks", (long) work.chunks());
+    }
+    if (work.refusal() != null) {
+      figures.put("Read by Leader", work.refusal());
+      return figures;
+    }
+    figures.put("Rows", work.rows());
+    if (options.hasTiming()) {
+      figures.put("Time", decimal(work.nanos() / NANOS_PER_MILLI, 3));
+    }
+    figures.put("Bytes Sent", work.bytes());
+    return figures;
+  }
+
   /** Blocks of columns that the operator and what it reads have looked at. */
   long blocks(PhysicalPlan plan) {
     Long known = blocks.get(plan);

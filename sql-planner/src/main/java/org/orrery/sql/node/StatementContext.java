@@ -16,6 +16,7 @@ import org.orrery.sql.exec.CursorPositions;
 import org.orrery.sql.exec.KeyListener;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.ReadableColumns;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
@@ -82,6 +83,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(MachineFiles.class, session.node().machineFiles()),
             Map.entry(ServerStatistics.class, session.node().statistics()),
             Map.entry(ClusterAccess.class, session.node().cluster()),
+            Map.entry(ScanSpread.class, new SessionSpread(session.node(), session.settings())),
             Map.entry(DatabaseCounters.class, session.counters()),
             Map.entry(CursorPositions.class, session.cursorPlaces()));
     return new StatementContext(session, parts, format, transactionMicros, statementMicros);

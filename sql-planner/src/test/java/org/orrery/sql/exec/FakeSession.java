@@ -12,6 +12,7 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.type.FormatSettings;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
@@ -64,6 +65,9 @@ public final class FakeSession implements EvaluationContext, Scheduler {
 
   @Override
   public <T> T session(Class<T> type) {
+    if (type == ScanSpread.class) {
+      return type.cast(new NoSpread());
+    }
     if (type == DatabaseCounters.class) {
       return type.cast(counters);
     }

@@ -25,6 +25,8 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Lab;
+import org.orrery.sql.exec.NoSpread;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.node.FakeCluster;
 import org.orrery.sql.node.FakeTables;
@@ -207,6 +209,9 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
     }
     if (type == ServerStatistics.class) {
       return type.cast(new ServerStatistics(0));
+    }
+    if (type == ScanSpread.class) {
+      return type.cast(new NoSpread());
     }
     if (type == DatabaseCounters.class) {
       return type.cast(new ServerStatistics(0).database(1));

@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /** Writes a setting's value as {@code SHOW} does. */
-final class ValueWriter {
+public final class ValueWriter {
 
   private static final int SIGNIFICANT_DIGITS = 6;
 

@@ -1,6 +1,7 @@
 package org.orrery.storage.api;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's nodes, as SQL shows and changes them. Safe for all threads.
@@ -43,4 +44,9 @@ public interface ClusterAccess {
    *     when no other node can lead
    */
   boolean drain(String name);
+
+  /** The nodes that can help with scans; null for a server that is alone. Cheap. */
+  default @Nullable ScanNodes scanNodes() {
+    return null;
+  }
 }

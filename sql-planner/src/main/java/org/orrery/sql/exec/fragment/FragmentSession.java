@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.fragment;
 
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -10,13 +11,16 @@ import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.ObjectNames;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.storage.api.ScanNodes;
 
 /**
  * What functions know on a node that runs a fragment: formats and times. A function that asks for
  * more ends the fragment, and the leader reads its rows.
  */
-public record FragmentSession(Fragment fragment, Clock clock, BooleanSupplier isAbandoned)
-    implements EvaluationContext {
+public record FragmentSession(
+    Fragment fragment, FunctionRegistry builtins, Clock clock, BooleanSupplier isAbandoned)
+    implements EvaluationContext, ScanSpread {
 
   /** Stands for the names of catalog objects, which only a session knows. */
   static final ObjectNames NO_NAMES =
@@ -70,6 +74,19 @@ public record FragmentSession(Fragment fragment, Clock clock, BooleanSupplier is
 
   @Override
   public <T> T session(Class<T> type) {
-    throw needsSession();
+    if (type != ScanSpread.class) {
+      throw needsSession();
+    }
+    return type.cast(this);
+  }
+
+  @Override
+  public @Nullable ScanNodes nodes() {
+    return null;
+  }
+
+  @Override
+  public long blocksMin() {
+    return Long.MAX_VALUE;
   }
 }

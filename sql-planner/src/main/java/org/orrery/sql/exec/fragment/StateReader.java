@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.StateTransfer;
 
 /** Reads what a {@link StateWriter} has written. */
-public record StateReader(ValueReader values, int groups) implements StateTransfer {
+public record StateReader(PortableReader values, int groups) implements StateTransfer {
   @Override
   public boolean isReading() {
     return true;

@@ -10,7 +10,7 @@ import org.orrery.sql.function.StateTransfer;
  * Writes the states of accumulators. An array of numbers begins with a width in bytes: 0 when one
  * number stands for all, as for counts and unused parts of sums. {@link StateReader} reads them.
  */
-public record StateWriter(ValueWriter values, int groups) implements StateTransfer {
+public record StateWriter(PortableWriter values, int groups) implements StateTransfer {
   @Override
   public boolean isReading() {
     return false;

@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFile;
@@ -20,7 +21,7 @@ import org.orrery.sql.exec.rows.SpillPartitions;
  * memory, rows of further groups go to files by the hash of their keys, which are aggregated one
  * after the other at the end.
  */
-final class AggregateOperator implements Operator {
+final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
@@ -132,17 +133,57 @@ final class AggregateOperator implements Operator {
     if (edges != null) {
       return aggregate(edges, newGroupings(), 0);
     }
-    boolean isMergeable = plan.calls().stream().allMatch(GroupedCall::isMergeable);
-    Function<Operator, List<Grouping>> reader = input -> aggregate(input, newGroupings(), 0);
-    List<List<Grouping>> parts =
-        ParallelParts.read(
-            plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), isMergeable, reader);
+    return readAll();
+  }
+
+  @Override
+  public List<Grouping> readAll() {
+    try (var input =
+        new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), null)) {
+      return plan.calls().stream().allMatch(GroupedCall::isMergeable)
+          ? ParallelParts.read(input, this)
+          : read(input.start());
+    }
+  }
+
+  @Override
+  public PhysicalPlan over(PhysicalPlan input) {
+    return new PhysicalPlan.HashAggregate(input, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  @Override
+  public void requirePortable() {
+    newGrouping(0).requirePortable();
+  }
+
+  @Override
+  public List<Grouping> read(Operator part) {
+    return aggregate(part, newGroupings(), 0);
+  }
+
+  @Override
+  public List<Grouping> merge(List<List<Grouping>> parts) {
     List<Grouping> result = parts.getFirst();
     for (int i = 0; i < result.size() && parts.size() > 1; i++) {
       int set = i;
       result.get(i).merge(parts.stream().skip(1).map(part -> part.get(set)).toList());
     }
     return result;
+  }
+
+  @Override
+  public void write(List<Grouping> result, PortableWriter target) {
+    result.forEach(grouping -> grouping.write(target));
+  }
+
+  @Override
+  public List<Grouping> decode(PortableReader source) {
+    List<Grouping> read = newGroupings();
+    read.forEach(grouping -> grouping.read(source));
+    QueryMemory.Share memory = factory.context().memory().hashShare("Grouping");
+    memories.add(memory);
+    memory.set(read.stream().mapToLong(Grouping::retainedBytes).sum());
+    return read;
   }
 
   private List<Grouping> newGroupings() {

@@ -6,14 +6,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 
 /**
  * DISTINCT ON over a sort: the first row of each key, in order. Keeps one row a key instead of
  * sorting all rows; a large table scan is read in parts.
  */
-final class FirstOfKeyOperator implements Operator {
+final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
 
   private final PhysicalPlan.DistinctOn distinct;
   private final PhysicalPlan.Sort sort;
@@ -31,15 +34,43 @@ final class FirstOfKeyOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     if (sorted == null) {
-      List<FirstRows> parts = ParallelParts.read(sort.input(), factory, true, this::read);
-      FirstRows all = parts.getFirst();
-      parts.subList(1, parts.size()).forEach(all::merge);
+      FirstRows all = readAll();
       sorted = SortOperator.SortedRows.sort(all.rows(), new RowOrder(sort.keys(), sort.types()));
     }
     return sorted.next();
   }
 
-  private FirstRows read(Operator input) {
+  @Override
+  public FirstRows readAll() {
+    try (var input = new SharedInput(sort.input(), factory, List.of(), null)) {
+      return ParallelParts.read(input, this);
+    }
+  }
+
+  @Override
+  public PhysicalPlan over(PhysicalPlan input) {
+    return new PhysicalPlan.DistinctOn(new PhysicalPlan.Sort(input, sort.keys()), distinct.keys());
+  }
+
+  @Override
+  public FirstRows merge(List<FirstRows> parts) {
+    FirstRows all = parts.getFirst();
+    parts.subList(1, parts.size()).forEach(all::merge);
+    return all;
+  }
+
+  @Override
+  public void write(FirstRows result, PortableWriter target) {
+    BatchBytes.writeAll(result.rows(), target.sink());
+  }
+
+  @Override
+  public FirstRows decode(PortableReader source) {
+    return read(new BatchList(BatchBytes.readAll(sort.types(), source.source())));
+  }
+
+  @Override
+  public FirstRows read(Operator input) {
     QueryMemory.Share memory = factory.context().memory().share("A sort");
     memories.add(memory);
     var first = new FirstRows(distinct.keys(), sort);

@@ -14,6 +14,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Selections;
+import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
@@ -21,6 +22,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.Counter;
 import org.orrery.sql.function.Extreme;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.PortableAccumulator;
 
 /** One aggregate call over all groups: FILTER, DISTINCT and ORDER BY before its accumulator. */
 final class GroupedCall implements AutoCloseable {
@@ -230,6 +232,18 @@ final class GroupedCall implements AutoCloseable {
 
   void merge(GroupedCall other, int[] groups) {
     accumulator.merge(other.accumulator, groups);
+  }
+
+  /**
+   * The accumulator, for another node.
+   *
+   * @throws NotPortable when its states cannot be written
+   */
+  PortableAccumulator portable() {
+    if (accumulator instanceof PortableAccumulator portable) {
+      return portable;
+    }
+    throw new NotPortable("aggregate " + call.function().name() + " runs only on the leader");
   }
 
   void results(int firstGroup, int count, Vector target) {

@@ -10,7 +10,13 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.fragment.NotPortable;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.fragment.StateReader;
+import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -217,6 +223,40 @@ final class Grouping {
     for (int i = 0; i < calls.size(); i++) {
       calls.get(i).ensureGroups(groupCount());
       calls.get(i).merge(other.calls.get(i), mapped);
+    }
+  }
+
+  /** See {@link PartReader#requirePortable}. */
+  void requirePortable() {
+    for (GroupedCall call : calls) {
+      var _ = call.portable();
+    }
+  }
+
+  /** Writes the keys and the states. */
+  void write(PortableWriter target) {
+    if (overflow != null) {
+      throw new NotPortable("too many groups");
+    }
+    if (table != null) {
+      BatchBytes.writeAll(table.keys(), target.sink());
+    }
+    var states = new StateWriter(target, groupCount());
+    calls.forEach(call -> call.portable().transfer(states));
+  }
+
+  /** Reads what {@link #write} has written, while this grouping is empty. */
+  void read(PortableReader source) {
+    if (table != null) {
+      ensureRows(Batch.ROWS_MAX);
+      for (Batch keys : BatchBytes.readAll(table.keys().types(), source.source())) {
+        table.assign(keys.columns(), null, keys.size(), groups);
+      }
+    }
+    var states = new StateReader(source, groupCount());
+    for (GroupedCall call : calls) {
+      call.ensureGroups(groupCount());
+      call.portable().transfer(states);
     }
   }
 

@@ -89,6 +89,7 @@ final class ModifyOperator implements Operator {
     ParallelParts.read(
         plan.input(),
         factory,
+        List.of(),
         isDivisible,
         input -> {
           drain(

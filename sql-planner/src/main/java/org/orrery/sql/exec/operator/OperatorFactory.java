@@ -24,6 +24,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
 
 /** Makes the operators of a plan for one execution. */
@@ -44,10 +45,31 @@ public final class OperatorFactory implements Subplans {
   /** Recursive queries that several places read, by the numbers of their spools. */
   private final Map<Integer, SharedRecursion> recursions = new HashMap<>();
 
+  private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
+
   /** A factory for one execution. */
   public OperatorFactory(ExecutionContext context) {
     this.context = context;
     this.expressions = new ExpressionCompiler(context, this);
+  }
+
+  /**
+   * Has the one scan of a fragment read what the leader has dealt; the function takes a top-N's
+   * bound.
+   */
+  void readPieces(Function<@Nullable ScanBound, ScanSplits> dealt) {
+    pieces = dealt;
+  }
+
+  /** What a scan reads, of rows that are in further ranges too, or that a top-N may skip. */
+  ScanSplits splits(
+      PhysicalPlan.TableScan scan, List<ColumnRange> further, @Nullable TopBound bound) {
+    if (pieces != null) {
+      return pieces.apply(bound);
+    }
+    return bound == null
+        ? TableScanOperator.splits(scan, this, further)
+        : TableScanOperator.splits(scan, this, bound);
   }
 
   /** The execution. */
@@ -297,16 +319,7 @@ public final class OperatorFactory implements Subplans {
     if (parts.plan() != null) {
       return new TopOperator(create(parts.plan()), sort, rows, context, null);
     }
-    TopBound bound = Pipelines.topBound(sort.input(), sort.keys().getFirst());
-    PhysicalPlan.TableScan scan = bound == null ? null : Pipelines.scan(sort.input());
-    return new TopOperator(
-        scan == null || bound == null
-            ? create(sort.input())
-            : Pipelines.create(sort.input(), this, TableScanOperator.splits(scan, this, bound)),
-        sort,
-        rows,
-        context,
-        bound);
+    return new ParallelTopOperator(sort, rows, this);
   }
 
   /** A batch without columns, the input of expressions that read none. */

@@ -12,7 +12,9 @@ import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.storage.api.ScanNodes;
 
 /** Reads a table scan that proves large in parts, each by a thread of the compute pool. */
 final class ParallelParts {
@@ -20,8 +22,9 @@ final class ParallelParts {
   private ParallelParts() {}
 
   /**
-   * Runs a plan to its end, if it can be in several parts.
+   * Runs a plan to its end, in several parts if it can be.
    *
+   * @param filters rows that pass them are enough
    * @param isDivisible whether what is made of parts can be put together
    * @param reader makes something of a part; called by several threads, closes its operator
    * @return what became of each part, at least one
@@ -29,23 +32,31 @@ final class ParallelParts {
   static <T> List<T> read(
       PhysicalPlan plan,
       OperatorFactory factory,
-      boolean isDivisible,
-      Function<Operator, T> reader) {
-    return read(plan, factory, List.of(), isDivisible, reader);
-  }
-
-  /** The same for a plan of whose rows those that pass some filters are enough. */
-  static <T> List<T> read(
-      PhysicalPlan plan,
-      OperatorFactory factory,
       List<KeyFilter> filters,
       boolean isDivisible,
       Function<Operator, T> reader) {
-    try (var input = new SharedInput(plan, factory, filters)) {
+    try (var input = new SharedInput(plan, factory, filters, null)) {
       ScanSplits splits = input.splits();
       return splits == null || !isDivisible
           ? List.of(reader.apply(input.start()))
           : read(input::start, factory.context(), splits, reader);
+    }
+  }
+
+  /** Reads an operator's input to its end: by several threads, and by other nodes, if it can be. */
+  static <T> T read(SharedInput input, PartReader<T> reader) {
+    ScanSplits splits = input.splits();
+    if (splits == null) {
+      return reader.read(input.start());
+    }
+    ExecutionContext context = input.factory().context();
+    ScanSpread spread = context.session(ScanSpread.class);
+    ScanNodes nodes = spread.nodes();
+    if (nodes == null) {
+      return reader.merge(read(input::start, context, splits, reader::read));
+    }
+    try (var remote = new RemoteParts<>(input, reader, spread, nodes)) {
+      return reader.merge(remote.read());
     }
   }
 

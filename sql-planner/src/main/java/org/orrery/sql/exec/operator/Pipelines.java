@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
@@ -7,6 +9,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.TableSchema;
@@ -39,6 +42,15 @@ final class Pipelines {
       case PhysicalPlan.Project project -> scan(project.input());
       default -> null;
     };
+  }
+
+  /** The nodes of a plan along its first inputs, down to a table scan. */
+  static List<PhysicalPlan> links(PhysicalPlan plan) {
+    var links = new ArrayList<>(List.of(plan));
+    while (!(links.getLast() instanceof PhysicalPlan.TableScan)) {
+      links.add(Plans.inputs(links.getLast()).getFirst());
+    }
+    return links;
   }
 
   /** Whether some rows of such a chain may be computed twice, or never. */

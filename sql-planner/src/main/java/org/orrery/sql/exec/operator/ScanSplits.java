@@ -1,11 +1,17 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.statistics.ReadCounters;
+import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
@@ -26,7 +32,16 @@ final class ScanSplits {
   private final @Nullable ScanBound bound;
   private final Reads reads;
   private final List<Reading> readings = new ArrayList<>();
+
+  /** What this node reads after the splits, once they were cut into pieces. */
+  private @Nullable Queue<Opener> pieces;
+
   private Runnable help = () -> {};
+  private @Nullable Runnable spread;
+
+  /** Several threads count without a lock: it only has to be about right. */
+  private long loadedBeforeSpread;
+
   private @Nullable Reading opened;
   private int loaded;
   private boolean hasBegun;
@@ -34,6 +49,9 @@ final class ScanSplits {
 
   /** What one operator reads; it alone moves the cursor. */
   record Reading(long chunkId, ScanCursor cursor) {}
+
+  /** Opens some rows of a chunk; null from it when there are none. */
+  record Opener(long chunkId, Supplier<@Nullable ScanCursor> cursor) {}
 
   /**
    * What counts the scan and its rows.
@@ -93,10 +111,80 @@ final class ScanSplits {
     if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
       help.run();
     }
+    if (spread != null && --loadedBeforeSpread <= 0) {
+      spread();
+    }
+  }
+
+  /**
+   * Has {@code action} run, once, by the reader who finds that so many blocks of columns were read.
+   */
+  void onVeryMuch(long blocks, Runnable action) {
+    spread = action;
+    loadedBeforeSpread = blocks;
+    if (blocks == 0) {
+      spread();
+    }
+  }
+
+  private void spread() {
+    Runnable action;
+    synchronized (this) {
+      action = spread;
+      spread = null;
+    }
+    if (action != null) {
+      action.run();
+    }
+  }
+
+  /**
+   * Takes away all that nobody has begun to read. The taker closes what is held, and gives back by
+   * {@link #add} what this node should read.
+   */
+  void handOver(TableAccess access, ObjLongConsumer<HeldScan> taker) {
+    for (Reading other : others()) {
+      HeldScan held = other.cursor().handOver();
+      if (held != null) {
+        taker.accept(held, other.chunkId());
+      }
+    }
+    ScanRequest whole = Objects.requireNonNull(request);
+    var kept = new ArrayList<Opener>();
+    for (Split next = nextSplit(); next != null; next = nextSplit()) {
+      Split split = next;
+      HeldScan held = access.hold(whole, split);
+      if (held == null) {
+        kept.add(new Opener(split.chunk().chunkId(), () -> access.open(whole, split)));
+      } else {
+        taker.accept(held, split.chunk().chunkId());
+      }
+    }
+    add(kept);
+  }
+
+  /** Adds something to read after the splits. */
+  synchronized void add(List<Opener> more) {
+    if (pieces == null) {
+      pieces = new ArrayDeque<>();
+    }
+    pieces.addAll(more);
+  }
+
+  /** Begins again with other pieces, after all readers have ended. */
+  synchronized void reopen(List<Opener> others) {
+    pieces = new ArrayDeque<>(others);
+    spread = null;
+    loaded = 0;
+    isClosed = false;
+  }
+
+  private synchronized @Nullable Opener nextPiece() {
+    return isClosed || pieces == null ? null : pieces.poll();
   }
 
   /** Something to read, to be given back to {@link #end}; null when there is nothing left. */
-  @Nullable Reading next(TableAccess access) {
+  @Nullable Reading next(ExecutionContext context) {
     Reading first = opened;
     if (first != null) {
       opened = null;
@@ -106,7 +194,14 @@ final class ScanSplits {
     if (split != null) {
       return begin(
           new Reading(
-              split.chunk().chunkId(), access.open(Objects.requireNonNull(request), split)));
+              split.chunk().chunkId(),
+              context.access().open(Objects.requireNonNull(request), split)));
+    }
+    for (Opener piece = nextPiece(); piece != null; piece = nextPiece()) {
+      ScanCursor cursor = piece.cursor().get();
+      if (cursor != null) {
+        return begin(new Reading(piece.chunkId(), cursor));
+      }
     }
     for (Reading other : others()) {
       ScanCursor cursor = other.cursor().join();

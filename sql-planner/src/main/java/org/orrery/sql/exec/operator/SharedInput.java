@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
@@ -26,6 +27,8 @@ final class SharedInput implements AutoCloseable {
 
   private final OperatorFactory factory;
   private final List<JoinBuild> builds = new ArrayList<>(0);
+  private final PhysicalPlan plan;
+  private final @Nullable TopBound bound;
   private final Chain top;
 
   /**
@@ -40,8 +43,18 @@ final class SharedInput implements AutoCloseable {
     }
   }
 
-  /** Prepares a plan, of whose rows those that pass the filters are enough. */
-  SharedInput(PhysicalPlan plan, OperatorFactory factory, List<KeyFilter> filters) {
+  /**
+   * Prepares a plan, of whose rows those that pass the filters are enough.
+   *
+   * @param bound what a top-N lets the plan's scan skip; null for nothing
+   */
+  SharedInput(
+      PhysicalPlan plan,
+      OperatorFactory factory,
+      List<KeyFilter> filters,
+      @Nullable TopBound bound) {
+    this.plan = plan;
+    this.bound = bound;
     this.factory = factory;
     boolean isPrepared = false;
     try {
@@ -63,7 +76,7 @@ final class SharedInput implements AutoCloseable {
       @Override
       public @Nullable Batch next() {
         if (rows == null) {
-          input = new SharedInput(plan, factory, filters);
+          input = new SharedInput(plan, factory, filters, null);
           rows = input.start();
         }
         return rows.next();
@@ -89,6 +102,20 @@ final class SharedInput implements AutoCloseable {
   /** The splits that readers share; null when the plan can have one reader only. */
   @Nullable ScanSplits splits() {
     return top.splits;
+  }
+
+  OperatorFactory factory() {
+    return factory;
+  }
+
+  /** The nodes of a plan that has {@link #splits}, down to the scan. */
+  List<PhysicalPlan> links() {
+    return Pipelines.links(plan);
+  }
+
+  /** The right inputs of the joins among the {@link #links}, in their order. */
+  List<RowStore> tables() {
+    return builds.stream().map(JoinBuild::rows).toList();
   }
 
   /**
@@ -122,8 +149,8 @@ final class SharedInput implements AutoCloseable {
     return switch (plan) {
       case PhysicalPlan.TableScan scan -> {
         ScanSplits splits =
-            TableScanOperator.splits(
-                scan, factory, KeyFilter.ranges(filters, scan.columns(), scan.columnTypes()));
+            factory.splits(
+                scan, KeyFilter.ranges(filters, scan.columns(), scan.columnTypes()), bound);
         yield new Chain(
             () -> new TableScanOperator(scan, factory, splits, filters),
             Pipelines.parallelScan(scan) == null ? null : splits);

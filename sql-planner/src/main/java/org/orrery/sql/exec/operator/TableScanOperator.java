@@ -212,7 +212,7 @@ final class TableScanOperator implements Operator {
         }
         close();
       }
-      reading = splits.next(context.access());
+      reading = splits.next(context);
       if (reading == null) {
         return null;
       }

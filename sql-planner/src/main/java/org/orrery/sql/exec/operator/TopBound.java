@@ -6,7 +6,8 @@ import org.orrery.storage.api.ScanCursor.BlockStatistics;
 
 /**
  * What a top-N over a scan has learnt of its first sort key: rows worse than the worst it keeps
- * cannot matter, so the scan skips chunks and blocks that only have such. Used by one thread.
+ * cannot matter, so the scan skips chunks and blocks that only have such. The parts of a scan share
+ * it: the best of their worst rows holds for all.
  */
 final class TopBound implements ScanBound {
 
@@ -14,8 +15,8 @@ final class TopBound implements ScanBound {
   private final boolean isTimeColumn;
   private final boolean isDescending;
   private final boolean nullsFirst;
-  private boolean isKnown;
-  private long worst;
+  private volatile boolean isKnown;
+  private volatile long worst;
 
   /**
    * A bound that excludes nothing yet.
@@ -35,9 +36,9 @@ final class TopBound implements ScanBound {
   }
 
   /** Says which key the worst row kept has. Rows of the same key may still be better by others. */
-  void set(long key) {
+  synchronized void set(long key) {
+    worst = !isKnown ? key : isDescending ? Math.max(worst, key) : Math.min(worst, key);
     isKnown = true;
-    worst = key;
   }
 
   @Override

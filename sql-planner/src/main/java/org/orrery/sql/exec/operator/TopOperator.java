@@ -28,6 +28,7 @@ final class TopOperator implements Operator {
   private final int[] selection = new int[Batch.ROWS_MAX];
   private RowStore buffer;
   private boolean isCut;
+  private boolean isRead;
   private SortOperator.@Nullable SortedRows sorted;
 
   /**
@@ -57,19 +58,33 @@ final class TopOperator implements Operator {
       return null;
     }
     if (sorted == null) {
-      for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        context.checkCancelled();
-        keep(batch);
-        memory.set(buffer.retainedBytes());
-        if (buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
-          cut();
-        }
-      }
-      input.close();
-      cut();
-      sorted = SortOperator.SortedRows.sort(buffer, order);
+      sorted = SortOperator.SortedRows.sort(rows(), order);
     }
     return sorted.next();
+  }
+
+  /** The wanted rows in no order; the input is read when they are first asked for. */
+  RowStore rows() {
+    if (!isRead) {
+      isRead = true;
+      try (input) {
+        for (Batch batch = input.next(); batch != null; batch = input.next()) {
+          add(batch);
+        }
+      }
+    }
+    cut();
+    return buffer;
+  }
+
+  /** Takes rows beside those of the input. */
+  void add(Batch batch) {
+    context.checkCancelled();
+    keep(batch);
+    memory.set(buffer.retainedBytes());
+    if (buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
+      cut();
+    }
   }
 
   /** Appends the rows that may be wanted; after a cut the buffer's row n-1 is the worst wanted. */

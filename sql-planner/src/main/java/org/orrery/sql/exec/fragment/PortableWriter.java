@@ -22,16 +22,16 @@ import org.orrery.sql.function.FunctionRegistry;
 /**
  * Writes plans and values for a node of the same build: a {@link Tag}, then the value. A record is
  * its class and its components, so a new sort of plan needs no code here. Built-in types and
- * functions are their OIDs. {@link ValueReader} reads them.
+ * functions are their OIDs. {@link PortableReader} reads them.
  */
-public final class ValueWriter {
+public final class PortableWriter {
   private final ByteSink sink;
   private final FunctionRegistry builtins;
   private final IntFunction<@Nullable Object> parameters;
   private final Map<Class<?>, Integer> classes = new HashMap<>();
 
   /** A writer that puts the values of {@code parameters} in the place of a plan's parameters. */
-  public ValueWriter(
+  public PortableWriter(
       ByteSink sink, FunctionRegistry builtins, IntFunction<@Nullable Object> parameters) {
     this.sink = sink;
     this.builtins = builtins;

@@ -19,10 +19,10 @@ import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.function.FunctionRegistry;
 
 /**
- * Reads what a {@link ValueWriter} has written. Makes only records and constants of Orrery's
+ * Reads what a {@link PortableWriter} has written. Makes only records and constants of Orrery's
  * classes.
  */
-public final class ValueReader {
+public final class PortableReader {
   private static final Tag[] TAGS = Tag.values();
   private static final String OWN_CLASSES = "org.orrery.";
 
@@ -30,7 +30,7 @@ public final class ValueReader {
   private final FunctionRegistry builtins;
   private final List<Class<?>> classes = new ArrayList<>();
 
-  public ValueReader(ByteBuffer source, FunctionRegistry builtins) {
+  public PortableReader(ByteBuffer source, FunctionRegistry builtins) {
     this.source = source;
     this.builtins = builtins;
   }
@@ -112,7 +112,7 @@ public final class ValueReader {
       if (!name.startsWith(OWN_CLASSES)) {
         throw new ClassNotFoundException(name);
       }
-      classes.add(Class.forName(name, false, ValueReader.class.getClassLoader()));
+      classes.add(Class.forName(name, false, PortableReader.class.getClassLoader()));
     }
     return classes.get(number);
   }

@@ -1,0 +1,153 @@
+package org.orrery.sql.exec.operator;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.data.ByteSink;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.fragment.Fragment;
+import org.orrery.sql.exec.fragment.FragmentSession;
+import org.orrery.sql.exec.fragment.NotPortable;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.MemoryPool;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.statistics.ReadCounters;
+import org.orrery.storage.api.PieceReader;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
+import org.orrery.storage.api.Snapshot;
+
+/**
+ * Runs fragments of the leader's plans over this node's files; see {@link RemoteParts}. Safe for
+ * all threads.
+ */
+public final class FragmentRunner {
+  /** The pieces say what is visible. */
+  private static final Snapshot ALL = new Snapshot(Long.MAX_VALUE, 0);
+
+  private final FunctionRegistry builtins;
+  private final MemoryPool memory;
+  private final Scheduler scheduler;
+  private final Clock clock;
+
+  /**
+   * The head of an answer; the result follows.
+   *
+   * @param rows those that the scan read
+   * @param counts for each operator down to the scan; none unless the fragment is measured
+   */
+  record Work(long rows, long nanos, List<PlanMeasures.Counts> counts) {}
+
+  /** A runner whose {@code memory} has no files to go to. */
+  public FragmentRunner(
+      FunctionRegistry builtins, MemoryPool memory, Scheduler scheduler, Clock clock) {
+    this.builtins = builtins;
+    this.memory = memory;
+    this.scheduler = scheduler;
+    this.clock = clock;
+  }
+
+  /**
+   * Answers a request: a {@link Fragment}, the rows of its work tables, its pieces.
+   *
+   * @throws OrreryException when the leader has to read the pieces, for whatever reason
+   */
+  public byte[] run(ByteBuffer request, PieceReader files, BooleanSupplier isAbandoned) {
+    Fragment fragment = new PortableReader(request, builtins).read(Fragment.class);
+    var session = new FragmentSession(fragment, builtins, clock, isAbandoned);
+    QueryMemory held = memory.query(fragment.bytesMax(), 1, memory.files());
+    try (var context =
+        new ExecutionContext(session, null, null, ALL, new Object[0], scheduler, held)) {
+      if (fragment.isMeasured()) {
+        context.measure(new PlanMeasures());
+      }
+      for (int table = 0; table < fragment.tables().size(); table++) {
+        var rows = new RowStore(fragment.tables().get(table));
+        BatchBytes.readAll(rows.types(), request).forEach(rows::append);
+        context.store(table, rows, null);
+      }
+      var factory = new OperatorFactory(context);
+      var counters = new ReadCounters();
+      List<?> pieces = new PortableReader(request, builtins).read(List.class);
+      factory.readPieces(bound -> splits(fragment, pieces, files, bound, counters));
+      try (Operator top = top(fragment.plan(), factory)) {
+        return answer((PartReader<?>) top, fragment, context, counters);
+      }
+    } catch (NotPortable e) {
+      throw OrreryException.of(SqlState.FEATURE_NOT_SUPPORTED, "%s", String.valueOf(e.getMessage()))
+          .causedBy(e);
+    }
+  }
+
+  private static Operator top(PhysicalPlan plan, OperatorFactory factory) {
+    return switch (plan) {
+      case PhysicalPlan.HashAggregate aggregate ->
+          new AggregateOperator(aggregate, factory, List.of());
+      case PhysicalPlan.DistinctOn distinct ->
+          new FirstOfKeyOperator(distinct, (PhysicalPlan.Sort) distinct.input(), factory);
+      case PhysicalPlan.Limit limit ->
+          new ParallelTopOperator(
+              (PhysicalPlan.Sort) limit.input(),
+              (int) LimitOperator.rowsNeeded(limit, factory.expressions()),
+              factory);
+      default -> throw Invariant.broken("not a fragment");
+    };
+  }
+
+  private static ScanSplits splits(
+      Fragment fragment,
+      List<?> pieces,
+      PieceReader files,
+      @Nullable ScanBound bound,
+      ReadCounters counters) {
+    var scan = (PhysicalPlan.TableScan) Pipelines.links(fragment.plan()).getLast();
+    int[] columns = scan.columns().stream().mapToInt(Integer::intValue).toArray();
+    var request = new ScanRequest(scan.table(), columns, ALL, fragment.ranges(), null);
+    var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
+    splits.add(
+        pieces.stream()
+            .map(SealedPiece.class::cast)
+            .map(piece -> new ScanSplits.Opener(piece.chunkId(), () -> files.open(request, piece)))
+            .toList());
+    return splits;
+  }
+
+  private <T> byte[] answer(
+      PartReader<T> reader, Fragment fragment, ExecutionContext context, ReadCounters counters) {
+    long start = clock.nanos();
+    T result = reader.readAll();
+    var sink = new ByteSink(4096);
+    var writer = new PortableWriter(sink, builtins, _ -> null);
+    writer.write(
+        new Work(
+            counters.rows(), clock.nanos() - start, counts(fragment.plan(), context.measures())));
+    reader.write(result, writer);
+    if (sink.length() > fragment.bytesMax()) {
+      throw new NotPortable("the result is too large");
+    }
+    return sink.toByteArray();
+  }
+
+  private static List<PlanMeasures.Counts> counts(
+      PhysicalPlan top, @Nullable PlanMeasures measures) {
+    return measures == null
+        ? List.of()
+        : Pipelines.links(top).stream()
+            .skip(top instanceof PhysicalPlan.HashAggregate ? 1 : 2)
+            .map(link -> measures.of(link).counts())
+            .toList();
+  }
+}

@@ -1,0 +1,105 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.List;
+import org.orrery.data.ByteSink;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.fragment.Fragment;
+import org.orrery.sql.exec.fragment.NotPortable;
+import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
+
+/**
+ * Writes what another node needs to read a part of an operator's input; {@link FragmentRunner}
+ * reads it.
+ */
+final class FragmentWriter {
+  /** The right inputs of joins travel if they hold no more than this together. */
+  private static final long TABLE_BYTES_MAX = 8L << 20;
+
+  /** No answer is longer, whatever the memory allows. */
+  private static final long ANSWER_BYTES_MAX = 128L << 20;
+
+  private final ExecutionContext context;
+  private final FunctionRegistry builtins;
+  private final byte[] head;
+
+  /**
+   * Writes what is the same for all nodes.
+   *
+   * @param nodeCount how many nodes share the memory for answers
+   * @throws NotPortable when no other node can do the work
+   */
+  FragmentWriter(
+      SharedInput input,
+      PartReader<?> reader,
+      ScanRequest request,
+      FunctionRegistry builtins,
+      int nodeCount) {
+    this.context = input.factory().context();
+    this.builtins = builtins;
+    List<RowStore> tables = input.tables();
+    if (tables.stream().mapToLong(RowStore::retainedBytes).sum() > TABLE_BYTES_MAX) {
+      throw new NotPortable("a joined table is too large");
+    }
+    var sink = new ByteSink(4096);
+    writer(sink)
+        .write(
+            new Fragment(
+                reader.over(withWorkTables(input.links().getFirst(), 0)),
+                request.ranges(),
+                tables.stream().map(RowStore::types).toList(),
+                context.format(),
+                context.transactionMicros(),
+                context.statementMicros(),
+                Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount),
+                context.measures() != null));
+    reader.requirePortable();
+    tables.forEach(rows -> BatchBytes.writeAll(rows, sink));
+    this.head = sink.toByteArray();
+  }
+
+  private static PhysicalPlan withWorkTables(PhysicalPlan plan, int nextTable) {
+    return switch (plan) {
+      case PhysicalPlan.Filter filter ->
+          new PhysicalPlan.Filter(withWorkTables(filter.input(), nextTable), filter.condition());
+      case PhysicalPlan.Project project ->
+          new PhysicalPlan.Project(
+              withWorkTables(project.input(), nextTable), project.expressions());
+      case PhysicalPlan.HashJoin join -> {
+        if (!isByLeftRows(join.kind())) {
+          throw new NotPortable("a join needs all rows in one place");
+        }
+        yield join.with(
+            withWorkTables(join.left(), nextTable + 1),
+            new PhysicalPlan.WorkTable(nextTable, join.right().types()));
+      }
+      case PhysicalPlan.TableScan _ -> plan;
+      default -> throw new NotPortable("an operator needs all rows in one place");
+    };
+  }
+
+  /** Whether what a left row adds to a join does not depend on the other left rows. */
+  private static boolean isByLeftRows(PhysicalPlan.JoinKind kind) {
+    return switch (kind) {
+      case INNER, LEFT, SEMI, ANTI -> true;
+      case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
+    };
+  }
+
+  /** The request for one node. */
+  byte[] with(List<SealedPiece> pieces) {
+    var sink = new ByteSink(2 * head.length);
+    sink.writeBytes(head, 0, head.length);
+    writer(sink).write(pieces);
+    return sink.toByteArray();
+  }
+
+  private PortableWriter writer(ByteSink sink) {
+    return new PortableWriter(sink, builtins, context::parameter);
+  }
+}

@@ -1,0 +1,96 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * The first rows of a sort: each part of a large input keeps its own, and the best of these count.
+ */
+final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
+  private final PhysicalPlan.Sort sort;
+  private final int rowsWanted;
+  private final OperatorFactory factory;
+  private final @Nullable TopBound bound;
+  private final Queue<TopOperator> created = new ConcurrentLinkedQueue<>();
+  private @Nullable TopOperator all;
+
+  ParallelTopOperator(PhysicalPlan.Sort sort, int rowsWanted, OperatorFactory factory) {
+    this.sort = sort;
+    this.rowsWanted = rowsWanted;
+    this.factory = factory;
+    this.bound = Pipelines.topBound(sort.input(), sort.keys().getFirst());
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (rowsWanted == 0) {
+      return null;
+    }
+    if (all == null) {
+      all = readAll();
+    }
+    return all.next();
+  }
+
+  @Override
+  public TopOperator readAll() {
+    try (var input = new SharedInput(sort.input(), factory, List.of(), bound)) {
+      return ParallelParts.read(input, this);
+    }
+  }
+
+  @Override
+  public PhysicalPlan over(PhysicalPlan input) {
+    return new PhysicalPlan.Limit(
+        new PhysicalPlan.Sort(input, sort.keys()),
+        null,
+        new Expr.Constant((long) rowsWanted, BuiltinTypes.INT8),
+        List.of());
+  }
+
+  @Override
+  public TopOperator read(Operator part) {
+    var top = new TopOperator(part, sort, rowsWanted, factory.context(), bound);
+    created.add(top);
+    var _ = top.rows();
+    return top;
+  }
+
+  @Override
+  public TopOperator merge(List<TopOperator> parts) {
+    TopOperator first = parts.getFirst();
+    for (TopOperator other : parts.subList(1, parts.size())) {
+      RowStore.Reader rows = other.rows().reader();
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        first.add(batch);
+      }
+    }
+    return first;
+  }
+
+  @Override
+  public void write(TopOperator result, PortableWriter target) {
+    BatchBytes.writeAll(result.rows(), target.sink());
+  }
+
+  @Override
+  public TopOperator decode(PortableReader source) {
+    return read(new BatchList(BatchBytes.readAll(sort.types(), source.source())));
+  }
+
+  @Override
+  public void close() {
+    created.forEach(TopOperator::close);
+  }
+}

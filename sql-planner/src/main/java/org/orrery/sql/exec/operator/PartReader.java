@@ -1,0 +1,39 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.List;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+
+/**
+ * An operator whose input may be read in parts by several threads and nodes.
+ *
+ * @param <T> what becomes of a part
+ */
+interface PartReader<T> {
+  /** The operator's own plan over some input, which is what another node runs. */
+  PhysicalPlan over(PhysicalPlan input);
+
+  /**
+   * Checks that results can be written.
+   *
+   * @throws NotPortable when they cannot
+   */
+  default void requirePortable() {}
+
+  /** Reads all of the input. */
+  T readAll();
+
+  /** Reads a part to its end, and closes it. Called by several threads. */
+  T read(Operator part);
+
+  /** Puts the results of parts together, at least one; they are not used afterwards. */
+  T merge(List<T> parts);
+
+  /** Writes a result for the leader. */
+  void write(T result, PortableWriter target);
+
+  /** Reads what another node has written. */
+  T decode(PortableReader source);
+}

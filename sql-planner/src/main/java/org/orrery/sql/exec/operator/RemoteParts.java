@@ -1,0 +1,181 @@
+package org.orrery.sql.exec.operator;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.PlanMeasures.NodeWork;
+import org.orrery.sql.exec.fragment.NotPortable;
+import org.orrery.sql.exec.fragment.PortableReader;
+import org.orrery.sql.exec.fragment.ScanSpread;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.ScanNodes;
+import org.orrery.storage.api.ScanRequest;
+
+/**
+ * Reads a scan with the help of other nodes. The scan begins here; once it proves large, what is
+ * left is dealt to the nodes that keep it. The share of a node that fails, refuses or is late is
+ * read here at the same snapshot, so errors are always this node's own.
+ */
+final class RemoteParts<T> implements AutoCloseable {
+  /** A node is late after this time, and as long again as this node took for its own share. */
+  private static final long PATIENCE_NANOS = 50_000_000;
+
+  /** Between two looks at a cancel and at the node, while an answer is awaited. */
+  private static final long LOOK_NANOS = 20_000_000;
+
+  private final SharedInput input;
+  private final PartReader<T> reader;
+  private final ExecutionContext context;
+  private final ScanSplits splits;
+  private final ScanSpread spread;
+  private final ScanNodes nodes;
+
+  /** Filled by one of the threads that read, and used when they have all ended. */
+  private final List<HeldScan> held = new ArrayList<>();
+
+  private final List<Sent> sent = new ArrayList<>();
+  private long sentNanos;
+
+  private record Sent(String node, NodeShares.Share share, CompletableFuture<byte[]> answer) {}
+
+  RemoteParts(SharedInput input, PartReader<T> reader, ScanSpread spread, ScanNodes nodes) {
+    this.input = input;
+    this.reader = reader;
+    this.context = input.factory().context();
+    this.splits = Objects.requireNonNull(input.splits());
+    this.spread = spread;
+    this.nodes = nodes;
+  }
+
+  /** What became of each part, at least one. */
+  List<T> read() {
+    ScanRequest request = splits.request();
+    // Terms and first rows are looked up, which costs less than asking a node.
+    if (request != null && request.terms().isEmpty() && request.firstOf() == null) {
+      splits.onVeryMuch(spread.blocksMin(), () -> send(request));
+    }
+    var parts = new ArrayList<>(readHere());
+    long now = context.clock().nanos();
+    long lateNanos = now + (now - sentNanos) + PATIENCE_NANOS;
+    for (Sent each : sent) {
+      await(each, lateNanos);
+      parts.addAll(partsOf(each));
+    }
+    return parts;
+  }
+
+  private List<T> readHere() {
+    return ParallelParts.read(input::start, context, splits, reader::read);
+  }
+
+  private void send(ScanRequest request) {
+    Set<String> others = nodes.others();
+    if (others.isEmpty()) {
+      return;
+    }
+    FragmentWriter fragment;
+    try {
+      fragment = new FragmentWriter(input, reader, request, spread.builtins(), others.size());
+    } catch (NotPortable e) {
+      note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
+      return;
+    }
+    var shares = new NodeShares(nodes.self(), others);
+    var rests = new ArrayList<ScanSplits.Opener>();
+    splits.handOver(
+        context.access(),
+        (scan, chunkId) -> {
+          held.add(scan);
+          shares.deal(scan, nodes.keepers(chunkId));
+          rests.add(new ScanSplits.Opener(chunkId, scan::openRest));
+        });
+    sentNanos = context.clock().nanos();
+    for (String node : shares.others()) {
+      sent.add(
+          new Sent(
+              node, shares.of(node), nodes.run(node, fragment.with(shares.of(node).sealed()))));
+    }
+    splits.add(rests);
+    splits.add(shares.of(nodes.self()).openers());
+  }
+
+  /**
+   * Waits until a node has answered or is lost. A late one is awaited only if this node lacks its
+   * files.
+   */
+  private void await(Sent part, long lateNanos) {
+    while (!part.answer().isDone()) {
+      context.checkCancelled();
+      long left = part.share().isKeptHere() ? lateNanos - context.clock().nanos() : LOOK_NANOS;
+      if (left <= 0) {
+        return;
+      }
+      boolean isDone =
+          part.answer()
+              .handle((_, _) -> true)
+              .completeOnTimeout(false, Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS)
+              .join();
+      if (!isDone && !nodes.others().contains(part.node())) {
+        return;
+      }
+    }
+  }
+
+  private List<T> partsOf(Sent part) {
+    CompletableFuture<byte[]> answer = part.answer();
+    if (answer.state() != Future.State.SUCCESS) {
+      // A late node races with this one. Its answer ends the reading here, and no later one.
+      splits.reopen(part.share().openers());
+      CompletableFuture<Void> ending = answer.thenRun(splits::close);
+      List<T> own = readHere();
+      boolean _ = answer.cancel(false);
+      if (answer.state() != Future.State.SUCCESS) {
+        String why =
+            answer.isCancelled() ? "no answer in time" : answer.exceptionNow().getMessage();
+        note(new NodeWork(part.node(), part.share().chunks(), 0, 0, 0, String.valueOf(why)));
+        return own;
+      }
+      ending.join();
+    }
+    return List.of(decode(part, answer.resultNow()));
+  }
+
+  private T decode(Sent part, byte[] answer) {
+    var source = new PortableReader(ByteBuffer.wrap(answer), spread.builtins());
+    FragmentRunner.Work work = source.read(FragmentRunner.Work.class);
+    splits.reads().counters().addRows(work.rows());
+    PlanMeasures measures = context.measures();
+    if (measures != null) {
+      List<PhysicalPlan> links = input.links();
+      for (int link = 0; link < links.size(); link++) {
+        measures.of(links.get(link)).add(work.counts().get(link));
+      }
+      note(
+          new NodeWork(
+              part.node(), part.share().chunks(), work.rows(), work.nanos(), answer.length, null));
+    }
+    return reader.decode(source);
+  }
+
+  private void note(NodeWork work) {
+    PlanMeasures measures = context.measures();
+    if (measures != null) {
+      measures.of(input.links().getLast()).add(work);
+    }
+  }
+
+  /** Ends the other nodes' work, and lets the segments go. */
+  @Override
+  public void close() {
+    sent.forEach(part -> part.answer().cancel(false));
+    held.forEach(HeldScan::close);
+  }
+}
