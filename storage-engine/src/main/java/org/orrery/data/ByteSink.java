@@ -1,9 +1,13 @@
 package org.orrery.data;
 
 import java.nio.charset.StandardCharsets;
+import java.util.stream.LongStream;
 
 /** A growing array of bytes; multi-byte numbers are big-endian, as on PostgreSQL's wire. */
 public final class ByteSink {
+
+  private static final long[] POWERS =
+      LongStream.iterate(1, power -> power * 10).limit(19).toArray();
 
   private byte[] bytes;
   private int length;
@@ -84,12 +88,20 @@ public final class ByteSink {
     writeInt((int) value);
   }
 
+  /** Leaves room for a length that {@link #putInt} fills in later; returns where. */
+  public int skipInt() {
+    ensure(4);
+    length += 4;
+    return length - 4;
+  }
+
   /** Overwrites four bytes at {@code at}, such as a length known only at the end. */
   public void putInt(int at, int value) {
-    bytes[at] = (byte) (value >> 24);
-    bytes[at + 1] = (byte) (value >> 16);
-    bytes[at + 2] = (byte) (value >> 8);
-    bytes[at + 3] = (byte) value;
+    byte[] target = bytes;
+    target[at] = (byte) (value >> 24);
+    target[at + 1] = (byte) (value >> 16);
+    target[at + 2] = (byte) (value >> 8);
+    target[at + 3] = (byte) value;
   }
 
   /** Writes bytes as they are. */
@@ -107,25 +119,61 @@ public final class ByteSink {
 
   /** Writes a whole number in decimal digits. */
   public void writeDecimal(long value) {
-    if (value == Long.MIN_VALUE) {
+    if (value >= 0 && value < 100) {
+      // Without a branch for the number of digits, which nobody could predict.
+      ensure(2);
+      int tens = (int) value / 10;
+      int second = length + (-tens >>> 31);
+      bytes[length] = (byte) ('0' + tens);
+      bytes[second] = (byte) ('0' + (int) value - 10 * tens);
+      length = second + 1;
+    } else if (value == Long.MIN_VALUE) {
       writeString("-9223372036854775808");
-      return;
+    } else {
+      if (value < 0) {
+        writeByte('-');
+      }
+      writeDigits(Math.abs(value), digitsOf(Math.abs(value)));
     }
-    ensure(20);
+  }
+
+  private static int digitsOf(long positive) {
+    // 1233 / 4096 is a little more than the logarithm of 2.
+    int guess = ((Long.SIZE - Long.numberOfLeadingZeros(positive)) * 1233) >>> 12;
+    return positive >= POWERS[guess] ? guess + 1 : guess;
+  }
+
+  /** Writes a number that is not negative in {@code count} digits, with zeros in front. */
+  public void writeDigits(long value, int count) {
+    ensure(count);
+    byte[] target = bytes;
+    int first = length;
+    int at = first + count;
     long rest = value;
-    if (rest < 0) {
-      bytes[length++] = '-';
-      rest = -rest;
+    for (; at - first >= 4; at -= 4) {
+      long upper = rest / 10_000;
+      int four = (int) (rest - upper * 10_000);
+      putPair(target, at - 4, four / 100);
+      putPair(target, at - 2, four % 100);
+      rest = upper;
     }
-    int digits = 1;
-    for (long power = 10; digits < 19 && rest >= power; power *= 10) {
-      digits++;
+    for (int left = (int) rest; at > first; left /= 10) {
+      target[--at] = (byte) ('0' + left % 10);
     }
-    for (int at = length + digits - 1; at >= length; at--) {
-      bytes[at] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    }
-    length += digits;
+    length = first + count;
+  }
+
+  /** Writes a number from 0 to 99 in two digits. */
+  public void writePair(int value) {
+    ensure(2);
+    putPair(bytes, length, value);
+    length += 2;
+  }
+
+  private static void putPair(byte[] target, int at, int value) {
+    int tens = (value * 103) >>> 10;
+    target[at] = (byte) ('0' + tens);
+    target[at + 1] = (byte) ('0' + value - 10 * tens);
   }
 
   /** The written bytes, copied. */

@@ -1,5 +1,6 @@
 package org.orrery.data;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Intervals as three columns. */
@@ -8,6 +9,7 @@ public final class IntervalVector extends Vector {
   private final int[] months;
   private final int[] days;
   private final long[] micros;
+  private boolean isConstant;
 
   /** A vector of {@code capacity} zero intervals. */
   public IntervalVector(int capacity) {
@@ -15,6 +17,21 @@ public final class IntervalVector extends Vector {
     this.months = new int[capacity];
     this.days = new int[capacity];
     this.micros = new long[capacity];
+  }
+
+  /** A vector whose rows all have one value; it is not to be changed. */
+  public static IntervalVector constant(Interval value, int capacity) {
+    var vector = new IntervalVector(capacity);
+    Arrays.fill(vector.months, value.months());
+    Arrays.fill(vector.days, value.days());
+    Arrays.fill(vector.micros, value.micros());
+    vector.isConstant = true;
+    return vector;
+  }
+
+  /** Whether it was made by {@link #constant}. */
+  public boolean isConstant() {
+    return isConstant;
   }
 
   /** Months of each row. */
@@ -39,6 +56,7 @@ public final class IntervalVector extends Vector {
 
   /** Sets a value; the row must not be NULL already. */
   public void setInterval(int row, int newMonths, int newDays, long newMicros) {
+    isConstant = false;
     months[row] = newMonths;
     days[row] = newDays;
     micros[row] = newMicros;

@@ -71,8 +71,7 @@ public final class RowEncoder {
 
   private void encodeRow(Vector[] columns, int row, FormatSettings settings) {
     sink.writeByte('D');
-    int start = sink.length();
-    sink.writeInt(0);
+    int start = sink.skipInt();
     sink.writeShort(codecs.length);
     for (int i = 0; i < codecs.length; i++) {
       Vector column = columns[i];
@@ -80,8 +79,7 @@ public final class RowEncoder {
         sink.writeInt(-1);
         continue;
       }
-      int lengthAt = sink.length();
-      sink.writeInt(0);
+      int lengthAt = sink.skipInt();
       if (isBinary[i]) {
         codecs[i].formatBinary(column, row, sink);
       } else {

@@ -64,8 +64,7 @@ public final class DatetimeText {
   }
 
   static void twoDigits(int value, ByteSink sink) {
-    sink.writeByte('0' + value / 10);
-    sink.writeByte('0' + value % 10);
+    sink.writePair(value);
   }
 
   /** Writes HH:MM:SS and decimals without trailing zeros. */

@@ -171,11 +171,17 @@ final class FloatCodec implements TypeCodec {
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    double value = ((DoubleVector) source).getDouble(row);
+    var vector = (DoubleVector) source;
+    int[] mantissas = vector.mantissas();
+    int extraDigits = settings.extraFloatDigits();
     if (isSingle) {
-      FloatText.writeFloat((float) value, settings.extraFloatDigits(), sink);
+      FloatText.writeFloat((float) vector.getDouble(row), extraDigits, sink);
+    } else if (mantissas != null
+        && extraDigits > 0
+        && vector.exponent() <= FloatText.PLAIN_DECIMALS_MAX) {
+      FloatText.writeDecimal(mantissas[row], vector.exponent(), sink);
     } else {
-      FloatText.writeDouble(value, settings.extraFloatDigits(), sink);
+      FloatText.writeDouble(vector.getDouble(row), extraDigits, sink);
     }
   }
 

@@ -20,10 +20,11 @@ public final class FloatText {
   /** From here on, and below {@link ShortestDecimal#MIN}, numbers are written with an exponent. */
   private static final double PLAIN_MAX = 1e15;
 
-  private static final int HALF_DIGITS = 9;
-
   /** Powers of ten that fit a long. */
   private static final int POWERS_LONG = 19;
+
+  /** A number with more decimals may be so small that it is written with an exponent. */
+  static final int PLAIN_DECIMALS_MAX = 4;
 
   private FloatText() {}
 
@@ -60,6 +61,25 @@ public final class FloatText {
       var digits = Digits.parse(Double.toString(magnitude));
       writeShortest(correct(digits, magnitude), 15, sink);
     }
+  }
+
+  /**
+   * Appends the shortest text of the double that {@code mantissa × 10^-decimals} reads as. A double
+   * tells all decimals of an int's length apart, so these very digits are the shortest.
+   *
+   * @param decimals at most {@link #PLAIN_DECIMALS_MAX}
+   */
+  static void writeDecimal(int mantissa, int decimals, ByteSink sink) {
+    int digits = mantissa;
+    int left = decimals;
+    while (left > 0 && digits % 10 == 0) {
+      digits /= 10;
+      left--;
+    }
+    if (digits < 0) {
+      sink.writeByte('-');
+    }
+    writeFixed(Math.abs((long) digits), left, sink);
   }
 
   /** Appends a float4's text; see {@link #writeDouble}. */
@@ -105,32 +125,8 @@ public final class FloatText {
     long power = decimals < POWERS_LONG ? NumericText.power(decimals) : Long.MAX_VALUE;
     long whole = mantissa / power;
     sink.writeDecimal(whole);
-    sink.ensure(decimals + 1);
     sink.writeByte('.');
-    long rest = mantissa - whole * power;
-    int end = sink.length() + decimals;
-    int middle = Math.max(sink.length(), end - HALF_DIGITS);
-    // The halves are ints, which are divided faster, and at the same time.
-    int half = (int) NumericText.power(HALF_DIGITS);
-    writeDigits((int) (rest % half), sink.array(), middle, end);
-    writeDigits(rest / half, sink.array(), sink.length(), middle);
-    sink.advance(decimals);
-  }
-
-  private static void writeDigits(int number, byte[] target, int from, int to) {
-    int rest = number;
-    for (int at = to - 1; at >= from; at--) {
-      target[at] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    }
-  }
-
-  private static void writeDigits(long number, byte[] target, int from, int to) {
-    long rest = number;
-    for (int at = to - 1; at >= from; at--) {
-      target[at] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    }
+    sink.writeDigits(mantissa - whole * power, decimals);
   }
 
   /**

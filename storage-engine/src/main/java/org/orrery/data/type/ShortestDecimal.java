@@ -93,17 +93,17 @@ final class ShortestDecimal {
     return top | (((middle & LOW_BITS) + LOW_BITS) >>> 63);
   }
 
+  /** Without zeros at the end. The divisors are constants, which the JVM multiplies by. */
   private static long stripped(long digits, int decimals) {
     long rest = digits;
     int left = decimals;
-    if (rest % 10 == 0) {
-      for (int step = 16; step > 0; step >>= 1) {
-        long power = NumericText.power(step);
-        if (rest % power == 0) {
-          rest /= power;
-          left -= step;
-        }
-      }
+    while (rest % 10_000 == 0) {
+      rest /= 10_000;
+      left -= 4;
+    }
+    while (rest % 10 == 0) {
+      rest /= 10;
+      left--;
     }
     return rest << DECIMALS_BITS | left;
   }

@@ -17,6 +17,7 @@ import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.SortColumn;
 
 /** Rows of a segment; skips blocks by their statistics. */
 class SegmentSource extends BlockSource {
@@ -73,10 +74,17 @@ class SegmentSource extends BlockSource {
     for (ColumnRange range : ranges) {
       ColumnSchema column = schema.columns().get(range.column());
       if (rows.hasColumn(column.columnId())) {
-        wanted.add(new Wanted(column.columnId(), BlockPruner.of(range, column.kind())));
+        // A search among the blocks of the first sort column leaves few for the others to test.
+        int at = isSortedBy(rows, column) ? 0 : wanted.size();
+        wanted.add(at, new Wanted(column.columnId(), BlockPruner.of(range, column.kind())));
       }
     }
     this.reader = reader;
+  }
+
+  private static boolean isSortedBy(SealedRows rows, ColumnSchema column) {
+    List<SortColumn> order = rows.meta().sortColumns();
+    return !order.isEmpty() && order.getFirst().columnId() == column.columnId();
   }
 
   @Override
@@ -118,7 +126,9 @@ class SegmentSource extends BlockSource {
     VersionRuns.setRange(
         candidates, 0, Math.min(PAGE_BLOCKS_MAX, blockCount() - page * PAGE_BLOCKS_MAX));
     for (Wanted each : wanted) {
-      rows.prune(each.columnId(), page, each.pruner(), candidates);
+      if (candidate(0) >= 0) {
+        rows.prune(each.columnId(), page, each.pruner(), candidates);
+      }
     }
     prunedPage = page;
   }

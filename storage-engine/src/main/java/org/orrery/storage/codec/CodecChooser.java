@@ -131,8 +131,10 @@ final class CodecChooser {
   }
 
   private static void subtractNeighbours(long[] values, int count, long[] target) {
+    // With one index throughout, the JVM makes vector instructions of the loop.
+    System.arraycopy(values, 0, target, 1, count - 1);
     for (int i = 1; i < count; i++) {
-      target[i] = values[i] - values[i - 1];
+      target[i] = values[i] - target[i];
     }
   }
 

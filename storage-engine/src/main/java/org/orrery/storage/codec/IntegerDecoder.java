@@ -125,9 +125,13 @@ final class IntegerDecoder {
       }
       case DELTA_FOR -> decodeDeltas(target, at);
       case LINEAR_FOR -> {
-        unpackTo(target, at);
-        patch(target, at);
-        line.addTo(target, at, count);
+        if (width == 0 && exceptionCount == 0 && line.fraction() == 0) {
+          progress(line.first() + base, line.step(), target, at, at + count);
+        } else {
+          unpackTo(target, at);
+          patch(target, at);
+          line.addTo(target, at, count);
+        }
       }
     }
   }
@@ -201,7 +205,37 @@ final class IntegerDecoder {
     }
   }
 
+  /** Values in steps of one size, such as times or a sort key, with a jump at each exception. */
+  private void decodeSteps(long[] target, int at) {
+    int from = 0;
+    long value = first;
+    for (int i = 0; i < exceptionCount; i++) {
+      int end = positions[i];
+      Corruption.check(end > from, "order of exceptions");
+      progress(value, base, target, at + from, at + end);
+      value += base * (end - from) + distances[i];
+      from = end;
+    }
+    progress(value, base, target, at + from, at + count);
+  }
+
+  private static void progress(long first, long step, long[] target, int from, int to) {
+    if (step == 0) {
+      Arrays.fill(target, from, to, first);
+      return;
+    }
+    long value = first;
+    for (int i = from; i < to; i++) {
+      target[i] = value;
+      value += step;
+    }
+  }
+
   private void decodeDeltas(long[] target, int at) {
+    if (width == 0) {
+      decodeSteps(target, at);
+      return;
+    }
     if (width <= Integer.SIZE && exceptionCount == 0) {
       BitPack32.unpack(intWords, count, width, ints);
       prefixSum(ints, first, base, target, at, count);

@@ -25,6 +25,35 @@ class FloatTextTest {
     }
   }
 
+  @Test
+  void aStoredDecimalIsWrittenAsItsDoubleIs() {
+    var random = new SplittableRandom(2);
+    for (int i = 0; i < ROUNDS; i++) {
+      int mantissa = (random.nextInt() >> random.nextInt(32)) * (i % 3 == 0 ? 100 : 1);
+      int decimals = random.nextInt(FloatText.PLAIN_DECIMALS_MAX + 1);
+      var expected = new ByteSink(0);
+      FloatText.writeDouble(mantissa / FloatText.power(decimals), 1, expected);
+      var sink = new ByteSink(0);
+
+      FloatText.writeDecimal(mantissa, decimals, sink);
+
+      assertThat(sink.toString()).isEqualTo(expected.toString());
+    }
+  }
+
+  @Test
+  void integersOfEveryLengthHaveTheirDigits() {
+    for (int bits = 0; bits < Long.SIZE; bits++) {
+      for (long edge : new long[] {1L << bits, Math.powExact(10L, bits % 19)}) {
+        for (long value : new long[] {edge - 1, edge, edge + 1, -edge, 1 - edge}) {
+          var sink = new ByteSink(0);
+          sink.writeDecimal(value);
+          assertThat(sink.toString()).isEqualTo(Long.toString(value));
+        }
+      }
+    }
+  }
+
   /** Java finds the same digits; only PostgreSQL's choice of notation differs. */
   private static void check(double value) {
     if (value < 1e-4 || value >= 1e15) {

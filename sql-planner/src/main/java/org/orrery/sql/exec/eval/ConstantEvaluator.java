@@ -7,6 +7,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
+import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
@@ -27,6 +28,9 @@ final class ConstantEvaluator implements Evaluator {
 
   /** A vector of {@code capacity} rows that all hold {@code value}. */
   static Vector repeated(SqlType type, @Nullable Object value, int capacity) {
+    if (value instanceof Interval interval) {
+      return IntervalVector.constant(interval, capacity);
+    }
     Vector vector = Vector.allocate(type.kind(), capacity);
     if (value == null) {
       vector.setAllNull(capacity);

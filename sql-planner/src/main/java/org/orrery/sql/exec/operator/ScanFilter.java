@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -19,6 +20,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * The filter of a table scan. Comparisons of integers and times with what is known at the start are
@@ -28,6 +30,11 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * when rows remain.
  */
 final class ScanFilter {
+
+  /** Where rows in and out of a range take turns more often, they are quicker one by one. */
+  private static final int RUN_ROWS_MIN = 32;
+
+  private static final int[] ALL_ROWS = IntStream.range(0, Batch.ROWS_MAX).toArray();
 
   private final List<Range> ranges;
   private final @Nullable KeyTests keys;
@@ -219,7 +226,16 @@ final class ScanFilter {
     long base = range.low() ^ Long.MIN_VALUE;
     long width = (range.high() - range.low()) ^ Long.MIN_VALUE;
     int kept = 0;
-    for (int i = 0; i < count; i++) {
+    int done = 0;
+    if (selection == null) {
+      for (int runs = 0; done < count && runs <= 2 + done / RUN_ROWS_MIN; runs++) {
+        int first = RangeKernels.endOfOutside(values, done, count, range.low(), range.high());
+        done = RangeKernels.endOfInside(values, first, count, range.low(), range.high());
+        System.arraycopy(ALL_ROWS, first, target, kept, done - first);
+        kept += done - first;
+      }
+    }
+    for (int i = done; i < count; i++) {
       int row = selection == null ? i : selection[i];
       long value = values[row];
       target[kept] = row;

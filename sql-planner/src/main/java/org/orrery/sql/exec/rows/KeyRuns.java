@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.rows;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -14,12 +15,19 @@ import org.orrery.data.Vector;
 /**
  * Cuts the rows of a batch into runs of equal keys. Stored rows come sorted, so a batch has a few
  * runs, and what costs per key is paid once a run. May cut between keys that are equal (such as 0
- * and -0, or bytes in two dictionaries), never joins keys that are not.
+ * and -0, bytes in two dictionaries, or rows with a gap between them), never joins keys that are
+ * not.
  */
 final class KeyRuns {
 
   /** When so many first rows have no two alike next to each other, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
+
+  /** Runs from this length on are cut sooner by searching for their ends. */
+  private static final int LONG_RUN_ROWS = 32;
+
+  /** For each key column the row behind the run of its value that was looked at last. */
+  private int[] ends = new int[0];
 
   private long[] differences = new long[0];
 
@@ -46,6 +54,9 @@ final class KeyRuns {
       starts = new int[capacity + 1];
     }
     if (rowCount > SAMPLE_ROWS) {
+      if (cutLongRuns(key, selection, rowCount)) {
+        return;
+      }
       cut(key, selection, SAMPLE_ROWS);
       if (count == SAMPLE_ROWS) {
         cutEverywhere(rowCount);
@@ -53,6 +64,65 @@ final class KeyRuns {
       }
     }
     cut(key, selection, rowCount);
+  }
+
+  /** Looks for the end of each run instead of at each row; false when runs prove short. */
+  private boolean cutLongRuns(Vector[] key, int @Nullable [] selection, int rowCount) {
+    for (Vector column : key) {
+      boolean isCoded = column instanceof BytesVector bytes && bytes.codes() != null;
+      if (column.mayHaveNulls() || !(isCoded || column instanceof LongVector)) {
+        return false;
+      }
+    }
+    if (ends.length < key.length) {
+      ends = new int[key.length];
+    }
+    Arrays.fill(ends, 0);
+    count = 0;
+    for (int index = 0; index < rowCount; ) {
+      if (count > 2 + index / LONG_RUN_ROWS) {
+        return false;
+      }
+      starts[count++] = index;
+      int row = selection == null ? index : selection[index];
+      int end =
+          row + (selection == null ? rowCount - index : adjoining(selection, index, rowCount));
+      int limit = selection == null ? rowCount : selection[rowCount - 1] + 1;
+      for (int i = 0; i < key.length; i++) {
+        if (ends[i] <= row) {
+          ends[i] = endOfRun(key[i], row, limit);
+        }
+        end = Math.min(end, ends[i]);
+      }
+      index += end - row;
+    }
+    return true;
+  }
+
+  /** How many selected rows from an index on follow each other without a gap; at least one. */
+  private static int adjoining(int[] selection, int index, int rowCount) {
+    int low = index + 1;
+    int high = rowCount;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (selection[middle] - selection[index] == middle - index) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low - index;
+  }
+
+  private static int endOfRun(Vector column, int row, int limit) {
+    int same;
+    if (column instanceof LongVector longs) {
+      same = Arrays.mismatch(longs.values(), row, limit - 1, longs.values(), row + 1, limit);
+    } else {
+      int[] codes = Objects.requireNonNull(((BytesVector) column).codes());
+      same = Arrays.mismatch(codes, row, limit - 1, codes, row + 1, limit);
+    }
+    return same < 0 ? limit : row + same + 1;
   }
 
   private void cutEverywhere(int rowCount) {

@@ -4,6 +4,7 @@ import static org.orrery.sql.function.FunctionList.required;
 import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
@@ -24,12 +25,16 @@ import org.orrery.sql.function.kernel.Kernels.RowToLong;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.UuidV7;
 import org.orrery.sql.function.kernel.Zones;
+import org.orrery.storage.kernel.RangeKernels;
 
 /** The overloads of {@code time_bucket}. */
 public final class TimeBucketKernels {
 
   private static final String EXPERIMENTAL = "time_bucket_ng";
   private static final Interval NO_OFFSET = new Interval(0, 0, 0);
+
+  /** Shorter runs are quicker row by row. */
+  private static final int RUN_ROWS_MIN = 16;
 
   private TimeBucketKernels() {}
 
@@ -145,7 +150,7 @@ public final class TimeBucketKernels {
       if (count == 0) {
         return;
       }
-      if (!isConstant(widths, selection, count)) {
+      if (!widths.isConstant() && !isConstant(widths, selection, count)) {
         general.evaluate(context, arguments, selection, count, result);
         return;
       }
@@ -179,9 +184,10 @@ public final class TimeBucketKernels {
   private static void fixed(
       long width, long[] times, int @Nullable [] selection, int count, long[] target) {
     long phase = Math.floorMod(TimeBucket.DEFAULT_ORIGIN, width);
+    int done = selection == null ? fixedRuns(width, phase, times, count, target) : 0;
     long start = 0;
     long length = 0;
-    for (int i = 0; i < count; i++) {
+    for (int i = done; i < count; i++) {
       int row = selection == null ? i : selection[i];
       long time = times[row];
       long inside = time - start;
@@ -195,6 +201,24 @@ public final class TimeBucketKernels {
         target[row] = time;
       }
     }
+  }
+
+  /** Fills whole runs of one bucket as long as they are long; returns how many rows are done. */
+  private static int fixedRuns(long width, long phase, long[] times, int count, long[] target) {
+    int row = 0;
+    for (int runs = 0; row < count && runs <= 2 + row / RUN_ROWS_MIN; runs++) {
+      if (!Timestamps.isFinite(times[row])) {
+        break;
+      }
+      long start = TimeBucket.fixed(width, times[row], phase);
+      if (start >= Timestamps.INFINITY - width) {
+        break;
+      }
+      int end = RangeKernels.endOfInside(times, row + 1, count, start, start + width - 1);
+      Arrays.fill(target, row, end, start);
+      row = end;
+    }
+    return row;
   }
 
   private static void months(
