@@ -2,6 +2,7 @@ package org.orrery.sql.copy;
 
 import java.util.Arrays;
 import org.orrery.data.Batch;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -23,7 +24,16 @@ final class CopyColumn {
   private final FormatSettings settings;
   private final boolean isRepeating;
   private final byte[] lastText = new byte[REMEMBERED_BYTES_MAX];
+  private final boolean isDouble;
+
+  /** The greatest value of an integer type; 0 for other types. */
+  private final long integerMax;
+
   private int lastLength = -1;
+
+  /** Whether {@link #lastText} stood in the data as it is. */
+  private boolean isLastPlain;
+
   private long lastValue;
   private Vector vector;
 
@@ -33,7 +43,18 @@ final class CopyColumn {
     this.typmod = typmod;
     this.settings = settings;
     this.isRepeating = type == BuiltinTypes.TIMESTAMPTZ || type == BuiltinTypes.TIMESTAMP;
+    this.isDouble = type == BuiltinTypes.FLOAT8;
+    this.integerMax = integerMax(type);
     this.vector = Vector.allocate(type.kind(), Batch.ROWS_MAX);
+  }
+
+  private static long integerMax(SqlType type) {
+    if (type == BuiltinTypes.INT2) {
+      return Short.MAX_VALUE;
+    }
+    return type == BuiltinTypes.INT4
+        ? Integer.MAX_VALUE
+        : type == BuiltinTypes.INT8 ? Long.MAX_VALUE : 0;
   }
 
   String name() {
@@ -84,8 +105,38 @@ final class CopyColumn {
     if (length <= REMEMBERED_BYTES_MAX) {
       System.arraycopy(bytes, offset, lastText, 0, length);
       lastLength = length;
+      isLastPlain = false;
       lastValue = longs.getLong(row);
     }
+  }
+
+  /** Notes that the value parsed last had neither quotes nor escapes. */
+  void wasPlain(int length) {
+    isLastPlain |= length == lastLength;
+  }
+
+  /**
+   * Reads a plain number, or the text of the last row again, before the end of the field is known.
+   * If the field does not end at the place that is returned, the caller sets the row anew.
+   *
+   * @param from below {@code limit}
+   * @return the place behind the value, or {@link PlainNumbers#OTHER}
+   */
+  int readPlain(byte[] data, int from, int limit, int row) {
+    if (isDouble) {
+      return PlainNumbers.readDouble(data, from, limit, ((DoubleVector) vector).values(), row);
+    }
+    if (integerMax > 0) {
+      return PlainNumbers.readInteger(
+          data, from, limit, integerMax, ((LongVector) vector).values(), row);
+    }
+    if (isLastPlain
+        && lastLength <= limit - from
+        && Arrays.equals(data, from, from + lastLength, lastText, 0, lastLength)) {
+      ((LongVector) vector).setLong(row, lastValue);
+      return from + lastLength;
+    }
+    return PlainNumbers.OTHER;
   }
 
   void parseBinary(byte[] bytes, int offset, int length, int row) {

@@ -23,6 +23,10 @@ final class CopyCsvReader extends CopyReader {
   private final boolean[] forceNotNull;
   private final boolean[] forceNull;
   private final ByteSink scratch = new ByteSink(256);
+
+  /** The columns, for {@link CopyColumn#readPlain}; none when the options forbid that. */
+  private final CopyColumn[] plain;
+
   private int position;
   private boolean wasQuoted;
   private boolean inQuotes;
@@ -37,6 +41,7 @@ final class CopyCsvReader extends CopyReader {
     this.delimiter = options.delimiter();
     this.quote = options.quote();
     this.escape = options.escape();
+    this.plain = hasPlainNumbers(options) ? columns.toArray(CopyColumn[]::new) : new CopyColumn[0];
     this.forceNotNull = new boolean[columns.size()];
     this.forceNull = new boolean[columns.size()];
     for (int i = 0; i < columns.size(); i++) {
@@ -108,6 +113,13 @@ final class CopyCsvReader extends CopyReader {
     int at = start;
     int column = 0;
     while (true) {
+      boolean mayBePlain = names == null && column < plain.length && at < limit;
+      int end = mayBePlain ? plain[column].readPlain(data, at, limit, rowCount) : limit;
+      if (end >= 0 && end < limit && data[end] == delimiter) {
+        column++;
+        at = end + 1;
+        continue;
+      }
       int fieldStart = at;
       at = scanField(data, at, limit);
       if (at == INCOMPLETE) {
@@ -223,6 +235,9 @@ final class CopyCsvReader extends CopyReader {
     }
     try {
       column.parse(scratch.array(), 0, length, isAscii(), rowCount);
+      if (!wasQuoted) {
+        column.wasPlain(length);
+      }
     } catch (OrreryException e) {
       throw atColumn(e, column, scratch.array(), 0, length);
     }

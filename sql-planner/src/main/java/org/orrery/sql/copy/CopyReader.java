@@ -80,6 +80,14 @@ abstract class CopyReader {
   /** Reads one row; false at the end. */
   abstract boolean readRow();
 
+  /** Whether the options leave numbers alone: no byte of a number ends, quotes or voids a value. */
+  static boolean hasPlainNumbers(CopyOptions options) {
+    byte[] nullText = options.nullText();
+    return !PlainNumbers.isPart(options.delimiter())
+        && !PlainNumbers.isPart(options.quote())
+        && (nullText.length == 0 || !PlainNumbers.isPart(nullText[0]));
+  }
+
   /** Notes where the row being read stands. */
   final void place(int start, int end) {
     rowLines[rowCount] = line;

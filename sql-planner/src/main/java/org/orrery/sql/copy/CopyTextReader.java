@@ -33,6 +33,10 @@ final class CopyTextReader extends CopyReader {
   private final CopyOptions.Header header;
   private final ByteSink scratch = new ByteSink(256);
   private final int width;
+
+  /** The columns, for {@link CopyColumn#readPlain}; none when the options forbid that. */
+  private final CopyColumn[] plain;
+
   private LineEnd lineEnd = LineEnd.UNKNOWN;
   private int position;
   private boolean isDone;
@@ -47,6 +51,7 @@ final class CopyTextReader extends CopyReader {
     this.nullText = options.nullText();
     this.header = options.header();
     this.width = columns.size();
+    this.plain = hasPlainNumbers(options) ? columns.toArray(CopyColumn[]::new) : new CopyColumn[0];
   }
 
   @Override
@@ -106,6 +111,15 @@ final class CopyTextReader extends CopyReader {
     int at = start;
     int column = 0;
     while (true) {
+      int end =
+          column < plain.length && at < limit
+              ? plain[column].readPlain(data, at, limit, rowCount)
+              : limit;
+      if (end >= 0 && end < limit && data[end] == delimiter) {
+        column++;
+        at = end + 1;
+        continue;
+      }
       int fieldStart = at;
       boolean hasEscape = false;
       int low = Byte.MAX_VALUE;
@@ -231,6 +245,9 @@ final class CopyTextReader extends CopyReader {
     }
     try {
       column.parse(bytes, offset, length, isPlain, rowCount);
+      if (!hasEscape) {
+        column.wasPlain(length);
+      }
     } catch (OrreryException e) {
       throw atColumn(e, column, bytes, offset, length);
     }

@@ -113,22 +113,20 @@ final class GroupedCall implements AutoCloseable {
    *     last run their number
    */
   void addRuns(Batch batch, int runs, int[] runStarts, int[] runGroups) {
-    int[] rows = batch.selection();
     Vector[] columns = arguments(batch);
-    boolean isContiguous = RunSlices.isContiguous(rows, batch.size());
-    boolean isSliced = isContiguous && slices.fit(columns);
-    int firstRow = batch.position(0);
     for (int run = 0; run < runs; run++) {
       int start = runStarts[run];
       int count = runStarts[run + 1] - start;
-      if (isContiguous && accumulator.addRange(columns, firstRow + start, count, runGroups[run])) {
+      int firstRow = batch.position(start);
+      boolean isContiguous = batch.position(start + count - 1) - firstRow == count - 1;
+      if (isContiguous && accumulator.addRange(columns, firstRow, count, runGroups[run])) {
         continue;
       }
-      if (isSliced) {
-        accumulator.addToGroup(
-            slices.cut(columns, firstRow + start, count), null, count, runGroups[run]);
+      if (isContiguous && slices.fit(columns)) {
+        accumulator.addToGroup(slices.cut(columns, firstRow, count), null, count, runGroups[run]);
       } else {
-        accumulator.addToGroup(columns, slices.select(rows, start, count), count, runGroups[run]);
+        int[] rows = slices.select(batch.selection(), start, count);
+        accumulator.addToGroup(columns, rows, count, runGroups[run]);
       }
     }
   }

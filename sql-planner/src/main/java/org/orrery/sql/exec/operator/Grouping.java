@@ -147,9 +147,7 @@ final class Grouping {
     int groupCount = table.count();
     boolean isByRun = runs * RUN_ROWS_MIN <= batch.size();
     runStarts[runs] = batch.size();
-    if (runs > 1) {
-      spread(runs, batch.size());
-    }
+    boolean isSpread = false;
     for (GroupedCall call : calls) {
       call.ensureGroups(groupCount);
       if (isByRun && call.isPlain()) {
@@ -157,6 +155,10 @@ final class Grouping {
       } else if (runs == 1) {
         call.addToGroup(batch, runGroups[0]);
       } else {
+        if (!isSpread) {
+          spread(runs, batch.size());
+          isSpread = true;
+        }
         call.add(batch, groups);
       }
     }

@@ -32,11 +32,6 @@ final class RunSlices {
     return true;
   }
 
-  /** Whether selected rows follow each other without gaps. */
-  static boolean isContiguous(int @Nullable [] rows, int count) {
-    return rows == null || rows[count - 1] - rows[0] == count - 1;
-  }
-
   /** The rows from {@code first} on, moved to 0. */
   Vector[] cut(Vector[] columns, int first, int count) {
     if (first == 0) {
