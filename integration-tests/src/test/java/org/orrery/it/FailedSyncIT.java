@@ -3,8 +3,6 @@ package org.orrery.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,17 +11,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.orrery.bench.process.CommandFailed;
-import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.NativeLibrary;
 
 /**
  * A disk that fails to sync once: nobody knows what it has, so the server recovers from its files,
@@ -36,20 +30,6 @@ class FailedSyncIT {
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
 
   @TempDir private Path directory = Path.of("");
-
-  private Path library() throws IOException {
-    Path source = directory.resolve("failing_sync.c");
-    Path library = directory.resolve("failing_sync.so");
-    try (InputStream code = FailedSyncIT.class.getResourceAsStream("native/failing_sync.c")) {
-      Files.copy(Objects.requireNonNull(code), source);
-    }
-    try {
-      Commands.run(List.of("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString()));
-      return library;
-    } catch (CommandFailed e) {
-      return Assumptions.abort("skipped: no C compiler");
-    }
-  }
 
   /** Commits one row after the other, each noted once acknowledged, until the server goes. */
   private static void commit(OrreryServer server, AtomicInteger last) {
@@ -93,7 +73,11 @@ class FailedSyncIT {
   void aServerWhoseDiskFailsToSyncRecoversByItself() throws Exception {
     Path failure = directory.resolve("fail");
     Map<String, String> environment =
-        Map.of("LD_PRELOAD", library().toString(), "FAILING_SYNC", failure.toString());
+        Map.of(
+            "LD_PRELOAD",
+            NativeLibrary.compile("failing_sync", directory).toString(),
+            "FAILING_SYNC",
+            failure.toString());
     try (OrreryServer server = OrreryServer.startIn(environment, "512m")) {
       try (Connection connection = DriverManager.getConnection(server.url());
           Statement statement = connection.createStatement()) {

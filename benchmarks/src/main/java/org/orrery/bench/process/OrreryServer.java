@@ -60,6 +60,7 @@ public final class OrreryServer implements AutoCloseable {
   private final Thread endAtExit = new Thread(this::end, "end-orrery");
   private List<String> command = List.of();
   private boolean isLaunched;
+  private Path jar = jar();
   private @Nullable Process process;
   private CompletableFuture<String> output = new CompletableFuture<>();
   private int port;
@@ -163,7 +164,7 @@ public final class OrreryServer implements AutoCloseable {
 
   /** Runs a command of the jar that ends by itself; what it has printed. */
   public static String runCommand(String... arguments) {
-    List<String> line = javaLine("256m");
+    List<String> line = javaLine("256m", jar());
     line.addAll(List.of(arguments));
     return Commands.run(line);
   }
@@ -178,12 +179,12 @@ public final class OrreryServer implements AutoCloseable {
    * Starts it again on the same data, after {@link #kill} or {@link #stop}; the port may change.
    */
   public void start() {
-    if (!Files.exists(jar())) {
-      throw new CommandFailed(jar() + " is missing: ./mvnw -DskipTests package");
+    if (!Files.exists(jar)) {
+      throw new CommandFailed(jar + " is missing: ./mvnw -DskipTests package");
     }
     long begin = System.nanoTime();
     try {
-      List<String> line = new ArrayList<>(isLaunched ? List.of(launcher()) : javaLine(heap));
+      List<String> line = new ArrayList<>(isLaunched ? List.of(launcher()) : javaLine(heap, jar));
       line.addAll(command);
       line.addAll(List.of("-D", data.toString(), "-p", "0", "-c", "unix_socket_directories="));
       line.addAll(options);
@@ -200,17 +201,23 @@ public final class OrreryServer implements AutoCloseable {
     }
   }
 
+  /** Starts it again on the same data, from another jar from now on. */
+  public void startFrom(Path otherJar) {
+    jar = otherJar;
+    start();
+  }
+
   private static String launcher() {
     return Checkout.root().resolve("orrery").toString();
   }
 
-  private static List<String> javaLine(String heap) {
+  private static List<String> javaLine(String heap, Path jar) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.add("-Xmx" + heap);
     line.addAll(JVM_FLAGS);
     line.addAll(MORE_FLAGS);
-    line.addAll(List.of("-jar", jar().toString()));
+    line.addAll(List.of("-jar", jar.toString()));
     return line;
   }
 

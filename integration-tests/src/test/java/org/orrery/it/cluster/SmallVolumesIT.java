@@ -33,6 +33,10 @@ class SmallVolumesIT {
                   Map.of(),
                   cluster.options(name, NAMES)));
       try (var clients = new Workloads(cluster, NAMES)) {
+        var _ =
+            cluster.ask(
+                "a",
+                "CREATE TABLE ballast AS SELECT md5(n::text) FROM generate_series(1, 50000) n");
         clients.awaitProgress();
         String first = cluster.leader();
 
@@ -49,6 +53,7 @@ class SmallVolumesIT {
         OrreryCluster.eventually("refused rows", () -> refusesRows(cluster, leader));
         assertThat(cluster.answer(first, "SELECT sum(balance) FROM accounts"))
             .containsExactly("1100");
+        var _ = cluster.ask(leader, "DROP TABLE ballast");
 
         for (SmallVolume volume : volumes) {
           volume.free();
@@ -56,6 +61,7 @@ class SmallVolumesIT {
         clients.awaitProgress();
         cluster.awaitWhole();
         clients.verify(first);
+        assertThat(cluster.ask(first, "SELECT to_regclass('ballast')")).containsExactly("null");
       }
     }
   }

@@ -33,7 +33,7 @@ final class Workloads implements AutoCloseable {
   private static final long REST_NANOS = 20_000_000;
 
   /** What a client may meet while nodes come and go. */
-  private static final String EXPECTED_STATES = "08...|57P0.|58030|53[01]00";
+  static final String EXPECTED_STATES = "08...|57P0.|58030|53[01]00";
 
   private final OrreryCluster cluster;
   private final List<Thread> clients = new ArrayList<>();

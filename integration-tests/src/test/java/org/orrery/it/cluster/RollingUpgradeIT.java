@@ -1,0 +1,100 @@
+package org.orrery.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.it.harness.OrreryCluster.NAMES;
+
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeModel;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.orrery.bench.process.OrreryServer;
+import org.orrery.cluster.replica.NodeDescription.Version;
+import org.orrery.it.harness.OrreryCluster;
+
+/**
+ * Nodes are upgraded one after the other while clients work. The next version is a copy of today's
+ * jar in which only {@link Version#current} is replaced.
+ */
+@Timeout(1800)
+class RollingUpgradeIT {
+  private static final int PROTOCOL = Version.current("").protocol();
+
+  @Test
+  void nodesOfTheNextVersionReplaceTodaysOneByOne() throws IOException, SQLException {
+    try (OrreryCluster cluster = OrreryCluster.start("512m");
+        var clients = new Workloads(cluster, NAMES)) {
+      Path next = jar(cluster, new Version("next", PROTOCOL + 1, PROTOCOL));
+      Path tooNew = jar(cluster, new Version("far", PROTOCOL + 2, PROTOCOL + 1));
+
+      assertThat(cluster.node("c").stop()).isZero();
+      assertThatThrownBy(() -> cluster.node("c").startFrom(tooNew))
+          .hasMessageContaining("version far cannot work with version");
+      cluster.node("c").startFrom(next);
+      cluster.awaitWhole();
+      clients.awaitProgress();
+
+      // An old and a new node choose a leader, and then two new ones do.
+      for (String name : List.of("a", "b")) {
+        assertThat(cluster.node(name).stop()).isZero();
+        clients.awaitProgress();
+        cluster.node(name).startFrom(next);
+        cluster.awaitWhole();
+      }
+
+      clients.verify("b");
+    }
+  }
+
+  private static Path jar(OrreryCluster cluster, Version version) throws IOException {
+    Path jar = Files.copy(OrreryServer.jar(), cluster.home().resolve(version.name() + ".jar"));
+    try (FileSystem entries = FileSystems.newFileSystem(jar)) {
+      Path file = entries.getPath(Version.class.getName().replace('.', '/') + ".class");
+      ClassTransform replacement =
+          ClassTransform.transformingMethods(
+              method -> method.methodName().equalsString("current"),
+              (method, element) -> {
+                if (element instanceof CodeModel) {
+                  method.withCode(code -> giving(version, code));
+                } else {
+                  method.with(element);
+                }
+              });
+      ClassFile classes = ClassFile.of();
+      Files.write(
+          file, classes.transformClass(classes.parse(Files.readAllBytes(file)), replacement));
+    }
+    return jar;
+  }
+
+  /** Writes {@code return new Version(name, protocol, protocolMin)}. */
+  private static void giving(Version version, CodeBuilder code) {
+    ClassDesc type = ClassDesc.of(Version.class.getName());
+    code.new_(type)
+        .dup()
+        .loadConstant(version.name())
+        .loadConstant(version.protocol())
+        .loadConstant(version.protocolMin())
+        .invokespecial(
+            type,
+            ConstantDescs.INIT_NAME,
+            MethodTypeDesc.of(
+                ConstantDescs.CD_void,
+                ConstantDescs.CD_String,
+                ConstantDescs.CD_int,
+                ConstantDescs.CD_int))
+        .areturn();
+  }
+}
