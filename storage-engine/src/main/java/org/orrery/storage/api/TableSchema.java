@@ -147,6 +147,12 @@ public record TableSchema(
 
   /** Position of a column in {@link #columns()}, or -1. */
   public int indexOf(int columnId) {
+    // Columns are numbered from 1, and most tables have never lost one.
+    if (columnId > 0
+        && columnId <= columns.size()
+        && columns.get(columnId - 1).columnId() == columnId) {
+      return columnId - 1;
+    }
     for (int index = 0; index < columns.size(); index++) {
       if (columns.get(index).columnId() == columnId) {
         return index;
@@ -160,18 +166,33 @@ public record TableSchema(
    * an update that leaves keys alone; null when there is none.
    */
   public @Nullable UniqueKey identity() {
-    for (UniqueKey key : uniqueKeys) {
-      if (isOfColumns(key)
-          && key.columnIds().stream().allMatch(id -> columns.get(indexOf(id)).isNotNull())) {
+    for (int i = 0; i < uniqueKeys.size(); i++) {
+      UniqueKey key = uniqueKeys.get(i);
+      if (isOfColumns(key) && isNeverNull(key.columnIds())) {
         return key;
       }
     }
     return null;
   }
 
+  private boolean isNeverNull(List<Integer> columnIds) {
+    for (int i = 0; i < columnIds.size(); i++) {
+      if (!columns.get(indexOf(columnIds.get(i))).isNotNull()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Whether a key is one of the table's own columns, none of which is kept for keys only. */
   public boolean isOfColumns(UniqueKey key) {
-    return key.columnIds().stream().allMatch(id -> id > 0 && id < KEPT_ID_MIN);
+    for (int i = 0; i < key.columnIds().size(); i++) {
+      int id = key.columnIds().get(i);
+      if (id <= 0 || id >= KEPT_ID_MIN) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Schema and name, for people. */
@@ -203,8 +224,12 @@ public record TableSchema(
 
     /** Whether rows are cut by ranges of a column, so that it is never NULL. */
     public boolean isByRange(int columnId) {
-      return timeColumnId == columnId
-          || further.stream().anyMatch(each -> each.columnId() == columnId && each.hash() == null);
+      for (int i = 0; i < further.size(); i++) {
+        if (further.get(i).columnId() == columnId && further.get(i).hash() == null) {
+          return true;
+        }
+      }
+      return timeColumnId == columnId;
     }
   }
 

@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk;
 
 import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -34,6 +35,7 @@ public final class BatchEntryCodec {
 
   private static final int FORMAT = 1;
   private static final int COLUMNS_MAX = 1 << 14;
+  private static final int KIND_CODE_MAX = 5;
 
   private BatchEntryCodec() {}
 
@@ -112,7 +114,8 @@ public final class BatchEntryCodec {
       gathered = new @Nullable Vector[schema.columns().size()];
       body.putByte(FORMAT);
       body.putVarint(schema.columns().size());
-      for (ColumnSchema column : schema.columns()) {
+      for (int i = 0; i < gathered.length; i++) {
+        ColumnSchema column = columns.get(i);
         body.putVarint(column.columnId());
         body.putByte(kindCode(column.kind()));
       }
@@ -206,6 +209,9 @@ public final class BatchEntryCodec {
 
     private Vector[] columns = {};
 
+    /** Vectors for reuse, by the code of their kind: bodies of many tables come by turns. */
+    private final Vector[][] vectors = new Vector[KIND_CODE_MAX + 1][0];
+
     /**
      * Opens a body.
      *
@@ -219,14 +225,13 @@ public final class BatchEntryCodec {
       if (cursor.getByte() != FORMAT) {
         throw OrreryException.of(SqlState.DATA_CORRUPTED, "unknown format of rows in the log");
       }
-      Vector[] known = targets;
       targets = new Vector[cursor.getCount(COLUMNS_MAX)];
       columns = new Vector[schema.columns().size()];
+      var taken = new int[vectors.length];
       for (int i = 0; i < targets.length; i++) {
         int columnId = cursor.getCount(Integer.MAX_VALUE);
         PhysicalKind kind = kindOf(cursor.getByte());
-        boolean isAlike = i < known.length && known[i].kind() == kind;
-        targets[i] = isAlike ? known[i] : Vector.allocate(kind, Batch.ROWS_MAX);
+        targets[i] = vector(kind, taken);
         int position = schema.indexOf(columnId);
         if (position >= 0 && schema.columns().get(position).kind() == kind) {
           columns[position] = targets[i];
@@ -234,6 +239,21 @@ public final class BatchEntryCodec {
       }
       addMissing(schema.columns());
       at = end - cursor.remaining();
+    }
+
+    /**
+     * A vector that the open body does not use yet.
+     *
+     * @param taken how many it uses, by the code of their kind
+     */
+    private Vector vector(PhysicalKind kind, int[] taken) {
+      int code = kindCode(kind);
+      int number = taken[code]++;
+      if (number == vectors[code].length) {
+        vectors[code] = Arrays.copyOf(vectors[code], number + 1);
+        vectors[code][number] = Vector.allocate(kind, Batch.ROWS_MAX);
+      }
+      return vectors[code][number];
     }
 
     private void addMissing(List<ColumnSchema> schema) {

@@ -17,8 +17,8 @@ final class BlockVisibility {
   /** Where less than one row of so many is seen, these are looked for. */
   private static final int FEW_SEEN = 32;
 
-  private final int[] gaps = new int[GAPS_MAX];
-  private final long[] mask = new long[Batch.ROWS_MAX / Long.SIZE];
+  private final int[] gaps;
+  private final long[] mask;
   private final int[] selection;
   private int rowCount;
 
@@ -36,6 +36,8 @@ final class BlockVisibility {
   /** For blocks of at most {@code rowsMax} rows. */
   BlockVisibility(int rowsMax) {
     this.selection = new int[rowsMax];
+    this.gaps = new int[Math.min(GAPS_MAX, rowsMax)];
+    this.mask = new long[Math.ceilDiv(rowsMax, Long.SIZE)];
   }
 
   /** Turns to a block; all of its rows are seen until {@link #hide} or {@link #mask} says less. */

@@ -152,7 +152,6 @@ final class ChunkScan {
         hidden(
             segment.deletes(),
             readTimestamp,
-            null,
             own == null ? StagedDeletes.EMPTY : own.deletes(),
             RowIds.sealed(segment.file().container(), 0),
             segment.file().rowCount());
@@ -182,10 +181,11 @@ final class ChunkScan {
         return few;
       }
       WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader);
-      DeletedRows hidden = hidden(segment.deletes(), readTimestamp, found, ownDeletes, first, rows);
       if (found != null && found.areFew()) {
-        return FoundRowsSource.of(segment, reader, readTimestamp, hidden, found);
+        WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
+        return FoundRowsSource.of(segment, reader, readTimestamp, left);
       }
+      DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
       return new SegmentSource(
           segment, reader, readTimestamp, request.schema(), request.ranges(), hidden, found);
     } catch (RuntimeException e) {
@@ -208,8 +208,12 @@ final class ChunkScan {
         if (found == null && lookup != null) {
           found = lookup.in(table, readTimestamp);
         }
-        DeletedRows hidden =
-            hidden(table.deletes(), readTimestamp, found, ownDeletes, first, table.rowCount());
+        DeletedRows hidden = null;
+        if (found != null && found.areFew()) {
+          found = undeleted(found, table.deletes(), readTimestamp, ownDeletes, first);
+        } else {
+          hidden = hidden(table.deletes(), readTimestamp, ownDeletes, first, table.rowCount());
+        }
         sources.add(
             found == null
                 ? new HotSource.Committed(table, readTimestamp, hidden)
@@ -236,7 +240,7 @@ final class ChunkScan {
               own,
               reader,
               request,
-              hidden(own.deletes(), null, pending.first(), pending.rows().rowCount())));
+              hidden(own.deletes(), pending.first(), pending.rows().rowCount())));
     }
     addParts(own, lookup, sources);
     return true;
@@ -246,17 +250,17 @@ final class ChunkScan {
       StagedRows own, @Nullable RowLookup lookup, List<BlockSource> sources) {
     for (StagedRows.Part part : own.parts()) {
       WantedRows found = lookup == null ? null : lookup.in(part.rows(), part.count());
-      DeletedRows hidden = hidden(own.deletes(), found, part.first(), part.count());
-      sources.add(
-          found != null && found.areFew()
-              ? GatheredSource.of(own, part, hidden, found)
-              : new HotSource.Staged(own, part, hidden, found));
+      if (found != null && found.areFew()) {
+        sources.add(GatheredSource.of(own, part, found));
+      } else {
+        DeletedRows hidden = hidden(own.deletes(), part.first(), part.count());
+        sources.add(new HotSource.Staged(own, part, hidden, found));
+      }
     }
   }
 
-  private static @Nullable DeletedRows hidden(
-      StagedDeletes own, @Nullable WantedRows found, int firstRow, int rows) {
-    return hidden(DeleteSet.EMPTY, Long.MIN_VALUE, found, own, RowIds.staged(firstRow), rows);
+  private static @Nullable DeletedRows hidden(StagedDeletes own, int firstRow, int rows) {
+    return hidden(DeleteSet.EMPTY, Long.MIN_VALUE, own, RowIds.staged(firstRow), rows);
   }
 
   /** Scans what is left of a transaction's rows in memory, all columns of {@code schema}. */
@@ -276,23 +280,12 @@ final class ChunkScan {
   }
 
   private static @Nullable DeletedRows hidden(
-      DeleteSet committed,
-      long readTimestamp,
-      @Nullable WantedRows found,
-      StagedDeletes own,
-      long firstRowId,
-      int rows) {
-    DeletedRows visible =
-        found != null && found.areFew() && !committed.isEmpty()
-            ? committed.visibleAmong(found.toArray(), readTimestamp)
-            : committed.visible(readTimestamp);
+      DeleteSet committed, long readTimestamp, StagedDeletes own, long firstRowId, int rows) {
+    DeletedRows visible = committed.visible(readTimestamp);
     if (own.isEmpty()) {
       return visible;
     }
-    RoaringBitmap staged =
-        found != null && found.areFew()
-            ? among(found.toArray(), own, firstRowId)
-            : own.within(firstRowId, rows);
+    RoaringBitmap staged = own.within(firstRowId, rows);
     if (staged.isEmpty()) {
       return visible;
     }
@@ -302,13 +295,10 @@ final class ChunkScan {
     return new DeletedRows(staged);
   }
 
-  private static RoaringBitmap among(int[] rows, StagedDeletes own, long firstRowId) {
-    var deleted = new RoaringBitmap();
-    for (int row : rows) {
-      if (own.contains(firstRowId + row)) {
-        deleted.add(row);
-      }
-    }
-    return deleted;
+  /** Those of a few rows that are not deleted. No bitmaps are merged for them. */
+  private static WantedRows undeleted(
+      WantedRows few, DeleteSet committed, long readTimestamp, StagedDeletes own, long firstRowId) {
+    return few.where(
+        row -> !committed.isDeleted(row, readTimestamp) && !own.contains(firstRowId + row));
   }
 }

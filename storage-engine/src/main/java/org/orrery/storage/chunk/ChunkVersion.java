@@ -46,12 +46,25 @@ record ChunkVersion(
   }
 
   /** Without what only snapshots before {@code timestamp} need. */
+  @SuppressWarnings("ReferenceEquality") // a view that has nothing to fold gives itself
   ChunkVersion fold(long timestamp) {
-    SegmentView[] folded = segments.clone();
-    Arrays.setAll(folded, i -> folded[i].fold(timestamp));
-    HotView[] tables = hot.clone();
-    Arrays.setAll(tables, i -> tables[i].fold(timestamp));
-    return withSegments(folded).withHot(tables);
+    SegmentView[] folded = segments;
+    for (int i = 0; i < segments.length; i++) {
+      SegmentView segment = segments[i].fold(timestamp);
+      if (segment != segments[i]) {
+        folded = folded == segments ? segments.clone() : folded;
+        folded[i] = segment;
+      }
+    }
+    HotView[] tables = hot;
+    for (int i = 0; i < hot.length; i++) {
+      HotView table = hot[i].fold(timestamp);
+      if (table != hot[i]) {
+        tables = tables == hot ? hot.clone() : tables;
+        tables[i] = table;
+      }
+    }
+    return new ChunkVersion(schema, folded, tables, staged, pending, translations);
   }
 
   /** Makes the indexes that {@code schema} has and the rows have not. */

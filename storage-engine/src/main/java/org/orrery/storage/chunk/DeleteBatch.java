@@ -1,6 +1,5 @@
 package org.orrery.storage.chunk;
 
-import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.storage.mvcc.StagedDeletes;
@@ -13,6 +12,10 @@ final class DeleteBatch {
 
   /** How many rows of those that have been committed are among {@code deletes}. */
   static long count(StagedDeletes deletes) {
+    long only = deletes.onlyRow();
+    if (only >= 0 || deletes.isEmpty()) {
+      return only < 0 || RowIds.isStaged(only) ? 0 : 1;
+    }
     long count = 0;
     for (StagedDeletes.Layer layer : deletes.layers()) {
       for (StagedDeletes.Part part : layer.parts()) {
@@ -28,27 +31,26 @@ final class DeleteBatch {
    * @throws OrreryException {@code XX001} when there is no such row
    */
   static ChunkVersion apply(ChunkVersion version, long chunkId, StagedDeletes deletes, long csn) {
-    long[] left = {count(deletes)};
+    long left = count(deletes);
     HotView[] hot = version.hot().clone();
-    Arrays.setAll(
-        hot,
-        i -> {
-          RoaringBitmap rows = deletes.within(RowIds.hot(hot[i].firstArrival()), hot[i].rowCount());
-          left[0] -= rows.getLongCardinality();
-          return rows.isEmpty() ? hot[i] : hot[i].withDeletes(hot[i].deletes().with(csn, rows));
-        });
-    SegmentView[] segments = version.segments().clone();
-    Arrays.setAll(
-        segments,
-        i -> {
-          SegmentView segment = segments[i];
-          RoaringBitmap rows =
-              deletes.within(
-                  RowIds.sealed(segment.file().container(), 0), segment.rows().rowCount());
-          left[0] -= rows.getLongCardinality();
-          return rows.isEmpty() ? segment : segment.withDeletes(segment.deletes().with(csn, rows));
-        });
-    if (left[0] != 0) {
+    for (int i = 0; i < hot.length && left > 0; i++) {
+      RoaringBitmap rows = deletes.within(RowIds.hot(hot[i].firstArrival()), hot[i].rowCount());
+      if (!rows.isEmpty()) {
+        left -= rows.getLongCardinality();
+        hot[i] = hot[i].withDeletes(hot[i].deletes().with(csn, rows));
+      }
+    }
+    SegmentView[] segments = left > 0 ? version.segments().clone() : version.segments();
+    for (int i = 0; i < segments.length && left > 0; i++) {
+      SegmentView segment = segments[i];
+      RoaringBitmap rows =
+          deletes.within(RowIds.sealed(segment.file().container(), 0), segment.rows().rowCount());
+      if (!rows.isEmpty()) {
+        left -= rows.getLongCardinality();
+        segments[i] = segment.withDeletes(segment.deletes().with(csn, rows));
+      }
+    }
+    if (left != 0) {
       throw OrreryException.of(
           SqlState.DATA_CORRUPTED, "log deletes a row that chunk %d does not have", chunkId);
     }

@@ -6,7 +6,6 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
-import org.orrery.storage.mvcc.DeletedRows;
 
 /**
  * The few rows of a segment that a lookup has found and the snapshot sees, as one small block.
@@ -25,19 +24,15 @@ final class FoundRowsSource extends BlockSource {
     this.rows = rows;
   }
 
-  /** The rows among at most a block of those found; closes {@code reader}. */
+  /** The committed ones of a few rows that are not deleted; closes {@code reader}. */
   static FoundRowsSource of(
-      SegmentView segment,
-      SealedRows.Reader reader,
-      long readTimestamp,
-      @Nullable DeletedRows hidden,
-      WantedRows found) {
+      SegmentView segment, SealedRows.Reader reader, long readTimestamp, WantedRows found) {
+
     RowVersions versions = segment.versions();
     int[] rows = found.toArray();
     int count = 0;
     for (int row : rows) {
-      if ((hidden == null || !hidden.rows().contains(row))
-          && (versions == null || versions.csnOf(row) <= readTimestamp)) {
+      if (versions == null || versions.csnOf(row) <= readTimestamp) {
         rows[count++] = row;
       }
     }
@@ -72,6 +67,12 @@ final class FoundRowsSource extends BlockSource {
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
     target.clear();
+    if (rows.length == 1 && wanted == null) {
+      var only = new RowSelection(new int[] {rows[0] % Batch.ROWS_MAX}, 1);
+      target.copyFrom(
+          reader.lookUp(columnId, rows[0] / Batch.ROWS_MAX, only), only.positions()[0], 0);
+      return;
+    }
     int count = wanted == null ? rows.length : wanted.count();
     var places = new int[count];
     for (int i = 0; i < count; i++) {

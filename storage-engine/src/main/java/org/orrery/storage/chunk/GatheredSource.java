@@ -45,13 +45,13 @@ final class GatheredSource extends BlockSource {
         table.rows(), RowIds.hot(table.firstArrival()), Arrays.copyOf(rows, count));
   }
 
-  /** The same of a part of the reader's own rows. */
-  static GatheredSource of(
-      StagedRows own, StagedRows.Part part, @Nullable DeletedRows hidden, WantedRows found) {
+  /** The same of a few rows of a part of the reader's own rows. */
+  static GatheredSource of(StagedRows own, StagedRows.Part part, WantedRows found) {
     int[] rows = found.toArray();
     int count = 0;
     for (int row : rows) {
-      if ((hidden == null || !hidden.rows().contains(row)) && !own.isHidden(part.first() + row)) {
+      int ordinal = part.first() + row;
+      if (!own.deletes().contains(RowIds.staged(ordinal)) && !own.isHidden(ordinal)) {
         rows[count++] = row;
       }
     }

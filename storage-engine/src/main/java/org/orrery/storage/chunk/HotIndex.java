@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.hot.HotColumn;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.hot.LongColumn;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.SortColumn;
 import org.orrery.storage.segment.ValueOrder;
@@ -37,9 +40,22 @@ final class HotIndex {
   /** Deletions below which no {@link Pruned} index is made. */
   private static final int PRUNED_MIN = 32;
 
+  /** Candidates beyond the first two of a look-up that earn the next pruning of short runs. */
+  private static final int SURPLUS_STEP = 512;
+
+  /** Rows that are pruned for each such candidate. */
+  private static final int PRUNED_PER_SURPLUS = 2;
+
+  /** So many integers outside of the runs are looked through in the time of another value. */
+  private static final int INTEGERS_PER_VALUE = 64;
+
   private final HotRows rows;
   private final List<Integer> columnIds;
   private final AtomicInteger lookedThrough = new AtomicInteger();
+
+  /** Such candidates so far, of this index and those pruned from it: mostly former versions. */
+  private final AtomicLong surplus;
+
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Runs runs = new Runs(0, new int[0][]);
 
@@ -55,8 +71,11 @@ final class HotIndex {
    * that is changed all the time would otherwise cost each reader all its former versions.
    *
    * @param deleted how many deletions the table had when this was made
+   * @param deletedAtWhole the same when all runs were last pruned
+   * @param steps how many times {@link #SURPLUS_STEP} look-ups had met when this was made
    */
-  private record Pruned(long timestamp, long deleted, HotIndex index) {}
+  private record Pruned(
+      long timestamp, long deleted, long deletedAtWhole, long steps, HotIndex index) {}
 
   private volatile @Nullable Pruned newest;
 
@@ -64,6 +83,11 @@ final class HotIndex {
   private volatile @Nullable Pruned former;
 
   HotIndex(HotRows rows, List<Integer> columnIds) {
+    this(rows, columnIds, new AtomicLong());
+  }
+
+  private HotIndex(HotRows rows, List<Integer> columnIds, AtomicLong surplus) {
+    this.surplus = surplus;
     this.rows = rows;
     this.columnIds = columnIds;
   }
@@ -78,24 +102,41 @@ final class HotIndex {
     HotIndex index = known == null ? this : known.index;
     long deleted = table.deletes().cardinality();
     long since = deleted - (known == null ? 0 : known.deleted);
-    // Pruning looks at all rows that are left, so it waits for half as many deletions.
-    if (since < Math.max(PRUNED_MIN, (table.rowCount() - deleted) / 2) || !lock.tryLock()) {
+    long deletedAtWhole = known == null ? 0 : known.deletedAtWhole;
+    // Pruning all runs looks at all rows that are left, so it waits for half as many deletions.
+    boolean isWhole =
+        deleted - deletedAtWhole >= Math.max(PRUNED_MIN, (table.rowCount() - deleted) / 2);
+    long steps = surplus.get() / SURPLUS_STEP;
+    long stepsBefore = known == null ? 0 : known.steps;
+    if (since < PRUNED_MIN || (!isWhole && steps == stepsBefore) || !lock.tryLock()) {
       return index;
     }
+    // The versions of one busy row lie in the short runs. Like the digits of a binary counter, a
+    // run that is twice as long is pruned half as often.
+    long runRowsMax =
+        isWhole
+            ? Long.MAX_VALUE
+            : Long.highestOneBit(steps ^ stepsBefore) * SURPLUS_STEP * PRUNED_PER_SURPLUS;
     try {
-      HotIndex pruned = index.without(table.deletes().visible(readTimestamp), table.rowCount());
+      HotIndex pruned =
+          index.without(table.deletes().visible(readTimestamp), table.rowCount(), runRowsMax);
       former = known;
-      newest = new Pruned(readTimestamp, deleted, pruned);
+      newest =
+          new Pruned(readTimestamp, deleted, isWhole ? deleted : deletedAtWhole, steps, pruned);
       return pruned;
     } finally {
       lock.unlock();
     }
   }
 
-  private HotIndex without(@Nullable DeletedRows deleted, int rowCount) {
+  private HotIndex without(@Nullable DeletedRows deleted, int rowCount, long runRowsMax) {
     Runs all = sortThrough(rowCount);
     var kept = new ArrayList<int[]>();
     for (int[] run : all.sorted) {
+      if (run.length > runRowsMax) {
+        kept.add(run);
+        continue;
+      }
       int[] left = new int[run.length];
       int count = 0;
       for (int row : run) {
@@ -107,7 +148,7 @@ final class HotIndex {
         kept.add(Arrays.copyOf(left, count));
       }
     }
-    var index = new HotIndex(rows, columnIds);
+    var index = new HotIndex(rows, columnIds, surplus);
     index.runs = new Runs(all.end, kept.toArray(int[][]::new));
     return index;
   }
@@ -120,8 +161,8 @@ final class HotIndex {
    * @return null when there are
    */
   @Nullable WantedRows find(KeyRanges wanted, int rowCount, int limit) {
-    Runs current = follow(rowCount);
     var search = new Search(wanted);
+    Runs current = follow(rowCount, search.isOfIntegers() ? INTEGERS_PER_VALUE : 1);
     List<ColumnRange> ranges = wanted.ranges();
     List<Object> listed = ranges.getLast().anyOf();
     if (listed == null) {
@@ -136,12 +177,16 @@ final class HotIndex {
         }
       }
     }
-    return search.count > limit ? null : search.found(current.end, rowCount);
+    WantedRows found = search.count > limit ? null : search.found(current.end, rowCount);
+    if (search.count > 2 && wanted.isOneKey()) {
+      long _ = surplus.addAndGet(search.count - 2L);
+    }
+    return found;
   }
 
   /** The sorted runs of at least the published rows that are in full blocks. */
   Runs runs(int rowCount) {
-    return follow(rowCount);
+    return follow(rowCount, 1);
   }
 
   /** Bytes of heap held. */
@@ -157,11 +202,12 @@ final class HotIndex {
     return pruned == null ? 0 : pruned.index.bytes();
   }
 
-  private Runs follow(int rowCount) {
+  /** The runs for a reader that looks through the other rows, {@code speed} of them at a time. */
+  private Runs follow(int rowCount, int speed) {
     Runs current = runs;
     int rest = rowCount - current.end;
     if (rest <= 0
-        || (rest < Batch.ROWS_MAX && lookedThrough.addAndGet(rest) < LOOKED_THROUGH_MAX)) {
+        || (rest < Batch.ROWS_MAX && lookedThrough.addAndGet(rest / speed) < LOOKED_THROUGH_MAX)) {
       return current;
     }
     return sortThrough(rowCount);
@@ -259,7 +305,11 @@ final class HotIndex {
     private final HotColumn[] columns;
     private final Vector[] value;
     private final Vector[] bounds;
-    private int[] found = new int[16];
+
+    /** The first column if it has integers, which are compared as they are. */
+    private final @Nullable LongColumn integers;
+
+    private int[] found = new int[4];
     private int count;
 
     Search(KeyRanges wanted) {
@@ -274,6 +324,15 @@ final class HotIndex {
         bounds[i].set(0, wanted.ranges().get(i).low());
         bounds[i].set(1, wanted.ranges().get(i).high());
       }
+      integers = columns[0] instanceof LongColumn first ? first : null;
+    }
+
+    /** Whether one integer is wanted, of one column. */
+    boolean isOfIntegers() {
+      return integers != null
+          && columns.length == 1
+          && wanted.isOneKey()
+          && wanted.ranges().getFirst().anyOf() == null;
     }
 
     /** Bounds of the last column; null where open. */
@@ -332,14 +391,21 @@ final class HotIndex {
         if (bounds[i].isNull(bound)) {
           return 0;
         }
-        value[i].clear();
-        columns[i].readRow(row, value[i], 0);
-        int order = ValueOrder.compare(ASCENDING, value[i], 0, bounds[i], bound);
+        int order = compare(i, row, bound);
         if (order != 0) {
           return order;
         }
       }
       return 0;
+    }
+
+    private int compare(int column, int row, int bound) {
+      if (columns[column] instanceof LongColumn longs && !longs.isNull(row)) {
+        return Long.compare(longs.getLong(row), ((LongVector) bounds[column]).getLong(bound));
+      }
+      value[column].clear();
+      columns[column].readRow(row, value[column], 0);
+      return ValueOrder.compare(ASCENDING, value[column], 0, bounds[column], bound);
     }
 
     /** What was found below {@code rowCount}, and the rows from {@code end} on that are wanted. */
@@ -353,6 +419,7 @@ final class HotIndex {
       if (end < rowCount) {
         kept = addWanted(end, rowCount, kept);
       }
+      count = kept;
       return new WantedRows(found, kept);
     }
 
@@ -366,6 +433,18 @@ final class HotIndex {
 
     private int addWanted(int from, int to, int before) {
       int kept = before;
+      if (integers != null && isOfIntegers()) {
+        long key = ((LongVector) bounds[0]).getLong(0);
+        for (int row = integers.next(from, to, key);
+            row < to;
+            row = integers.next(row + 1, to, key)) {
+          if (!integers.isNull(row)) {
+            found = kept < found.length ? found : Arrays.copyOf(found, 4 * kept);
+            found[kept++] = row;
+          }
+        }
+        return kept;
+      }
       found = Arrays.copyOf(found, Math.max(found.length, kept + to - from));
       if (to - from <= SINGLY_MAX) {
         for (int row = from; row < to; row++) {

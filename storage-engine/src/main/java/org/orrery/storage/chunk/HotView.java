@@ -46,7 +46,7 @@ public record HotView(
   /** Folds what all snapshots from {@code horizon} on see alike. */
   HotView fold(long horizon) {
     boolean manyRuns = runs.count() >= 1024 && Integer.bitCount(runs.count()) == 1;
-    if (!manyRuns && !deletes.isWorthFolding()) {
+    if (!manyRuns && !deletes.isWorthFolding(horizon)) {
       return this;
     }
     return new HotView(
@@ -55,6 +55,6 @@ public record HotView(
         firstArrival,
         rowCount,
         manyRuns ? runs.fold(horizon) : runs,
-        deletes.isWorthFolding() ? deletes.fold(horizon) : deletes);
+        deletes.isWorthFolding(horizon) ? deletes.fold(horizon) : deletes);
   }
 }

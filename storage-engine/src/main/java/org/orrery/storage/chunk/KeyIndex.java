@@ -20,21 +20,29 @@ final class KeyIndex {
 
   private static final int NONE = -1;
 
+  /** Fewer new rows are read one by one, not with their block. */
+  private static final int SINGLY_MAX = 32;
+
   private final HotColumn[] columns;
   private final KeyEncoder stored;
-  private int[] heads = new int[64];
-  private int[] older = new int[32];
-  private int[] hashes = new int[32];
+  private final Vector[] oneRow;
+
+  // Small at first: each open transaction's rows get an index, and most have one row.
+  private int[] heads = new int[4];
+  private int[] older = new int[2];
+  private int[] hashes = new int[2];
   private int rowCount;
 
   KeyIndex(HotRows rows, TableSchema schema, UniqueKey key) {
     columns = new HotColumn[key.columnIds().size()];
+    oneRow = new Vector[columns.length];
     for (int i = 0; i < columns.length; i++) {
       HotColumn column = rows.column(key.columnIds().get(i));
       if (column == null) {
         throw Invariant.broken("key column is not in the hot table");
       }
       columns[i] = column;
+      oneRow[i] = Vector.allocate(column.kind(), 1);
     }
     stored = new KeyEncoder(schema, key);
     Arrays.fill(heads, NONE);
@@ -53,7 +61,13 @@ final class KeyIndex {
     if (count <= rowCount) {
       return;
     }
-    int capacity = count - rowCount == 1 ? 1 : Math.min(Batch.ROWS_MAX, count);
+    if (count - rowCount <= SINGLY_MAX) {
+      while (rowCount < count) {
+        add(isAlive(deleted) && encode(rowCount));
+      }
+      return;
+    }
+    int capacity = Math.min(Batch.ROWS_MAX, count);
     var vectors = new Vector[columns.length];
     for (int i = 0; i < columns.length; i++) {
       vectors[i] = Vector.allocate(columns[i].kind(), capacity);
@@ -61,10 +75,7 @@ final class KeyIndex {
     while (rowCount < count) {
       int block = rowCount / Batch.ROWS_MAX * Batch.ROWS_MAX;
       int end = Math.min(count, block + Batch.ROWS_MAX);
-      if (end - rowCount == 1) {
-        addRow(vectors, deleted);
-        continue;
-      }
+
       for (int i = 0; i < columns.length; i++) {
         columns[i].read(block, end - block, vectors[i]);
       }
@@ -77,13 +88,6 @@ final class KeyIndex {
   /** Whether the next row has not been deleted. */
   private boolean isAlive(@Nullable DeletedRows deleted) {
     return deleted == null || !deleted.rows().contains(rowCount);
-  }
-
-  private void addRow(Vector[] vectors, @Nullable DeletedRows deleted) {
-    for (int i = 0; i < columns.length; i++) {
-      columns[i].readRow(rowCount, vectors[i], 0);
-    }
-    add(isAlive(deleted) && stored.encode(vectors, 0));
   }
 
   /** Adds the key just encoded as the next row; one without a key is only counted. */
@@ -135,19 +139,19 @@ final class KeyIndex {
 
   private int findFrom(int start, KeyEncoder wanted, int hash) {
     for (int row = start; row != NONE; row = older[row]) {
-      if (hashes[row] == hash && hasKey(row, wanted)) {
+      if (hashes[row] == hash && encode(row) && stored.isSame(wanted)) {
         return row;
       }
     }
     return NONE;
   }
 
-  private boolean hasKey(int row, KeyEncoder wanted) {
-    var vectors = new Vector[columns.length];
+  /** Has {@link #stored} encode the key of a row; false when it equals none. */
+  private boolean encode(int row) {
     for (int i = 0; i < columns.length; i++) {
-      vectors[i] = Vector.allocate(columns[i].kind(), 1);
-      columns[i].readRow(row, vectors[i], 0);
+      oneRow[i].clear();
+      columns[i].readRow(row, oneRow[i], 0);
     }
-    return stored.encode(vectors, 0) && stored.isSame(wanted);
+    return stored.encode(oneRow, 0);
   }
 }

@@ -29,7 +29,9 @@ record KeyRanges(
   /** What the index with the longest usable prefix is asked for, null when none is of use. */
   static @Nullable KeyRanges best(ScanRequest request) {
     KeyRanges best = null;
-    for (List<Integer> index : request.schema().indexes()) {
+    List<List<Integer>> indexes = request.schema().indexes();
+    for (int i = 0; i < indexes.size() && !request.ranges().isEmpty(); i++) {
+      List<Integer> index = indexes.get(i);
       KeyRanges ranges = TermKind.of(index) == null ? of(request, index) : null;
       if (ranges != null && (best == null || ranges.weight() > best.weight())) {
         best = ranges;
@@ -39,11 +41,11 @@ record KeyRanges(
   }
 
   private static @Nullable KeyRanges of(ScanRequest request, List<Integer> index) {
-    var columns = new ArrayList<ColumnSchema>();
-    var ranges = new ArrayList<ColumnRange>();
-    var pruners = new ArrayList<BlockPruner>();
-    for (int columnId : index) {
-      int position = request.schema().indexOf(columnId);
+    var columns = new ArrayList<ColumnSchema>(index.size());
+    var ranges = new ArrayList<ColumnRange>(index.size());
+    var pruners = new ArrayList<BlockPruner>(index.size());
+    for (int i = 0; i < index.size(); i++) {
+      int position = request.schema().indexOf(index.get(i));
       ColumnRange range = position < 0 ? null : rangeOf(request, position);
       if (range == null) {
         break;
@@ -60,7 +62,8 @@ record KeyRanges(
   }
 
   private static @Nullable ColumnRange rangeOf(ScanRequest request, int position) {
-    for (ColumnRange range : request.ranges()) {
+    for (int i = 0; i < request.ranges().size(); i++) {
+      ColumnRange range = request.ranges().get(i);
       if (range.column() == position && (range.low() != null || range.high() != null)) {
         return range;
       }

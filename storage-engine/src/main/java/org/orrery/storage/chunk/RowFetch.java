@@ -84,6 +84,9 @@ final class RowFetch implements AutoCloseable {
 
   /** Indexes of the names, ascending by name. */
   private static int[] order(long[] names) {
+    if (names.length == 1) {
+      return new int[1];
+    }
     IntStream indexes = IntStream.range(0, names.length);
     return SortKernels.isAscending(names, names.length)
         ? indexes.toArray()

@@ -40,7 +40,7 @@ public record SegmentView(
   /** Folds what all snapshots from {@code horizon} on see alike. */
   SegmentView fold(long horizon) {
     boolean isOld = isOldBy(horizon);
-    DeleteSet folded = deletes.isWorthFolding() ? deletes.fold(horizon) : deletes;
+    DeleteSet folded = deletes.isWorthFolding(horizon) ? deletes.fold(horizon) : deletes;
     return isOld || folded != deletes
         ? new SegmentView(file, rows, isOld ? null : versions, folded)
         : this;

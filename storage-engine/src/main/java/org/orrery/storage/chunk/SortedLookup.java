@@ -33,7 +33,7 @@ final class SortedLookup {
     if (blocks == null) {
       return null;
     }
-    var found = new int[WantedRows.FEW];
+    var found = new int[1];
     int count = 0;
     var keys = new Vector[wanted.columns().size()];
     BlockPruner byFirst = wanted.pruners().getFirst();
@@ -45,9 +45,10 @@ final class SortedLookup {
       int end = byFirst.end(keys[0], Math.min(Batch.ROWS_MAX, rows.rowCount() - start));
       for (int row = byFirst.first(keys[0], end); row < end; row++) {
         if (wanted.wants(keys, row)) {
-          if (count == found.length) {
+          if (count == WantedRows.FEW) {
             return null;
           }
+          found = count < found.length ? found : Arrays.copyOf(found, WantedRows.FEW);
           found[count++] = start + row;
         }
       }

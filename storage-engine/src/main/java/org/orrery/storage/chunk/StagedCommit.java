@@ -14,11 +14,17 @@ import org.roaringbitmap.RoaringBitmap;
 /** What a commit makes of a transaction's intents in a chunk. */
 final class StagedCommit {
 
+  /** So many rows are copied value by value in less time than a cursor takes to open. */
+  private static final int SINGLY_MAX = 8;
+
   private StagedCommit() {}
 
   /** The segments of a chunk and those that a commit makes of a transaction's pending ones. */
   static SegmentView[] segments(ChunkVersion version, StagedRows staged, long csn) {
     PendingSegment[] pending = version.pendingOf(staged.transactionId());
+    if (pending.length == 0) {
+      return version.segments();
+    }
     SegmentView[] segments =
         Arrays.copyOf(version.segments(), version.segments().length + pending.length);
     for (int i = 0; i < pending.length; i++) {
@@ -62,7 +68,9 @@ final class StagedCommit {
       return new HotView(
           rows, HotIndexes.of(rows), active.firstArrival(), 0, VersionRuns.EMPTY, DeleteSet.EMPTY);
     }
-    if (parts.length > 0) {
+    if (parts.length == 1 && parts[0].count() <= SINGLY_MAX && isWhole(staged, parts[0], schema)) {
+      active.rows().append(parts[0].rows(), parts[0].count());
+    } else if (parts.length > 0) {
       copy(staged, schema, active.rows());
     }
     return active;
@@ -75,7 +83,7 @@ final class StagedCommit {
     return part.count() > 0
         && !isHidden[0]
         && part.schema().version() == schema.version()
-        && (staged.deletes().isEmpty()
+        && (DeleteBatch.count(staged.deletes()) == staged.deletes().size()
             || staged.deletes().within(RowIds.staged(part.first()), part.count()).isEmpty());
   }
 

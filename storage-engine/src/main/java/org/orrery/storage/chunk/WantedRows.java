@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 
@@ -19,7 +20,9 @@ final class WantedRows {
    */
   WantedRows(int[] rows, int count) {
     this.rows = Arrays.copyOf(rows, count);
-    Arrays.sort(this.rows);
+    if (count > 1) {
+      Arrays.sort(this.rows);
+    }
   }
 
   /** The rows that are in both; null, for all rows, when both are. */
@@ -44,6 +47,18 @@ final class WantedRows {
   /** Whether they are few enough to be looked at one by one. */
   boolean areFew() {
     return rows.length <= FEW;
+  }
+
+  /** The same without the rows that a test rejects. */
+  WantedRows where(IntPredicate isKept) {
+    var kept = new int[rows.length];
+    int count = 0;
+    for (int row : rows) {
+      if (isKept.test(row)) {
+        kept[count++] = row;
+      }
+    }
+    return count == rows.length ? this : new WantedRows(kept, count);
   }
 
   /** The rows, ascending; they belong to the caller. */

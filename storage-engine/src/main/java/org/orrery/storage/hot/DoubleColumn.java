@@ -30,6 +30,14 @@ public final class DoubleColumn extends HotColumn {
     nulls.append(at, source, positions, from, count);
   }
 
+  @Override
+  void copy(HotColumn source, int row, int at) {
+    values.set(at, ((DoubleColumn) source).getDouble(row));
+    if (source.isNull(row)) {
+      nulls.set(at);
+    }
+  }
+
   /** The value of a row that is not NULL. */
   public double getDouble(int row) {
     return values.get(row);

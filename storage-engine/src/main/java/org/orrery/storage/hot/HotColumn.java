@@ -49,6 +49,13 @@ public abstract sealed class HotColumn
    */
   abstract void append(int at, Vector source, int @Nullable [] positions, int from, int count);
 
+  /** Stores a row of a column of the same kind as row {@code at}. */
+  void copy(HotColumn source, int row, int at) {
+    Vector one = Vector.allocate(kind(), 1);
+    source.readRow(row, one, 0);
+    append(at, one, null, 0, 1);
+  }
+
   /** Stores one value (as of {@link Vector#get}) {@code count} times. */
   final void fill(int at, @Nullable Object value, int count) {
     Vector one = Vector.allocate(kind(), 1);

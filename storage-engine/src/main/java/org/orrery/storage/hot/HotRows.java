@@ -2,6 +2,7 @@ package org.orrery.storage.hot;
 
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.TableSchema;
@@ -112,6 +113,19 @@ public final class HotRows {
     HotColumn[] targets = columns();
     for (int i = 0; i < targets.length; i++) {
       targets[i].append(rowCount, batch.column(i), batch.selection(), from, count);
+    }
+    rowCount += count;
+  }
+
+  /** Appends the first rows of a table that has the same schema. */
+  public void append(HotRows source, int count) {
+    HotColumn[] sources = source.columns();
+    HotColumn[] targets = columns();
+    for (int i = 0; i < targets.length; i++) {
+      Invariant.check(sources[i].columnId() == targets[i].columnId(), "columns of staged rows");
+      for (int row = 0; row < count; row++) {
+        targets[i].copy(sources[i], row, rowCount + row);
+      }
     }
     rowCount += count;
   }

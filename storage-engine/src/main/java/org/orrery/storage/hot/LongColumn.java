@@ -30,9 +30,22 @@ public final class LongColumn extends HotColumn {
     nulls.append(at, source, positions, from, count);
   }
 
+  @Override
+  void copy(HotColumn source, int row, int at) {
+    values.set(at, ((LongColumn) source).getLong(row));
+    if (source.isNull(row)) {
+      nulls.set(at);
+    }
+  }
+
   /** The value of a row that is not NULL. */
   public long getLong(int row) {
     return values.get(row);
+  }
+
+  /** The first row of {@code [from, to)} that has a value, or a NULL over it; else {@code to}. */
+  public int next(int from, int to, long value) {
+    return values.next(from, to, value);
   }
 
   @Override

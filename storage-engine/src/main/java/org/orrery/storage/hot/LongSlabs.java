@@ -89,6 +89,23 @@ final class LongSlabs {
     }
   }
 
+  /** The first row of {@code [from, to)} that has a value; else {@code to}. */
+  int next(int from, int to, long value) {
+    int row = from;
+    while (row < to) {
+      long[] slab = slabs[row >> Slabs.SLAB_BITS];
+      int first = row & ~Slabs.SLAB_MASK;
+      int end = Math.min(to - first, Slabs.SLAB_ROWS);
+      for (int at = row - first; at < end; at++) {
+        if (slab[at] == value) {
+          return first + at;
+        }
+      }
+      row = first + end;
+    }
+    return to;
+  }
+
   long get(int row) {
     return slabs[row >> Slabs.SLAB_BITS][row & Slabs.SLAB_MASK];
   }

@@ -18,13 +18,15 @@ final class NullSlabs {
     int slab = row >> Slabs.SLAB_BITS;
     long[] @Nullable [] directory = slabs;
     long[] words = slab < directory.length ? directory[slab] : null;
-    if (words == null) {
-      words = new long[SLAB_WORDS];
+    int word = (row & Slabs.SLAB_MASK) >> 6;
+    if (words == null || word >= words.length) {
+      // Most transactions stage a few rows, for which one word is enough.
+      words = Arrays.copyOf(words == null ? new long[0] : words, row < Long.SIZE ? 1 : SLAB_WORDS);
       directory = Arrays.copyOf(directory, Math.max(slab + 1, directory.length));
       directory[slab] = words;
       slabs = directory;
     }
-    words[(row & Slabs.SLAB_MASK) >> 6] |= 1L << row;
+    words[word] |= 1L << row;
   }
 
   /** Takes over the NULLs among the chosen rows of a vector. */
@@ -46,18 +48,20 @@ final class NullSlabs {
 
   boolean isNull(int row) {
     long[] words = slab(row);
-    return words != null && (words[(row & Slabs.SLAB_MASK) >> 6] & (1L << row)) != 0;
+    int word = (row & Slabs.SLAB_MASK) >> 6;
+    return words != null && word < words.length && (words[word] & (1L << row)) != 0;
   }
 
   /** Gives the NULLs of rows from {@code from} (a multiple of 64) on to the start of a vector. */
   void copyTo(int from, int count, Vector target) {
     long[] words = slab(from);
-    if (words == null) {
+    int first = (from & Slabs.SLAB_MASK) >> 6;
+    if (words == null || first >= words.length) {
       target.setNulls(null);
       return;
     }
     long[] bitmap = new long[(target.capacity() + 63) >> 6];
-    System.arraycopy(words, (from & Slabs.SLAB_MASK) >> 6, bitmap, 0, (count + 63) >> 6);
+    System.arraycopy(words, first, bitmap, 0, Math.min(words.length - first, (count + 63) >> 6));
     target.setNulls(bitmap);
   }
 

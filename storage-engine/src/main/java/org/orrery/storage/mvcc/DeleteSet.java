@@ -13,15 +13,25 @@ import org.roaringbitmap.RoaringBitmap;
 public final class DeleteSet {
 
   /** No deletes. */
-  public static final DeleteSet EMPTY = new DeleteSet(new Delta[0], 0, new RoaringBitmap(), 0);
+  public static final DeleteSet EMPTY =
+      new DeleteSet(new Delta[0], new int[0], 0, new RoaringBitmap(), 0, 0);
 
   /** {@link #deletedAt} of a row that is not deleted. */
   public static final long NOT_DELETED = Long.MAX_VALUE;
 
   private static final int FOLD_DELTAS_MIN = 32;
 
-  /** Deltas that a question about one row looks through before it asks {@link #merged}. */
-  private static final int UNMERGED_MAX = 16;
+  /**
+   * Deltas of one row that a question about a row looks through before it asks {@link #merged}.
+   * Merging copies a bitmap of all deleted rows.
+   */
+  private static final int UNMERGED_MAX = 256;
+
+  /** So many deltas of one row are looked through in the time that a bitmap takes. */
+  private static final int BITMAP_WEIGHT = 16;
+
+  /** In {@link #onlyRows}. */
+  private static final int SEVERAL = -1;
 
   /**
    * What one commit deleted (or, folded, several that all snapshots see).
@@ -43,6 +53,10 @@ public final class DeleteSet {
   }
 
   private final Delta[] deltas;
+
+  /** For each delta its only row, or {@link #SEVERAL}. */
+  private final int[] onlyRows;
+
   private final int count;
 
   /** All rows of the first {@link #mergedCount} deltas, which an earlier value has merged. */
@@ -50,11 +64,22 @@ public final class DeleteSet {
 
   private final int mergedCount;
 
+  /** What it costs to look through the other deltas. */
+  private final int unmergedWeight;
+
   /** What the newest snapshots see, once one has asked; most scans do. */
   private volatile @Nullable DeletedRows union;
 
-  private DeleteSet(Delta[] deltas, int count, RoaringBitmap merged, int mergedCount) {
+  private DeleteSet(
+      Delta[] deltas,
+      int[] onlyRows,
+      int count,
+      RoaringBitmap merged,
+      int mergedCount,
+      int unmergedWeight) {
     this.deltas = deltas;
+    this.onlyRows = onlyRows;
+    this.unmergedWeight = unmergedWeight;
     this.count = count;
     this.merged = merged;
     this.mergedCount = mergedCount;
@@ -63,19 +88,50 @@ public final class DeleteSet {
   /** These deletes and more. {@code rows} is kept and must not change any more. */
   public DeleteSet with(long csn, RoaringBitmap rows) {
     Delta[] next = deltas;
+    int[] nextRows = onlyRows;
     if (count == deltas.length) {
       next = Arrays.copyOf(deltas, Math.max(4, count * 2));
+      nextRows = Arrays.copyOf(onlyRows, next.length);
     }
     next[count] = Delta.behind(count == 0 ? null : next[count - 1], csn, new DeletedRows(rows));
-    DeletedRows all = count - mergedCount < UNMERGED_MAX ? union : all();
+    nextRows[count] = onlyRow(rows);
+    int weight = weight(nextRows[count]);
+    DeletedRows all = unmergedWeight < UNMERGED_MAX ? union : all();
     return all == null
-        ? new DeleteSet(next, count + 1, merged, mergedCount)
-        : new DeleteSet(next, count + 1, all.rows(), count);
+        ? new DeleteSet(next, nextRows, count + 1, merged, mergedCount, unmergedWeight + weight)
+        : new DeleteSet(next, nextRows, count + 1, all.rows(), count, weight);
   }
 
-  /** Whether {@link #fold} is worth its cost: cheap deletes stay cheap while the horizon stands. */
-  public boolean isWorthFolding() {
-    return count >= FOLD_DELTAS_MIN && Integer.bitCount(count) == 1;
+  private static int onlyRow(RoaringBitmap rows) {
+    return rows.getLongCardinality() == 1 ? rows.first() : SEVERAL;
+  }
+
+  private static int weight(int onlyRow) {
+    return onlyRow == SEVERAL ? BITMAP_WEIGHT : 1;
+  }
+
+  private void addTo(RoaringBitmap target, int delta) {
+    if (onlyRows[delta] == SEVERAL) {
+      target.or(deltas[delta].rows());
+    } else {
+      target.add(onlyRows[delta]);
+    }
+  }
+
+  /** The last of the deltas {@code [from, to)} that has a row; -1 when none has it. */
+  private int find(int row, int from, int to) {
+    for (int i = to - 1; i >= from; i--) {
+      int only = onlyRows[i];
+      if (only == row || (only == SEVERAL && deltas[i].rows().contains(row))) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /** Whether {@link #fold} is worth its cost: it would halve the deltas at least. */
+  public boolean isWorthFolding(long horizon) {
+    return count >= FOLD_DELTAS_MIN && deltas[count / 2].newest <= horizon;
   }
 
   /** The same with deletes that every snapshot sees in one bitmap. */
@@ -86,7 +142,7 @@ public final class DeleteSet {
     int kept = 1;
     for (int i = 0; i < count; i++) {
       if (deltas[i].csn <= horizon) {
-        folded.or(deltas[i].rows());
+        addTo(folded, i);
         foldedCsn = Math.max(foldedCsn, deltas[i].csn);
       } else {
         next[kept++] = deltas[i];
@@ -100,7 +156,13 @@ public final class DeleteSet {
     for (int i = 1; i < kept; i++) {
       next[i] = Delta.behind(next[i - 1], next[i].csn, next[i].deleted);
     }
-    return new DeleteSet(next, kept, folded, 1);
+    var rows = new int[next.length];
+    int weight = 0;
+    for (int i = 0; i < kept; i++) {
+      rows[i] = onlyRow(next[i].rows());
+      weight += i == 0 ? 0 : weight(rows[i]);
+    }
+    return new DeleteSet(next, rows, kept, folded, 1, weight);
   }
 
   /** Whether nothing was deleted. */
@@ -136,36 +198,22 @@ public final class DeleteSet {
     return all;
   }
 
-  /** Which of a few rows are deleted for a reader: no bitmaps are merged for them. */
-  public DeletedRows visibleAmong(int[] rows, long readTimestamp) {
-    var deleted = new RoaringBitmap();
-    for (int row : rows) {
-      if (isDeleted(row, readTimestamp)) {
-        deleted.add(row);
-      }
-    }
-    return new DeletedRows(deleted);
-  }
-
   /** Whether a row is deleted for a reader. A row is deleted by one commit only. */
   public boolean isDeleted(int row, long readTimestamp) {
-    for (int i = count - 1; i >= 0; i--) {
-      Delta delta = deltas[i];
-      if (i < mergedCount && delta.newest <= readTimestamp) {
-        return merged.contains(row);
-      }
-      if (delta.rows().contains(row)) {
-        return delta.csn <= readTimestamp;
-      }
+    int delta = find(row, mergedCount, count);
+    if (delta >= 0) {
+      return deltas[delta].csn <= readTimestamp;
     }
-    return false;
+    return merged.contains(row)
+        && (deltas[mergedCount - 1].newest <= readTimestamp
+            || deltas[find(row, 0, mergedCount)].csn <= readTimestamp);
   }
 
   /** Adds what a reader sees of the deltas from {@code first} on. */
   private RoaringBitmap merge(RoaringBitmap target, int first, long readTimestamp) {
     for (int i = first; i < count; i++) {
       if (deltas[i].csn <= readTimestamp) {
-        target.or(deltas[i].rows());
+        addTo(target, i);
       }
     }
     return target;
@@ -173,15 +221,11 @@ public final class DeleteSet {
 
   /** The csn that deleted a row, {@link #NOT_DELETED} if none did. */
   public long deletedAt(int row) {
-    for (int i = count - 1; i >= 0; i--) {
-      if (i == mergedCount - 1 && !merged.contains(row)) {
-        break;
-      }
-      if (deltas[i].rows().contains(row)) {
-        return deltas[i].csn;
-      }
+    int delta = find(row, mergedCount, count);
+    if (delta < 0 && merged.contains(row)) {
+      delta = find(row, 0, mergedCount);
     }
-    return NOT_DELETED;
+    return delta < 0 ? NOT_DELETED : deltas[delta].csn;
   }
 
   /** Rows deleted, by any csn. */

@@ -47,8 +47,8 @@ public final class StagedDeletes {
 
     long size() {
       long size = 0;
-      for (Part part : parts) {
-        size += part.rows.getLongCardinality();
+      for (int i = 0; i < parts.size(); i++) {
+        size += parts.get(i).rows.getLongCardinality();
       }
       return size;
     }
@@ -108,6 +108,11 @@ public final class StagedDeletes {
   }
 
   private static List<Part> parts(long[] rowIds) {
+    if (rowIds.length == 1) {
+      var row = new RoaringBitmap();
+      row.add((int) rowIds[0]);
+      return List.of(new Part(rowIds[0] >>> 32, row));
+    }
     long[] sorted = rowIds.clone();
     SortKernels.sort(sorted, sorted.length);
     var parts = new ArrayList<Part>();
@@ -219,6 +224,15 @@ public final class StagedDeletes {
     return false;
   }
 
+  /** The id of the row if there is just one; else -1. */
+  public long onlyRow() {
+    if (layers.length != 1 || layers[0].size() != 1 || layers[0].parts.size() != 1) {
+      return -1;
+    }
+    Part part = layers[0].parts.getFirst();
+    return part.first() | Integer.toUnsignedLong(part.rows.first());
+  }
+
   /** Whether there are none. */
   public boolean isEmpty() {
     return layers.length == 0;
@@ -239,6 +253,13 @@ public final class StagedDeletes {
    */
   public RoaringBitmap within(long first, int count) {
     var found = new RoaringBitmap();
+    long only = onlyRow();
+    if (only >= 0) {
+      if (only >= first && only < first + count) {
+        found.add((int) (only - first));
+      }
+      return found;
+    }
     for (Layer layer : layers) {
       for (Part part : layer.parts) {
         long start = part.first() - first;

@@ -2,6 +2,7 @@ package org.orrery.storage.segment;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -132,12 +133,29 @@ public final class BlockPruner {
 
   /** The first value that is at least a bound, or greater than it. */
   private int search(Vector sorted, int count, int bound, boolean isGreater) {
+    if (sorted instanceof LongVector longs && !longs.mayHaveNulls()) {
+      return search(longs.values(), count, ((LongVector) wanted).getLong(bound), isGreater);
+    }
     int low = 0;
     int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;
       int order = sorted.isNull(middle) ? 1 : ValueOrder.compare(sorted, middle, wanted, bound);
       if (order < 0 || (isGreater && order == 0)) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private static int search(long[] sorted, int count, long bound, boolean isGreater) {
+    int low = 0;
+    int high = count;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (sorted[middle] < bound || (isGreater && sorted[middle] == bound)) {
         low = middle + 1;
       } else {
         high = middle;

@@ -84,6 +84,41 @@ class ChangingRowsTest {
     assertThat(Tables.scan(shard.chunk, new Snapshot(csn, 0), key(3))).hasSize(1);
   }
 
+  @Test
+  void aBusyRowAmongManyHotRowsLeavesFewCandidates() {
+    List<Row> rows = new ArrayList<>();
+    for (int time = 0; time < 20_000; time++) {
+      rows.add(new Row(time, "tag0", 0.0));
+    }
+    append(rows);
+    long first = csn;
+    var busy = new ColumnRange(0, 7L, 7L);
+
+    for (int step = 1; step <= 3000; step++) {
+      Named old = atTime(7, new Snapshot(csn, 0), busy);
+      replace(old, new Row(7, "tag0", (double) step));
+
+      Snapshot snapshot = anySnapshot(first);
+      assertThat(atTime(7, snapshot, busy).row().value())
+          .as("orrery.seed=%d, step %d", SEED, step)
+          .isEqualTo((double) (snapshot.readTimestamp() - first));
+    }
+
+    RowLookup lookup =
+        Objects.requireNonNull(RowLookup.of(Tables.request(new Snapshot(csn, 0), busy)));
+    WantedRows candidates = lookup.in(shard.chunk.version().active(), csn);
+    assertThat(Objects.requireNonNull(candidates).toArray()).hasSizeLessThan(300);
+  }
+
+  private Named atTime(long time, Snapshot snapshot, ColumnRange range) {
+    List<Named> found =
+        Tables.scan(shard.chunk, snapshot, range).stream()
+            .filter(each -> each.row().time() == time)
+            .toList();
+    assertThat(found).hasSize(1);
+    return found.getFirst();
+  }
+
   private static List<Named> withKey(List<Named> rows, int tag) {
     return rows.stream()
         .filter(each -> each.row().time() == 0 && ("tag" + tag).equals(each.row().tag()))

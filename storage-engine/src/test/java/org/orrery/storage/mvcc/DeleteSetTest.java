@@ -3,6 +3,8 @@ package org.orrery.storage.mvcc;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -32,12 +34,31 @@ class DeleteSetTest {
   }
 
   @Test
-  void aFewRowsAreLookedAtOneByOne() {
-    DeleteSet deletes = DeleteSet.EMPTY.with(10, rows(1, 2)).with(20, rows(3));
+  void singleRowsAreKnownThroughMergesAndFolds() {
+    var random = new Random(1);
+    var deletedAt = new long[6_000];
+    Arrays.fill(deletedAt, DeleteSet.NOT_DELETED);
+    DeleteSet deletes = DeleteSet.EMPTY;
+    int next = 0;
+    for (int step = 1; step <= 2_000; step++) {
+      long csn = 10L * step + random.nextInt(30);
+      RoaringBitmap rows = random.nextInt(40) == 0 ? rows(next, next + 1) : rows(next);
+      next += rows.getCardinality();
+      rows.forEach((int row) -> deletedAt[row] = csn);
+      deletes = deletes.with(csn, rows);
+      long horizon = step / 700 * 6_500L;
+      if (deletes.isWorthFolding(horizon)) {
+        deletes = deletes.fold(horizon);
+        assertThat(deletes.isWorthFolding(horizon)).isFalse();
+      }
 
-    assertThat(deletes.visibleAmong(new int[] {2, 3, 4}, 10).rows()).isEqualTo(rows(2));
-    assertThat(deletes.visibleAmong(new int[] {2, 3, 4}, 20).rows()).isEqualTo(rows(2, 3));
-    assertThat(deletes.visibleAmong(new int[] {4}, Long.MAX_VALUE).rows()).isEqualTo(rows());
+      int row = random.nextInt(next + 5);
+      long reader = horizon + random.nextLong(csn + 40 - horizon);
+      assertThat(deletes.isDeleted(row, reader)).isEqualTo(deletedAt[row] <= reader);
+      assertThat(Math.max(horizon, deletes.deletedAt(row)))
+          .isEqualTo(Math.max(horizon, deletedAt[row]));
+    }
+    assertThat(visible(deletes, Long.MAX_VALUE - 1).getCardinality()).isEqualTo(next);
   }
 
   @Test
