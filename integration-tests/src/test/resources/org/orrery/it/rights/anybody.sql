@@ -68,3 +68,4 @@ SELECT query_to_xml('SELECT 1', true, true, ''), query_to_xmlschema('SELECT 1', 
 SELECT query_to_xml_and_xmlschema('SELECT 1', true, true, '');
 BEGIN; DECLARE c CURSOR FOR SELECT 1; SELECT cursor_to_xmlschema('c', true, true, ''), cursor_to_xml('c', 1, true, true, '');
 SELECT ts_stat('SELECT ''a''::tsvector'), ts_rewrite('a'::tsquery, 'SELECT ''a''::tsquery, ''b''::tsquery');
+SELECT normal_rand(1, 0, 1);

@@ -10,6 +10,7 @@ GRANT USAGE ON SCHEMA rights TO rights_other;
 CREATE SCHEMA closed AUTHORIZATION rights_owner;
 CREATE DATABASE rights_database OWNER rights_owner;
 CREATE EXTENSION hstore;
+CREATE EXTENSION tablefunc;
 
 SET ROLE rights_owner;
 SET search_path = rights;
@@ -28,6 +29,8 @@ INSERT INTO device (name, room, price) VALUES ('lamp', 1, 10), ('fan', 2, 20);
 ALTER TABLE device ADD CONSTRAINT small CHECK (room < 100) NOT VALID;
 CREATE INDEX by_name ON device (name);
 CREATE INDEX by_room ON device ((room + 1));
+CREATE INDEX rooms_in_ranges ON device USING brin (room);
+CREATE INDEX by_words ON device USING gin (to_tsvector('simple', name));
 ALTER TABLE device CLUSTER ON by_name;
 CREATE TABLE reading (device int CONSTRAINT read_device REFERENCES device DEFERRABLE, value int);
 INSERT INTO reading VALUES (1, 5);

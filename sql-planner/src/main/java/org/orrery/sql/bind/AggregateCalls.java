@@ -60,11 +60,14 @@ final class AggregateCalls {
 
   /** Adds a call of GROUPING. */
   Placeholder addGrouping(List<RexNode> arguments, int argumentPosition, int position) {
-    groupings.add(new Grouping(List.copyOf(arguments), argumentPosition));
+    // Equal calls share a number, so that DISTINCT ON and ORDER BY find each other's.
+    int number = groupings.stream().map(Grouping::arguments).toList().indexOf(arguments);
+    if (number < 0) {
+      number = groupings.size();
+      groupings.add(new Grouping(List.copyOf(arguments), argumentPosition));
+    }
     return new Placeholder(
-        Placeholder.GROUPINGS + groupings.size() - 1,
-        analysis.relType(BuiltinTypes.INT4),
-        position);
+        Placeholder.GROUPINGS + number, analysis.relType(BuiltinTypes.INT4), position);
   }
 
   /** An argument of an aggregate that is computed only for the rows that its FILTER admits. */

@@ -16,6 +16,7 @@ import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.geometry.ShapeParts;
 import org.orrery.sql.function.kernel.ArraySlices;
+import org.orrery.sql.function.kernel.HstoreParts;
 import org.orrery.sql.function.kernel.NameBytes;
 import org.orrery.sql.parser.ast.Expression;
 
@@ -107,6 +108,14 @@ final class ArrayBinder {
     if (element == null) {
       if (array.type() == BuiltinTypes.JSONB) {
         return jsonbSubscript(array, subscript);
+      }
+      if (array.type() == BuiltinTypes.HSTORE) {
+        List<RexNode> operands = List.of(array.rex(), hstoreKey(subscript.indexes()));
+        return new Bound.Value(
+            analysis.call(HstoreParts.GET, BuiltinTypes.TEXT, operands),
+            BuiltinTypes.TEXT,
+            -1,
+            array.position());
       }
       ShapeParts parts = ShapeParts.of(array.type());
       if (parts != null || array.type() == BuiltinTypes.NAME) {
@@ -210,6 +219,23 @@ final class ArrayBinder {
   /** Subscripts of jsonb as text. */
   List<RexNode> keys(List<Expression.Index> indexes) {
     return jsonbKeys(indexes).stream().map(Bound.Value::rex).toList();
+  }
+
+  /** The one subscript of an hstore, as text. */
+  RexNode hstoreKey(List<Expression.Index> indexes) {
+    Expression.Index first = indexes.getFirst();
+    Expression key = first.upper();
+    if (indexes.size() > 1 || first.slice() || key == null) {
+      throw HstoreParts.notOneSubscript();
+    }
+    Bound bound = binder.bind(key);
+    Bound.Value text =
+        analysis.coercion.tryConvert(bound, BuiltinTypes.TEXT, -1, Context.ASSIGNMENT);
+    if (text == null) {
+      throw OrreryException.of(SqlState.DATATYPE_MISMATCH, "hstore subscript must have type text")
+          .at(bound.position());
+    }
+    return text.rex();
   }
 
   /** Subscripts of an array as numbers. */

@@ -10,11 +10,13 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.function.CastDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 
@@ -210,10 +212,10 @@ final class ComparisonBinder {
 
   /** The test against constants of one type; null when they are not. */
   private @Nullable RexNode inConstants(
-      Bound operand, List<Bound> values, boolean negated, int position) {
+      Bound operand, List<Bound> written, boolean negated, int position) {
     var all = new ArrayList<Bound>();
     all.add(operand);
-    all.addAll(values);
+    all.addAll(written);
     SqlType type = commonType(all);
     if (type == null || type == BuiltinTypes.RECORD || HashKeys.isGeometric(type)) {
       return null;
@@ -222,6 +224,18 @@ final class ComparisonBinder {
     if (match.left() != match.right()) {
       return null;
     }
+    // A literal is read as the common type, as a regclass for example, not as the operator's.
+    List<Bound> values =
+        written.stream()
+            .map(
+                each ->
+                    each instanceof Bound.Literal
+                            && type != match.right()
+                            && type.kind() == PhysicalKind.LONG
+                        ? analysis.coercion.convertOrFail(
+                            each, type, -1, CastDef.Context.IMPLICIT, each.position())
+                        : each)
+            .toList();
     var constants = new ArrayList<RexNode>();
     for (Bound value : values) {
       if (value instanceof Bound.Row) {

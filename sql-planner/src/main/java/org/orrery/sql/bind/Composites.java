@@ -219,27 +219,20 @@ final class Composites {
 
   /** The function that takes a field out of a record; it has no row in {@code pg_proc}. */
   static FunctionDef selector(int index, SqlType type) {
-    return new FunctionDef(
+    return FunctionDef.internal(
         -1 - index,
-        "pg_catalog",
         "field" + index,
         List.of(BuiltinTypes.RECORD),
-        List.of(""),
-        List.of(),
-        false,
         type,
-        List.of(),
         true,
         FunctionDef.Volatility.IMMUTABLE,
-        false,
-        new FunctionDef.Implementation.Scalar(
-            (_, arguments, selection, count, result) -> {
-              for (int i = 0; i < count; i++) {
-                int row = selection == null ? i : selection[i];
-                RecordValue record = RecordValue.read((BytesVector) arguments[0], row);
-                result.copyFrom(record.field(index, type), 0, row);
-              }
-            }));
+        (_, arguments, selection, count, result) -> {
+          for (int i = 0; i < count; i++) {
+            int row = selection == null ? i : selection[i];
+            RecordValue record = RecordValue.read((BytesVector) arguments[0], row);
+            result.copyFrom(record.field(index, type), 0, row);
+          }
+        });
   }
 
   /**

@@ -35,32 +35,25 @@ final class EveryElement {
    * @param condition over a row of one part
    */
   static FunctionDef function(SqlType array, int field, Expr condition) {
-    return new FunctionDef(
+    return FunctionDef.internal(
         Integer.MIN_VALUE + 5,
-        "pg_catalog",
         "every_element",
         List.of(array),
-        List.of(""),
-        List.of(),
-        false,
         BuiltinTypes.BOOL,
-        List.of(),
         true,
         FunctionDef.Volatility.STABLE,
-        false,
-        new FunctionDef.Implementation.Scalar(
-            (context, arguments, selection, count, result) -> {
-              Evaluator evaluator =
-                  new OperatorFactory(context.session(ExecutionContext.class))
-                      .expressions()
-                      .compile(condition);
-              var arrays = (BytesVector) arguments[0];
-              for (int i = 0; i < count; i++) {
-                int row = selection == null ? i : selection[i];
-                ArrayValue value = parts(array, field, arrays, row);
-                ((LongVector) result).setLong(row, holds(evaluator, value) ? 1 : 0);
-              }
-            }));
+        (context, arguments, selection, count, result) -> {
+          Evaluator evaluator =
+              new OperatorFactory(context.session(ExecutionContext.class))
+                  .expressions()
+                  .compile(condition);
+          var arrays = (BytesVector) arguments[0];
+          for (int i = 0; i < count; i++) {
+            int row = selection == null ? i : selection[i];
+            ArrayValue value = parts(array, field, arrays, row);
+            ((LongVector) result).setLong(row, holds(evaluator, value) ? 1 : 0);
+          }
+        });
   }
 
   private static ArrayValue parts(SqlType type, int field, BytesVector values, int row) {

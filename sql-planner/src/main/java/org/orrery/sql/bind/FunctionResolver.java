@@ -213,7 +213,26 @@ final class FunctionResolver {
     if (schema == null) {
       matches.sort(Comparator.comparingInt(match -> placeInPath(match.function())));
     }
-    return analysis.searchPath().isOfCatalog() ? builtIn(matches, call) : matches;
+    return analysis.searchPath().isOfCatalog()
+        ? builtIn(matches, call)
+        : ofUsersFirst(matches, call);
+  }
+
+  /**
+   * An extension's functions can be called before it is created, but then never in the place of a
+   * user's function that takes the arguments.
+   */
+  private List<Match> ofUsersFirst(List<Match> matches, Call call) {
+    return matches.stream().anyMatch(match -> !isBuiltIn(match.function()) && takes(match, call))
+        ? matches.stream()
+            .filter(match -> AvailableExtension.isCreated(analysis.catalog, match.function()))
+            .toList()
+        : matches;
+  }
+
+  private boolean takes(Match match, Call call) {
+    return analysis.coercion.isPossible(
+        call.types(), match.givenTypes(call.types().size()), Context.IMPLICIT);
   }
 
   /**
@@ -221,17 +240,12 @@ final class FunctionResolver {
    * Users' functions have their OIDs there, but for texts of former versions.
    */
   private List<Match> builtIn(List<Match> matches, Call call) {
-    int count = call.types().size();
     for (Predicate<FunctionDef> isMeant :
         List.<Predicate<FunctionDef>>of(
             function -> function.schema().equals("pg_catalog") && isBuiltIn(function),
             FunctionResolver::isBuiltIn)) {
       List<Match> meant = matches.stream().filter(match -> isMeant.test(match.function())).toList();
-      if (meant.stream()
-          .anyMatch(
-              match ->
-                  analysis.coercion.isPossible(
-                      call.types(), match.givenTypes(count), Context.IMPLICIT))) {
+      if (meant.stream().anyMatch(match -> takes(match, call))) {
         return meant;
       }
     }

@@ -105,7 +105,11 @@ final class OperatorResolver {
     var found = new ArrayList<OperatorDef>();
     for (int schemaOid : analysis.searchPath().withoutTemporary().schemaOids()) {
       if (schemaOid == SystemSchemas.PG_CATALOG) {
-        addMissing(found, builtin);
+        addMissing(
+            found,
+            builtin.stream()
+                .filter(each -> AvailableExtension.ofBuiltIn(each.oid()) == null)
+                .toList());
       }
       SchemaEntry schema = analysis.catalog.schema(schemaOid);
       addMissing(
@@ -114,6 +118,8 @@ final class OperatorResolver {
               .filter(each -> schema != null && each.schema().equals(schema.name()))
               .toList());
     }
+    // The operators of extensions are found from every path, after all that it leads to.
+    addMissing(found, builtin);
     return found;
   }
 

@@ -13,6 +13,7 @@ import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.geometry.ShapeParts;
 import org.orrery.sql.function.json.JsonbParts;
 import org.orrery.sql.function.kernel.ArrayParts;
+import org.orrery.sql.function.kernel.HstoreParts;
 import org.orrery.sql.function.kernel.SliceAssignment;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.AssignmentTarget.Indirection;
@@ -85,17 +86,7 @@ final class PartAssignment {
             converted(
                 value, old.type(), old.typmod(), "subfield \"" + name + "\" is of", position));
       } else {
-        fields.add(
-            !isMeant
-                ? old.rex()
-                : path.size() == 1
-                    ? converted(
-                        value,
-                        old.declared(),
-                        old.typmod(),
-                        "subfield \"" + name + "\" is of",
-                        position)
-                    : changed(old, path.subList(1, path.size()), value));
+        fields.add(isMeant ? changed(old, path.subList(1, path.size()), value) : old.rex());
       }
     }
     if (!isFound) {
@@ -129,6 +120,11 @@ final class PartAssignment {
       operands.add(converted(value, BuiltinTypes.JSONB, -1, requires, whole.position()));
       operands.addAll(binder.arrays().keys(indexes));
       return analysis.call(JsonbParts.PUT, BuiltinTypes.JSONB, operands);
+    }
+    if (whole.type() == BuiltinTypes.HSTORE && rest.isEmpty()) {
+      operands.add(converted(value, BuiltinTypes.TEXT, -1, requires, whole.position()));
+      operands.add(binder.arrays().hstoreKey(indexes));
+      return analysis.call(HstoreParts.PUT, BuiltinTypes.HSTORE, operands);
     }
     ShapeParts parts = ShapeParts.of(whole.type());
     if (parts != null && rest.isEmpty()) {

@@ -12,22 +12,15 @@ final class TupleId {
 
   /** Takes the row's name; it has no row in {@code pg_proc}. */
   static final FunctionDef FUNCTION =
-      new FunctionDef(
+      FunctionDef.internal(
           Integer.MIN_VALUE + 2,
-          "pg_catalog",
           "ctid",
           List.of(BuiltinTypes.INT8),
-          List.of(""),
-          List.of(),
-          false,
           BuiltinTypes.TID,
-          List.of(),
           true,
           FunctionDef.Volatility.IMMUTABLE,
-          false,
-          new FunctionDef.Implementation.Scalar(
-              Kernels.toLong(
-                  (_, arguments, row) -> TupleIds.of(((LongVector) arguments[0]).getLong(row)))));
+          Kernels.toLong(
+              (_, arguments, row) -> TupleIds.of(((LongVector) arguments[0]).getLong(row))));
 
   private TupleId() {}
 }

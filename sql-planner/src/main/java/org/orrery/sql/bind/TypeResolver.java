@@ -126,14 +126,7 @@ public final class TypeResolver {
       SchemaEntry schema = searchPath.schema(catalog, names.get(names.size() - 2));
       return schema == null ? null : catalog.type(schema.name(), last);
     }
-    for (int oid : searchPath.schemaOids()) {
-      SchemaEntry schema = catalog.schema(oid);
-      SqlType type = schema == null ? null : catalog.type(schema.name(), names.getFirst());
-      if (type != null) {
-        return type;
-      }
-    }
-    return null;
+    return searchPath.type(catalog, last);
   }
 
   private static int typmod(SqlType type, TypeName name) {

@@ -9,7 +9,7 @@ import org.orrery.base.error.SqlState;
  *
  * @param oid the hypertable's OID
  */
-public record AttachedTablespaceEntry(int oid) implements ObjectEntry {
+public record AttachedTablespaceEntry(int oid) implements RelationFact {
 
   /** The tablespace. */
   public static final String TABLESPACE = "pg_default";
@@ -27,18 +27,8 @@ public record AttachedTablespaceEntry(int oid) implements ObjectEntry {
   }
 
   @Override
-  public int classOid() {
-    return 0;
-  }
-
-  @Override
   public int kind() {
     return KIND;
-  }
-
-  @Override
-  public int namespace() {
-    return oid;
   }
 
   /** The error for a name that no tablespace has. */

@@ -57,7 +57,10 @@ public enum AvailableExtension {
       "pg_stat_statements",
       "1.10",
       "track planning and execution statistics of all SQL statements executed",
-      16_200);
+      16_200),
+  /** Pivot tables, without the walks through trees. */
+  TABLEFUNC(
+      "tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", 16_300, 20);
 
   private static final int OBJECTS_MAX = 100;
 
@@ -134,6 +137,16 @@ public enum AvailableExtension {
     return found == null ? TIMESCALEDB : found;
   }
 
+  /** Whether a function is PostgreSQL's or a user's, or of an extension that was created. */
+  public static boolean isCreated(Catalog catalog, FunctionDef function) {
+    return isCreated(catalog, of(function));
+  }
+
+  /** Whether an extension was created; true for null, which stands for no extension's objects. */
+  public static boolean isCreated(Catalog catalog, @Nullable AvailableExtension extension) {
+    return extension == null || catalog.extension(extension.sqlName()) != null;
+  }
+
   /**
    * Whether a built-in function's columns are declared by {@code RETURNS TABLE}, as TimescaleDB and
    * its toolkit do; PostgreSQL and its extensions have OUT parameters.
@@ -203,6 +216,7 @@ public enum AvailableExtension {
           PG_TRGM,
           FUZZYSTRMATCH,
           UNACCENT,
+          TABLEFUNC,
           PG_STAT_STATEMENTS ->
           List.of();
     };

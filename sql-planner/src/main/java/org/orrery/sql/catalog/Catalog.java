@@ -4,7 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.TableSchema;
@@ -160,6 +162,17 @@ public interface Catalog {
       }
     }
     return null;
+  }
+
+  /**
+   * The functions that a user may mean by a name, in any schema. Once users have a function of the
+   * name, it no longer means the functions of extensions that were not created.
+   */
+  default List<FunctionDef> functionsNamed(String name) {
+    List<FunctionDef> all = functions().functions(name);
+    return all.stream().allMatch(each -> Oids.isBuiltIn(each.oid()))
+        ? all
+        : all.stream().filter(each -> AvailableExtension.isCreated(this, each)).toList();
   }
 
   /** An extension by name, or null. */

@@ -574,10 +574,15 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public @Nullable SqlType type(String schema, String name) {
     SqlType builtIn = BuiltinTypes.byName(name);
-    SchemaEntry found = schema(schema);
-    if (builtIn != null && (schema.equals("pg_catalog") || isOfExtensionIn(builtIn, found))) {
+    if (builtIn != null && schema.equals("pg_catalog")) {
       return builtIn;
     }
+    SchemaEntry found = schema(schema);
+    SqlType own = usersType(found, name);
+    return own == null && builtIn != null && isOfExtensionIn(builtIn, found) ? builtIn : own;
+  }
+
+  private @Nullable SqlType usersType(@Nullable SchemaEntry found, String name) {
     SqlType defined = found == null ? null : types.find(found.oid(), name);
     if (found == null || defined != null) {
       return defined;

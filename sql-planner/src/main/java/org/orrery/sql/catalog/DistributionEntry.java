@@ -15,7 +15,7 @@ import org.orrery.storage.api.ChunkPlacement;
  * @param blocked the nodes that get no new chunks
  */
 public record DistributionEntry(int oid, int factor, List<String> nodes, List<String> blocked)
-    implements ObjectEntry {
+    implements RelationFact {
   private static final int KIND = 32;
 
   public DistributionEntry {
@@ -65,17 +65,7 @@ public record DistributionEntry(int oid, int factor, List<String> nodes, List<St
   }
 
   @Override
-  public int classOid() {
-    return 0;
-  }
-
-  @Override
   public int kind() {
     return KIND;
-  }
-
-  @Override
-  public int namespace() {
-    return oid;
   }
 }

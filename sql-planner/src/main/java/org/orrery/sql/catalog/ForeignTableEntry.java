@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ForeignTableEntry(
     int oid, int serverOid, List<String> options, Map<Integer, List<String>> columnOptions)
-    implements ObjectEntry {
+    implements RelationFact {
 
   private static final int KIND = 21;
 
@@ -50,23 +50,8 @@ public record ForeignTableEntry(
   }
 
   @Override
-  public String name() {
-    return Integer.toUnsignedString(oid);
-  }
-
-  @Override
-  public int classOid() {
-    return 0;
-  }
-
-  @Override
   public int kind() {
     return KIND;
-  }
-
-  @Override
-  public int namespace() {
-    return oid;
   }
 
   @Override

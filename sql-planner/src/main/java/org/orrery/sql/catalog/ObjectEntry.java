@@ -6,17 +6,13 @@ package org.orrery.sql.catalog;
  * Catalog#find}, {@link Catalog#all}), and removes its comment and privileges with it.
  */
 public sealed interface ObjectEntry extends CatalogEntry
-    permits ForeignTableEntry,
+    permits RelationFact,
         RuleEntry,
-        RelationStorageEntry,
-        TypedTableEntry,
         NamedEntry,
         PublishedTableEntry,
         PublishedSchemaEntry,
         UserMappingEntry,
         CastEntry,
-        AttachedTablespaceEntry,
-        DistributionEntry,
         ChunkEntry,
         OperatorEntry {
 

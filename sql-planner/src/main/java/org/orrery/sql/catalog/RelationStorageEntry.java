@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param columns by attribute number, where something was said of them
  */
 public record RelationStorageEntry(int oid, boolean isUnlogged, Map<Integer, Column> columns)
-    implements ObjectEntry {
+    implements RelationFact {
 
   private static final int KIND = 40;
 
@@ -83,23 +83,8 @@ public record RelationStorageEntry(int oid, boolean isUnlogged, Map<Integer, Col
   }
 
   @Override
-  public String name() {
-    return Integer.toUnsignedString(oid);
-  }
-
-  @Override
-  public int classOid() {
-    return 0;
-  }
-
-  @Override
   public int kind() {
     return KIND;
-  }
-
-  @Override
-  public int namespace() {
-    return oid;
   }
 
   /** {@code pg_class.relfilenode}: the relation's OID until its rows move; 0 where it has none. */

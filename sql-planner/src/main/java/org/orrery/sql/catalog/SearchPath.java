@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
 
 /**
  * The schemas that unqualified names are looked up in: the session's temporary tables, then {@code
@@ -78,5 +79,25 @@ public record SearchPath(
       }
     }
     return null;
+  }
+
+  /**
+   * The type that a name without a schema means; null for none. An extension's types are found from
+   * every path, but a type that the path leads to comes first.
+   */
+  public @Nullable SqlType type(Catalog catalog, String name) {
+    SqlType ofExtension = null;
+    for (int oid : schemaOids()) {
+      SchemaEntry schema = catalog.schema(oid);
+      SqlType type = schema == null ? null : catalog.type(schema.name(), name);
+      if (type != null
+          && oid == SystemSchemas.PG_CATALOG
+          && AvailableExtension.ofType(type.oid()) != null) {
+        ofExtension = type;
+      } else if (type != null) {
+        return type;
+      }
+    }
+    return ofExtension;
   }
 }

@@ -5,7 +5,7 @@ package org.orrery.sql.catalog;
  *
  * @param oid the table's OID
  */
-public record TypedTableEntry(int oid, int typeOid) implements ObjectEntry {
+public record TypedTableEntry(int oid, int typeOid) implements RelationFact {
 
   private static final int KIND = 41;
 
@@ -21,22 +21,7 @@ public record TypedTableEntry(int oid, int typeOid) implements ObjectEntry {
   }
 
   @Override
-  public String name() {
-    return Integer.toUnsignedString(oid);
-  }
-
-  @Override
-  public int classOid() {
-    return 0;
-  }
-
-  @Override
   public int kind() {
     return KIND;
-  }
-
-  @Override
-  public int namespace() {
-    return oid;
   }
 }

@@ -5,15 +5,19 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ExtensionViews;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterStatement.AlterExtension;
 import org.orrery.sql.parser.ast.DdlStatement.CreateExtension;
@@ -78,8 +82,36 @@ public final class ExtensionCommands {
         }
       }
     }
+    requireFreeNames(extension, schema);
     new Extensions(session).install(extension, schema);
     return "CREATE EXTENSION";
+  }
+
+  /** Refuses an extension whose functions or types would take the place of users' own. */
+  private void requireFreeNames(AvailableExtension extension, int schemaOid) {
+    Catalog catalog = session.catalog();
+    for (RoutineEntry routine : catalog.routines()) {
+      FunctionDef own = catalog.functions().function(routine.oid());
+      if (own != null
+          && routine.schemaOid() == schemaOid
+          && catalog.functions().functions(own.name()).stream()
+              .anyMatch(
+                  each ->
+                      AvailableExtension.of(each) == extension
+                          && each.schema().equals("public")
+                          && each.argumentTypes().equals(own.argumentTypes()))) {
+        throw OrreryException.of(
+            SqlState.DUPLICATE_FUNCTION,
+            "function \"%s\" already exists with same argument types",
+            own.name());
+      }
+    }
+    for (int oid : extension.typeOids()) {
+      SqlType type = catalog.type(oid);
+      if (type != null) {
+        Names.requireNoType(catalog, extension.typeSchema(schemaOid), type.name());
+      }
+    }
   }
 
   private void requireCreate(AvailableExtension extension) {

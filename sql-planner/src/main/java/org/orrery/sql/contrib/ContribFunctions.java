@@ -29,7 +29,9 @@ public final class ContribFunctions {
     HstoreFunctions.declare(pairs);
     var statements = new FunctionList("public", AvailableExtension.PG_STAT_STATEMENTS.oidFirst());
     StatementFunctions.declare(statements);
-    return Stream.of(uuids, crypto, trigrams, words, accents, folded, pairs, statements)
+    var tables = new FunctionList("public", AvailableExtension.TABLEFUNC.oidFirst());
+    TableFunc.declare(tables);
+    return Stream.of(uuids, crypto, trigrams, words, accents, folded, pairs, statements, tables)
         .flatMap(each -> each.functions().stream())
         .toList();
   }

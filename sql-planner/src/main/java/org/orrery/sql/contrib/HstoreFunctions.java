@@ -37,6 +37,7 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.HstoreParts;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.TextArrays;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -111,7 +112,7 @@ final class HstoreFunctions {
         list,
         "hstore",
         HSTORE,
-        Kernels.rows((_, a, row, to) -> store(ofPairs(texts(a, 0, row)), to, row)),
+        Kernels.rows((_, a, row, to) -> HstoreParts.store(ofPairs(texts(a, 0, row)), to, row)),
         TEXT_ARRAY);
     json(list, "hstore_to_json_loose", JSON, true);
     json(list, "hstore_to_jsonb_loose", JSONB, true);
@@ -132,14 +133,16 @@ final class HstoreFunctions {
               } else {
                 var value = new Hstore();
                 value.pairs().put(textAt(a, 0, row), a[1].isNull(row) ? null : textAt(a, 1, row));
-                store(value, to, row);
+                HstoreParts.store(value, to, row);
               }
             }));
     function(
         list,
         "hstore",
         HSTORE,
-        Kernels.rows((_, a, row, to) -> store(zipped(texts(a, 0, row), texts(a, 1, row)), to, row)),
+        Kernels.rows(
+            (_, a, row, to) ->
+                HstoreParts.store(zipped(texts(a, 0, row), texts(a, 1, row)), to, row)),
         TEXT_ARRAY,
         TEXT_ARRAY);
     list.strict(
@@ -215,7 +218,7 @@ final class HstoreFunctions {
             (_, a, row, to) -> {
               Hstore value = at(a, row);
               change.accept(value, new Arguments(a, row));
-              store(value, to, row);
+              HstoreParts.store(value, to, row);
             }),
         HSTORE,
         second);
@@ -360,11 +363,7 @@ final class HstoreFunctions {
   }
 
   private static Hstore hstore(Arguments a, int index) {
-    return read((BytesVector) a.vectors[index], a.row);
-  }
-
-  static Hstore read(BytesVector vector, int row) {
-    return Hstore.read(vector.data(), vector.offsets()[row], vector.lengths()[row]);
+    return HstoreParts.read((BytesVector) a.vectors[index], a.row);
   }
 
   private static Collection<Map.Entry<String, @Nullable String>> entries(Arguments a) {
@@ -388,12 +387,5 @@ final class HstoreFunctions {
 
   private static void store(List<? extends @Nullable String> texts, Vector to, int row) {
     TextArrays.storeTexts(texts, (BytesVector) to, row);
-  }
-
-  static void store(Hstore value, Vector to, int row) {
-    var sink = new ByteSink(64);
-    value.write(sink);
-    to.setNotNull(row);
-    ((BytesVector) to).setBytes(row, sink.array(), 0, sink.length());
   }
 }

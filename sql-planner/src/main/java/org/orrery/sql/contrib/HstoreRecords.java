@@ -1,6 +1,5 @@
 package org.orrery.sql.contrib;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.HstoreParts;
 
 /** Rows as {@code hstore} and back. */
 final class HstoreRecords {
@@ -28,17 +28,12 @@ final class HstoreRecords {
       RecordValue record = RecordValue.read((BytesVector) arguments[0], row).named(type);
       var value = new Hstore();
       for (int field = 0; field < record.types().size(); field++) {
-        Vector fieldValue = record.values().get(field);
-        String text = null;
-        if (!fieldValue.isNull(0)) {
-          var sink = new ByteSink(32);
-          record.types().get(field).codec().formatText(fieldValue, 0, context.format(), sink);
-          text = sink.toString();
-        }
+        String text =
+            ValueTexts.format(context, record.types().get(field), record.values().get(field), 0);
         List<String> names = record.names();
         value.pairs().put(names.isEmpty() ? "f" + (field + 1) : names.get(field), text);
       }
-      HstoreFunctions.store(value, result, row);
+      HstoreParts.store(value, result, row);
     }
   }
 
@@ -57,7 +52,7 @@ final class HstoreRecords {
       }
       RecordValue base =
           arguments[0].isNull(row) ? null : RecordValue.read((BytesVector) arguments[0], row);
-      Hstore texts = HstoreFunctions.read((BytesVector) arguments[1], row);
+      Hstore texts = HstoreParts.read((BytesVector) arguments[1], row);
       var values = new ArrayList<Vector>();
       for (int at = 0; at < columns.size(); at++) {
         values.add(field(context, columns.get(at), at, texts, base));
@@ -78,18 +73,7 @@ final class HstoreRecords {
       if (!texts.pairs().containsKey(column.name()) && base != null) {
         return base.field(at, column.type());
       }
-      Vector value = Vector.allocate(column.type().kind(), 1);
-      String text = texts.pairs().get(column.name());
-      if (text == null) {
-        value.setNull(0);
-      } else {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        column
-            .type()
-            .codec()
-            .parseText(bytes, 0, bytes.length, column.typmod(), context.format(), value, 0);
-      }
-      return value;
+      return ValueTexts.parse(context, column, texts.pairs().get(column.name()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.orrery.sql.function;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,34 @@ public record FunctionDef(
     argumentNames = List.copyOf(argumentNames);
     defaults = List.copyOf(defaults);
     outputs = List.copyOf(outputs);
+  }
+
+  /**
+   * A function that the binder puts into plans. Users cannot name it, and it is not in {@code
+   * pg_proc}.
+   */
+  public static FunctionDef internal(
+      int oid,
+      String name,
+      List<SqlType> argumentTypes,
+      SqlType returnType,
+      boolean isStrict,
+      Volatility volatility,
+      ScalarKernel kernel) {
+    return new FunctionDef(
+        oid,
+        "pg_catalog",
+        name,
+        argumentTypes,
+        Collections.nCopies(argumentTypes.size(), ""),
+        List.of(),
+        false,
+        returnType,
+        List.of(),
+        isStrict,
+        volatility,
+        false,
+        new Implementation.Scalar(kernel));
   }
 
   /** When two calls with the same arguments may give different results. */

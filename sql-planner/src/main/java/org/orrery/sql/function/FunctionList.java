@@ -1,13 +1,22 @@
 package org.orrery.sql.function;
 
+import static org.orrery.data.type.BuiltinTypes.RECORD;
+import static org.orrery.data.type.BuiltinTypes.VOID;
+import static org.orrery.sql.function.FunctionDef.Volatility.IMMUTABLE;
+import static org.orrery.sql.function.FunctionDef.Volatility.STABLE;
+import static org.orrery.sql.function.FunctionDef.Volatility.VOLATILE;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef.Implementation;
+import org.orrery.sql.function.FunctionDef.Implementation.Aggregate;
+import org.orrery.sql.function.FunctionDef.Implementation.Procedure;
+import org.orrery.sql.function.FunctionDef.Implementation.Scalar;
+import org.orrery.sql.function.FunctionDef.Implementation.SetReturning;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 
@@ -80,27 +89,13 @@ public final class FunctionList {
   /** Declares a function that gives rows of several columns. */
   public void table(
       String name, List<Parameter> parameters, List<OutputColumn> outputs, SetFunction function) {
-    add(
-        name,
-        parameters,
-        BuiltinTypes.RECORD,
-        outputs,
-        false,
-        Volatility.VOLATILE,
-        new Implementation.SetReturning(function));
+    add(name, parameters, RECORD, outputs, VOLATILE, new SetReturning(function));
   }
 
   /** Declares a function that gives rows of several columns and changes nothing. */
   public void report(
       String name, List<Parameter> parameters, List<OutputColumn> outputs, SetFunction function) {
-    add(
-        name,
-        parameters,
-        BuiltinTypes.RECORD,
-        outputs,
-        false,
-        Volatility.STABLE,
-        new Implementation.SetReturning(function));
+    add(name, parameters, RECORD, outputs, STABLE, new SetReturning(function));
   }
 
   /** Declares a function that gives a set of plain values. */
@@ -110,14 +105,7 @@ public final class FunctionList {
       SqlType result,
       Volatility volatility,
       SetFunction function) {
-    add(
-        name,
-        parameters,
-        result,
-        List.of(),
-        false,
-        volatility,
-        new Implementation.SetReturning(function));
+    add(name, parameters, result, List.of(), volatility, new SetReturning(function));
   }
 
   /** Declares a plain function. */
@@ -132,9 +120,8 @@ public final class FunctionList {
         parameters,
         result,
         List.of(),
-        false,
         volatility,
-        new Implementation.Scalar(new RowKernel(function, List.of())));
+        new Scalar(new RowKernel(function, List.of())));
   }
 
   /** Declares a function that a kernel computes for rows without NULL; else it is NULL. */
@@ -144,7 +131,7 @@ public final class FunctionList {
       SqlType result,
       Volatility volatility,
       ScalarKernel kernel) {
-    add(name, parameters, result, List.of(), true, volatility, new Implementation.Scalar(kernel));
+    strictly().kernel(name, parameters, result, volatility, kernel);
   }
 
   /** Declares an aggregate. */
@@ -155,9 +142,8 @@ public final class FunctionList {
         types.stream().map(type -> required("", type)).toList(),
         result,
         List.of(),
-        false,
-        Volatility.IMMUTABLE,
-        new Implementation.Aggregate(function));
+        IMMUTABLE,
+        new Aggregate(function));
   }
 
   /** Declares a function that a kernel computes. */
@@ -167,7 +153,7 @@ public final class FunctionList {
       SqlType result,
       Volatility volatility,
       ScalarKernel kernel) {
-    add(name, parameters, result, List.of(), false, volatility, new Implementation.Scalar(kernel));
+    add(name, parameters, result, List.of(), volatility, new Scalar(kernel));
   }
 
   /** Declares a procedure without results; what the function gives is nobody's. */
@@ -175,11 +161,10 @@ public final class FunctionList {
     add(
         name,
         parameters,
-        BuiltinTypes.VOID,
+        VOID,
         List.of(),
-        false,
-        Volatility.VOLATILE,
-        new Implementation.Procedure(
+        VOLATILE,
+        new Procedure(
             new RowKernel(
                 (context, arguments, types) -> {
                   Object _ = function.call(context, arguments, types);
@@ -190,26 +175,12 @@ public final class FunctionList {
 
   /** Declares a procedure that answers {@code 0A000}. */
   public void refused(String name, List<Parameter> parameters) {
-    add(
-        name,
-        parameters,
-        BuiltinTypes.VOID,
-        List.of(),
-        false,
-        Volatility.VOLATILE,
-        new Implementation.Procedure(new Refusal(name)));
+    add(name, parameters, VOID, List.of(), VOLATILE, new Procedure(new Refusal(name)));
   }
 
   /** Declares a function that answers {@code 0A000}. */
   public void refusedFunction(String name, List<Parameter> parameters) {
-    add(
-        name,
-        parameters,
-        BuiltinTypes.VOID,
-        List.of(),
-        false,
-        Volatility.VOLATILE,
-        new Implementation.Scalar(new Refusal(name)));
+    add(name, parameters, VOID, List.of(), VOLATILE, new Scalar(new Refusal(name)));
   }
 
   /** What a function that is not supported does. */
@@ -231,7 +202,6 @@ public final class FunctionList {
       List<Parameter> parameters,
       SqlType result,
       List<OutputColumn> outputs,
-      boolean isStrict,
       Volatility volatility,
       Implementation implementation) {
     var defaults = new ArrayList<String>();
@@ -252,7 +222,7 @@ public final class FunctionList {
                 parameters.stream().anyMatch(Parameter::isVariadic),
                 result,
                 outputs,
-                isStrict || allAreStrict,
+                allAreStrict,
                 volatility,
                 false,
                 implementation)));
@@ -263,7 +233,8 @@ public final class FunctionList {
     return List.copyOf(functions);
   }
 
-  private record RowKernel(RowFunction function, List<SqlType> types) implements ScalarKernel {
+  private record RowKernel(RowFunction function, List<SqlType> types)
+      implements ScalarKernel.ByRow {
 
     @Override
     public ScalarKernel forTypes(List<SqlType> argumentTypes, SqlType resultType) {
@@ -271,20 +242,12 @@ public final class FunctionList {
     }
 
     @Override
-    public void evaluate(
-        EvaluationContext context,
-        Vector[] arguments,
-        int @Nullable [] selection,
-        int count,
-        Vector result) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        var values = new @Nullable Object[arguments.length];
-        for (int argument = 0; argument < values.length; argument++) {
-          values[argument] = arguments[argument].get(row);
-        }
-        result.set(row, function.call(context, values, types.toArray(SqlType[]::new)));
+    public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
+      var values = new @Nullable Object[arguments.length];
+      for (int argument = 0; argument < values.length; argument++) {
+        values[argument] = arguments[argument].get(row);
       }
+      result.set(row, function.call(context, values, types.toArray(SqlType[]::new)));
     }
   }
 }

@@ -138,8 +138,7 @@ final class CatalogNames implements ObjectNames {
               .collect(Collectors.joining(",", name + "(", ")"));
     }
     if (regType.equals("regproc")) {
-      return catalog.functions().functions(function.name()).size() > 1
-              || !isVisible(catalog, function)
+      return catalog.functionsNamed(function.name()).size() > 1 || !isVisible(catalog, function)
           ? Deparser.identifier(function.schema()) + "." + Deparser.identifier(function.name())
           : Deparser.identifier(function.name());
     }
@@ -262,7 +261,7 @@ final class CatalogNames implements ObjectNames {
 
   private long functionOid(Catalog catalog, List<String> parts) {
     List<FunctionDef> functions =
-        catalog.functions().functions(parts.getLast()).stream()
+        catalog.functionsNamed(parts.getLast()).stream()
             .filter(each -> isMeant(catalog, parts, each))
             .toList();
     if (functions.size() > 1) {
@@ -323,7 +322,7 @@ final class CatalogNames implements ObjectNames {
       }
       types.add((int) oid);
     }
-    for (FunctionDef function : catalog.functions().functions(parts.getLast())) {
+    for (FunctionDef function : catalog.functionsNamed(parts.getLast())) {
       if (isMeant(catalog, parts, function)
           && function.argumentTypes().stream().map(SqlType::oid).toList().equals(types)) {
         return Integer.toUnsignedLong(function.oid());

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
-import org.orrery.data.type.FormatSettings;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -30,33 +29,9 @@ final class RoutineStatements implements StatementRunner {
 
   /** A routine's statements cannot talk to the client. */
   private static final ResultSink NO_CLIENT =
-      new ResultSink() {
+      new NoRows() {
         @Override
-        public void beginRows(List<ResultColumn> columns) {}
-
-        @Override
-        public void rows(Batch batch, FormatSettings settings) {}
-
-        @Override
-        public void commandComplete(String tag) {}
-
-        @Override
-        public void emptyQuery() {}
-
-        @Override
-        public void portalSuspended() {}
-
-        @Override
-        public CopyInput copyIn(boolean isBinary, int columnCount) {
-          throw noCopy();
-        }
-
-        @Override
-        public CopyOutput copyOut(boolean isBinary, int columnCount) {
-          throw noCopy();
-        }
-
-        private static OrreryException noCopy() {
+        OrreryException noCopy(String statement) {
           return OrreryException.notSupported("cannot COPY to/from client in PL/pgSQL");
         }
       };

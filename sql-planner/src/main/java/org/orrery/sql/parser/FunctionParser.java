@@ -176,7 +176,7 @@ final class FunctionParser {
       case SUBSTRING -> substring(position);
       case TRIM -> trim(position);
       case NORMALIZE -> normalize(position);
-      case TREAT -> throw OrreryException.notSupported("TREAT is not supported").at(position);
+      case TREAT -> treat(position);
       case XMLCONCAT, XMLELEMENT, XMLEXISTS, XMLFOREST, XMLPARSE, XMLPI, XMLROOT, XMLSERIALIZE ->
           new XmlParser(parser, cursor).form(keyword, position);
       default -> null;
@@ -226,13 +226,19 @@ final class FunctionParser {
     return arguments;
   }
 
-  private Expression cast(int position) {
+  private TypeCast cast(int position) {
     open();
     Expression operand = parser.expressions.expression();
     cursor.expect(AS);
     TypeName type = parser.types.typeName();
     cursor.expect(')');
     return new TypeCast(operand, type, position);
+  }
+
+  /** {@code TREAT(x AS type)}: a call of the built-in function that has the type's name. */
+  private Expression treat(int position) {
+    TypeCast parts = cast(position);
+    return system(parts.type().names().getLast(), List.of(parts.operand()), position);
   }
 
   private void open() {

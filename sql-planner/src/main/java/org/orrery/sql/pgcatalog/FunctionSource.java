@@ -21,7 +21,7 @@ public record FunctionSource(String function) implements RowSource {
 
   @Override
   public void produce(EvaluationContext context, Consumer<Batch> output) {
-    for (FunctionDef each : SessionInfo.of(context).catalog().functions().functions(function)) {
+    for (FunctionDef each : SessionInfo.of(context).catalog().functionsNamed(function)) {
       if (each.implementation() instanceof Implementation.SetReturning(SetFunction set)) {
         var arguments = new @Nullable Object[each.argumentTypes().size()];
         Arrays.fill(arguments, 1L);

@@ -128,9 +128,7 @@ public final class SqlNames {
     String name = stored.getLast();
     String schema = stored.size() < 2 ? "pg_catalog" : stored.get(stored.size() - 2);
     List<FunctionDef> there =
-        catalog.functions().functions(name).stream()
-            .filter(each -> each.schema().equals(schema))
-            .toList();
+        catalog.functionsNamed(name).stream().filter(each -> each.schema().equals(schema)).toList();
     if (there.isEmpty()) {
       // Part of SQL's syntax, or a user's function in a text of a former version.
       return stored;
@@ -152,7 +150,7 @@ public final class SqlNames {
   }
 
   private static boolean isTaken(Catalog catalog, SearchPath path, String function) {
-    return catalog.functions().functions(function).stream()
+    return catalog.functionsNamed(function).stream()
         .anyMatch(
             each ->
                 StoredFunction.name(each) != null
@@ -169,7 +167,7 @@ public final class SqlNames {
       if (schema.name().equals(function.schema())) {
         return true;
       }
-      for (FunctionDef other : catalog.functions().functions(function.name())) {
+      for (FunctionDef other : catalog.functionsNamed(function.name())) {
         if (other.schema().equals(schema.name())
             && other.argumentTypes().equals(function.argumentTypes())) {
           return false;
@@ -202,7 +200,12 @@ public final class SqlNames {
     for (int candidate : path.schemaOids()) {
       SchemaEntry schema = catalog.schema(candidate);
       SqlType found = schema == null ? null : catalog.type(schema.name(), type.name());
-      if (candidate == schemaOid || (found != null && schemaOf(catalog, found) == candidate)) {
+      // A type of an extension that was not created hides no other.
+      boolean hides =
+          found != null
+              && schemaOf(catalog, found) == candidate
+              && AvailableExtension.isCreated(catalog, AvailableExtension.ofType(found.oid()));
+      if (candidate == schemaOid || hides) {
         return candidate == schemaOid;
       }
     }

@@ -138,7 +138,7 @@ public final class RoutineNames {
   }
 
   private void refuseBuiltin(QualifiedName name, @Nullable List<SqlType> types, ObjectKind noun) {
-    for (var function : session.catalog().functions().functions(name.name())) {
+    for (var function : session.catalog().functionsNamed(name.name())) {
       if (Oids.isBuiltIn(function.oid())
           && types != null
           && function.argumentTypes().equals(types)

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.MachineFiles;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.type.SqlType;
@@ -18,6 +20,8 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.parser.ParsedStatement;
+import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -279,5 +283,19 @@ public interface SessionAccess extends SessionInfo {
   default ShownQueries shownQueries() {
     return planner()
         .shownQueries(planning().with((Variables) null).as(RowReader.SERVER).ofCatalog());
+  }
+
+  /**
+   * Plans a query that a function is given as text, and checks the caller's rights to run it.
+   *
+   * @throws OrreryException {@code 42P11} for a text that is not one SELECT
+   */
+  default PlannedStatement planGiven(String sql) {
+    List<ParsedStatement> parsed = PgParser.parse(sql);
+    if (parsed.size() != 1 || !(parsed.getFirst().statement() instanceof SelectStatement query)) {
+      throw OrreryException.of(
+          SqlState.INVALID_CURSOR_DEFINITION, "cannot open non-SELECT query as cursor");
+    }
+    return authorize(plan(query, List.of()));
   }
 }

@@ -37,14 +37,7 @@ public final class TypeFinder {
       }
       return catalog.type(schema.name(), name.name());
     }
-    for (int oid : path.schemaOids()) {
-      SchemaEntry schema = catalog.schema(oid);
-      SqlType type = schema == null ? null : catalog.type(schema.name(), name.name());
-      if (type != null) {
-        return type;
-      }
-    }
-    return null;
+    return path.type(catalog, name.name());
   }
 
   /**

@@ -124,3 +124,83 @@ SELECT coalesce((SELECT checksum_failures FROM pg_stat_database WHERE datid = $1
 
 -- name: pg_stat_get_db_stat_reset_time(oid)
 SELECT stats_reset FROM pg_stat_database WHERE datid = $1
+
+-- name: pg_stat_get_db_active_time(oid)
+SELECT coalesce((SELECT active_time FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_session_time(oid)
+SELECT coalesce((SELECT session_time FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_idle_in_transaction_time(oid)
+SELECT coalesce((SELECT idle_in_transaction_time FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_sessions_abandoned(oid)
+SELECT coalesce((SELECT sessions_abandoned FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_sessions_fatal(oid)
+SELECT coalesce((SELECT sessions_fatal FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_sessions_killed(oid)
+SELECT coalesce((SELECT sessions_killed FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_temp_bytes(oid)
+SELECT coalesce((SELECT temp_bytes FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_temp_files(oid)
+SELECT coalesce((SELECT temp_files FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_blk_read_time(oid)
+SELECT coalesce((SELECT blk_read_time FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_blk_write_time(oid)
+SELECT coalesce((SELECT blk_write_time FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_blocks_hit(oid)
+SELECT coalesce((SELECT blks_hit FROM pg_stat_database WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_blocks_fetched(oid)
+SELECT coalesce((SELECT blks_hit + blks_read FROM pg_stat_database WHERE datid = $1), 0)
+
+-- Sessions. The number of a backend is its process id.
+
+-- name: pg_stat_get_backend_idset() rows
+SELECT pid FROM pg_stat_activity ORDER BY pid
+
+-- name: pg_stat_get_backend_pid(int4)
+SELECT pid FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_dbid(int4)
+SELECT datid FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_userid(int4)
+SELECT usesysid FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_activity(int4)
+SELECT query FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_activity_start(int4)
+SELECT query_start FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_xact_start(int4)
+SELECT xact_start FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_start(int4)
+SELECT backend_start FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_client_addr(int4)
+SELECT client_addr FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_client_port(int4)
+SELECT client_port FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_wait_event(int4)
+SELECT wait_event FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_backend_wait_event_type(int4)
+SELECT wait_event_type FROM pg_stat_activity WHERE pid = $1
+
+-- name: pg_stat_get_activity(int4) rows
+SELECT datid, pid, usesysid, application_name, state, query, wait_event_type, wait_event, xact_start, query_start,
+  backend_start, state_change, client_addr, client_hostname, client_port, backend_xid, backend_xmin, backend_type,
+  ssl, version, cipher, bits, client_dn, client_serial, issuer_dn, false, NULL::text, false, leader_pid, query_id
+FROM pg_stat_activity LEFT JOIN pg_stat_ssl USING (pid) WHERE pid = $1 OR $1 IS NULL

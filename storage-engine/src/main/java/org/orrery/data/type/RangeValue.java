@@ -188,19 +188,23 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
     return ranges;
   }
 
-  /** Appends the binary form. */
-  void write(SqlType subtype, ByteSink sink) {
-    if (isEmpty) {
-      sink.writeByte(EMPTY_FLAG);
-      return;
-    }
-    sink.writeByte(
-        (lower.isInclusive() ? LOWER_INCLUSIVE : 0)
+  /** The first byte of the binary form: which bounds there are, and which are inclusive. */
+  public int flags() {
+    return isEmpty
+        ? EMPTY_FLAG
+        : (lower.isInclusive() ? LOWER_INCLUSIVE : 0)
             | (upper.isInclusive() ? UPPER_INCLUSIVE : 0)
             | (lower.isInfinite() ? LOWER_INFINITE : 0)
-            | (upper.isInfinite() ? UPPER_INFINITE : 0));
-    write(subtype, lower.value(), sink);
-    write(subtype, upper.value(), sink);
+            | (upper.isInfinite() ? UPPER_INFINITE : 0);
+  }
+
+  /** Appends the binary form. */
+  void write(SqlType subtype, ByteSink sink) {
+    sink.writeByte(flags());
+    if (!isEmpty) {
+      write(subtype, lower.value(), sink);
+      write(subtype, upper.value(), sink);
+    }
   }
 
   private static void write(SqlType subtype, @Nullable Object bound, ByteSink sink) {

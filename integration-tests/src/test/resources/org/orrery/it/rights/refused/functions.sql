@@ -28,3 +28,9 @@ SELECT pg_ls_tmpdir();
 SELECT pg_ls_waldir();
 SELECT pg_stat_reset();
 SELECT pg_stat_reset_single_table_counters('device'::regclass);
+
+SELECT brin_summarize_new_values('rooms_in_ranges');
+SELECT brin_summarize_range('rooms_in_ranges', 0);
+SELECT brin_desummarize_range('rooms_in_ranges', 0);
+SELECT gin_clean_pending_list('by_words');
+SELECT * FROM crosstab('SELECT name, room, price FROM device') AS t (name text, price numeric);

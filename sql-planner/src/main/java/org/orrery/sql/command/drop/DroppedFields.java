@@ -89,20 +89,14 @@ final class DroppedFields {
         Kernels.rows(
             (_, a, row, result) -> RecordShapes.reshape(before, after, a[0], row, result, row));
     var function =
-        new FunctionDef(
+        FunctionDef.internal(
             FUNCTION_OID,
-            "pg_catalog",
             "without_dropped_fields",
             List.of(after),
-            List.of(""),
-            List.of(),
-            false,
             after,
-            List.of(),
             true,
             FunctionDef.Volatility.IMMUTABLE,
-            false,
-            new FunctionDef.Implementation.Scalar(kernel));
+            kernel);
     return new Expr.Call(function, List.of(value), after);
   }
 }

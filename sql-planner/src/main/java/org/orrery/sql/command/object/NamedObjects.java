@@ -268,7 +268,7 @@ final class NamedObjects {
   /** The function, built in or not, that has a name and exactly these arguments. */
   FunctionDef function(QualifiedName name, List<SqlType> types) {
     Names.requireUsage(session, name.schema());
-    for (FunctionDef each : session.catalog().functions().functions(name.name())) {
+    for (FunctionDef each : session.catalog().functionsNamed(name.name())) {
       boolean isNamed =
           name.schema() == null
               ? SqlNames.isVisible(session.catalog(), session.searchPath(), each)

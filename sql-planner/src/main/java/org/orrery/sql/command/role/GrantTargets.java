@@ -210,7 +210,7 @@ final class GrantTargets {
     SchemaEntry schema =
         name.schema() == null ? null : path.schema(session.catalog(), name.schema());
     var named = new ArrayList<FunctionDef>();
-    for (FunctionDef each : session.catalog().functions().functions(name.name())) {
+    for (FunctionDef each : session.catalog().functionsNamed(name.name())) {
       if (name.schema() == null
           ? SqlNames.isVisible(session.catalog(), path, each)
           : schema != null && each.schema().equals(schema.name())) {

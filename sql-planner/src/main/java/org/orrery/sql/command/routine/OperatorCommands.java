@@ -197,7 +197,7 @@ public final class OperatorCommands {
 
   private FunctionDef function(List<String> name, List<SqlType> types) {
     String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
-    for (FunctionDef each : session.catalog().functions().functions(name.getLast())) {
+    for (FunctionDef each : session.catalog().functionsNamed(name.getLast())) {
       boolean isMeant =
           schema == null
               ? SqlNames.isVisible(session.catalog(), session.searchPath().withoutTemporary(), each)
@@ -221,7 +221,7 @@ public final class OperatorCommands {
     if (item == null || name == null) {
       return 0;
     }
-    List<FunctionDef> found = session.catalog().functions().functions(name.name());
+    List<FunctionDef> found = session.catalog().functionsNamed(name.name());
     int internal = InternalFunctions.oid(name.name());
     if (found.isEmpty() && internal == 0) {
       throw OrreryException.of(

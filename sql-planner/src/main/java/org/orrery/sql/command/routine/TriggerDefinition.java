@@ -295,7 +295,7 @@ final class TriggerDefinition {
   private RoutineEntry function() {
     QualifiedName name = create.function();
     boolean isBuiltIn =
-        session.catalog().functions().functions(name.name()).stream()
+        session.catalog().functionsNamed(name.name()).stream()
             .anyMatch(
                 each ->
                     each.argumentTypes().isEmpty()

@@ -123,7 +123,7 @@ public final class CastCommands {
       types.add(type(each));
     }
     FunctionDef found = null;
-    for (FunctionDef each : session.catalog().functions().functions(called.name().name())) {
+    for (FunctionDef each : session.catalog().functionsNamed(called.name().name())) {
       boolean isMeant =
           (written == null || each.argumentTypes().equals(types))
               && (called.name().schema() == null || each.schema().equals(called.name().schema()));

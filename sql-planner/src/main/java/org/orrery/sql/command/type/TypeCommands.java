@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -121,7 +122,10 @@ public final class TypeCommands {
                 other.ownerOid()));
       }
     }
-    if (session.catalog().type(schema.name(), name) != null
+    SqlType taken = session.catalog().type(schema.name(), name);
+    if ((taken != null
+            && AvailableExtension.isCreated(
+                session.catalog(), AvailableExtension.ofType(taken.oid())))
         || session.catalog().relation(schema.oid(), name) != null) {
       throw OrreryException.of(SqlState.DUPLICATE_OBJECT, "type \"%s\" already exists", name);
     }

@@ -32,20 +32,14 @@ public final class SortKeys {
    * like it is the {@link CanonicalValue}, which tells only what is equal.
    */
   public static final FunctionDef FUNCTION =
-      new FunctionDef(
+      FunctionDef.internal(
           14_960,
-          "pg_catalog",
           "pg_orrery_sort_key",
           List.of(BuiltinTypes.ANY),
-          List.of(""),
-          List.of(),
-          false,
           BuiltinTypes.BYTEA,
-          List.of(),
           true,
           FunctionDef.Volatility.IMMUTABLE,
-          false,
-          new FunctionDef.Implementation.Scalar(new Kernel(Collation.DEFAULT, BuiltinTypes.TEXT)));
+          new Kernel(Collation.DEFAULT, BuiltinTypes.TEXT));
 
   private final Collation collation;
   private final SqlType type;

@@ -22,21 +22,14 @@ public final class JsonbParts {
 
   /** The jsonb, the value and the subscripts as text to the new one; not in {@code pg_proc}. */
   public static final FunctionDef PUT =
-      new FunctionDef(
+      FunctionDef.internal(
           -996,
-          "pg_catalog",
           "jsonb_put",
           List.of(BuiltinTypes.JSONB, BuiltinTypes.JSONB, BuiltinTypes.TEXT),
-          List.of("", "", ""),
-          List.of(),
-          false,
           BuiltinTypes.JSONB,
-          List.of(),
           false,
           FunctionDef.Volatility.IMMUTABLE,
-          false,
-          new FunctionDef.Implementation.Scalar(
-              Kernels.rows((_, a, row, result) -> Jsons.store(put(a, row), result, row))));
+          Kernels.rows((_, a, row, result) -> Jsons.store(put(a, row), result, row)));
 
   private final List<String> path;
   private final JsonValue value;

@@ -21,29 +21,22 @@ public final class ArrayParts {
 
   /** The array, the value and the subscripts to the new array; it has no row in {@code pg_proc}. */
   public static final FunctionDef PUT =
-      new FunctionDef(
+      FunctionDef.internal(
           -997,
-          "pg_catalog",
           "array_put",
           List.of(BuiltinTypes.ANYARRAY, BuiltinTypes.ANYELEMENT, BuiltinTypes.INT4),
-          List.of("", "", ""),
-          List.of(),
-          false,
           BuiltinTypes.ANYARRAY,
-          List.of(),
           false,
           FunctionDef.Volatility.IMMUTABLE,
-          false,
-          new FunctionDef.Implementation.Scalar(
-              Kernels.typed(
-                  (_, type) ->
-                      Kernels.rows(
-                          (_, a, row, result) ->
-                              store(
-                                  Objects.requireNonNull(type.element()),
-                                  a,
-                                  row,
-                                  (BytesVector) result)))));
+          Kernels.typed(
+              (_, type) ->
+                  Kernels.rows(
+                      (_, a, row, result) ->
+                          store(
+                              Objects.requireNonNull(type.element()),
+                              a,
+                              row,
+                              (BytesVector) result))));
 
   private ArrayParts() {}
 

@@ -51,20 +51,7 @@ public final class ComparedTimes {
 
   private static FunctionDef function(
       String name, SqlType from, SqlType to, Volatility volatility, ScalarKernel kernel) {
-    return new FunctionDef(
-        0,
-        "pg_catalog",
-        name,
-        List.of(from),
-        List.of(""),
-        List.of(),
-        false,
-        to,
-        List.of(),
-        true,
-        volatility,
-        false,
-        new FunctionDef.Implementation.Scalar(kernel));
+    return FunctionDef.internal(0, name, List.of(from), to, true, volatility, kernel);
   }
 
   /** Converts values of a type as comparisons with {@code other} do; null when they do not. */

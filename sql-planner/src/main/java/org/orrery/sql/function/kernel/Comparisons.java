@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.CharacterTypes;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 
 /** Binds the comparison functions of all types and PostgreSQL's pairs of types. */
@@ -92,36 +93,46 @@ final class Comparisons {
     }
   }
 
+  /** One side of a comparison of dates and times of two types, as µs of the finer type. */
+  private interface Moment {
+    long of(EvaluationContext context, Vector values, int row);
+  }
+
   private static void bindDates(Bindings to) {
+    bindMoments(to, "date", (_, values, row) -> fromDate(values, row), "timestamp");
+    bindMoments(
+        to,
+        "date",
+        (context, values, row) -> Zones.toUtc(fromDate(values, row), context.format().timeZone()),
+        "timestamptz");
+    bindMoments(
+        to,
+        "timestamp",
+        (context, values, row) -> Zones.toUtc(value(values, row), context.format().timeZone()),
+        "timestamptz");
+  }
+
+  private static void bindMoments(Bindings to, String coarse, Moment ofCoarse, String fine) {
+    Moment same = (_, values, row) -> value(values, row);
+    bindMomentsInOrder(to, coarse, ofCoarse, fine, same);
+    bindMomentsInOrder(to, fine, same, coarse, ofCoarse);
+  }
+
+  private static void bindMomentsInOrder(
+      Bindings to, String left, Moment ofLeft, String right, Moment ofRight) {
+    String rest = "_" + right + "(" + left + "," + right + ")";
     for (Comparison comparison : Comparison.values()) {
-      String s = comparison.suffix();
-      to.scalar(comparison.dateWithTimestamp(0), "date_" + s + "_timestamp(date,timestamp)");
-      to.scalar(comparison.dateWithTimestamp(1), "timestamp_" + s + "_date(timestamp,date)");
       to.scalar(
           comparison.by(
               (context, a, b, row) ->
-                  Long.compare(
-                      Zones.toUtc(fromDate(a, row), context.format().timeZone()), value(b, row))),
-          "date_" + s + "_timestamptz(date,timestamptz)");
-      to.scalar(
-          comparison.by(
-              (context, a, b, row) ->
-                  Long.compare(
-                      value(a, row), Zones.toUtc(fromDate(b, row), context.format().timeZone()))),
-          "timestamptz_" + s + "_date(timestamptz,date)");
-      to.scalar(
-          comparison.by(
-              (context, a, b, row) ->
-                  Long.compare(
-                      Zones.toUtc(value(a, row), context.format().timeZone()), value(b, row))),
-          "timestamp_" + s + "_timestamptz(timestamp,timestamptz)");
-      to.scalar(
-          comparison.by(
-              (context, a, b, row) ->
-                  Long.compare(
-                      value(a, row), Zones.toUtc(value(b, row), context.format().timeZone()))),
-          "timestamptz_" + s + "_timestamp(timestamptz,timestamp)");
+                  Long.compare(ofLeft.of(context, a, row), ofRight.of(context, b, row))),
+          left + "_" + comparison.suffix() + rest);
     }
+    to.scalar(
+        Kernels.toLong(
+            (context, a, row) ->
+                Long.compare(ofLeft.of(context, a[0], row), ofRight.of(context, a[1], row))),
+        left + "_cmp" + rest);
   }
 
   private static void bindSorters(Bindings to) {
@@ -145,6 +156,11 @@ final class Comparisons {
         "timestamptz_cmp(timestamptz,timestamptz)");
     to.scalar(Kernels.longs((a, b) -> a - b), "btint2cmp(int2,int2)");
     to.scalar(
+        Kernels.longs((a, b) -> Long.compareUnsigned(a, b)),
+        "pg_lsn_cmp(pg_lsn,pg_lsn)",
+        "xid8cmp(xid8,xid8)");
+    to.scalar(Kernels.longs((a, b) -> (a & 0xff) - (b & 0xff)), "btcharcmp(char,char)");
+    to.scalar(
         Kernels.typed(
             (types, _) ->
                 Kernels.toLong(
@@ -167,14 +183,23 @@ final class Comparisons {
         "uuid_cmp(uuid,uuid)",
         "bitcmp(bit,bit)",
         "varbitcmp(varbit,varbit)",
+        "network_cmp(inet,inet)",
         "macaddr_cmp(macaddr,macaddr)",
         "macaddr8_cmp(macaddr8,macaddr8)",
         "btarraycmp(anyarray,anyarray)");
   }
 
   private static void bindExtremes(Bindings to) {
-    to.scalar(extreme(true), "array_larger(anyarray,anyarray)", "timetz_larger(timetz,timetz)");
-    to.scalar(extreme(false), "array_smaller(anyarray,anyarray)", "timetz_smaller(timetz,timetz)");
+    to.scalar(
+        extreme(true),
+        "array_larger(anyarray,anyarray)",
+        "network_larger(inet,inet)",
+        "timetz_larger(timetz,timetz)");
+    to.scalar(
+        extreme(false),
+        "array_smaller(anyarray,anyarray)",
+        "network_smaller(inet,inet)",
+        "timetz_smaller(timetz,timetz)");
     for (String type : new String[] {"text", "bpchar"}) {
       String arguments = "(" + type + "," + type + ")";
       to.scalar(extreme(true), type + "_larger" + arguments);

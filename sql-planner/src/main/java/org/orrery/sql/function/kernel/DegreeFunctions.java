@@ -15,6 +15,9 @@ final class DegreeFunctions {
   private static final double TANGENT_45 = sine(45) / cosine(45);
   private static final double COTANGENT_45 = cosine(45) / sine(45);
 
+  /** Above this, 1 vanishes beside a number's square, and the square may overflow. */
+  private static final double HUGE = 0x1p28;
+
   private DegreeFunctions() {}
 
   static void bind(Bindings to) {
@@ -38,6 +41,9 @@ final class DegreeFunctions {
               if (a < 1) {
                 throw MathFunctions.inputOutOfRange();
               }
+              if (a > HUGE) {
+                return Math.log(a) + Math.log(2);
+              }
               double above = a - 1;
               return above > 1
                   ? Math.log(2 * a - 1 / (a + Math.sqrt(a * a - 1)))
@@ -55,6 +61,9 @@ final class DegreeFunctions {
     double size = Math.abs(a);
     if (Double.isInfinite(a) || a == 0) {
       return a;
+    }
+    if (size > HUGE) {
+      return Math.copySign(Math.log(size) + Math.log(2), a);
     }
     // Written so that small numbers keep their digits.
     return Math.copySign(Math.log1p(size + size * size / (1 + Math.hypot(1, size))), a);

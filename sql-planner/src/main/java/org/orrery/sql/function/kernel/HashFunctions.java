@@ -30,13 +30,40 @@ final class HashFunctions {
     bind(to, PartitionHash.INTERVAL, "interval_hash", "interval");
     bind(to, PartitionHash.NUMERIC, "hash_numeric", "numeric");
     bind(to, PartitionHash.TIMESTAMP, "timestamp_hash", "timestamp");
+    bindNested(to, "hash_array", "anyarray");
+    bindNested(to, "hash_record", "record");
+    bindNested(to, "hash_range", "anyrange");
+    bindNested(to, "hash_multirange", "anymultirange");
+    bindNested(to, "jsonb_hash", "jsonb");
+    bindNested(to, "timetz_hash", "timetz");
+    bindNested(to, "pg_lsn_hash", "pg_lsn");
+    bindNested(to, "hashmacaddr", "macaddr");
+    bindNested(to, "hashmacaddr8", "macaddr8");
+    bindNested(to, "hashenum", "anyenum");
+  }
+
+  private static void bindNested(Bindings to, String name, String type) {
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toLong((_, a, row) -> NestedHashes.of(types.getFirst(), a[0], row))),
+        name + "(" + type + ")");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toLong(
+                    (_, a, row) ->
+                        NestedHashes.of(types.getFirst(), a[0], row, longAt(a, 1, row)))),
+        extended(name, type));
+  }
+
+  private static String extended(String name, String type) {
+    return name + (name.contains("_") ? "_extended(" : "extended(") + type + ",int8)";
   }
 
   private static void bind(Bindings to, PartitionHash hash, String name, String type) {
     to.scalar(Kernels.toLong((_, a, row) -> (int) hash.of(a[0], row, 0)), name + "(" + type + ")");
-    String extended = name.contains("_") ? name + "_extended" : name + "extended";
     to.scalar(
-        Kernels.toLong((_, a, row) -> hash.of(a[0], row, longAt(a, 1, row))),
-        extended + "(" + type + ",int8)");
+        Kernels.toLong((_, a, row) -> hash.of(a[0], row, longAt(a, 1, row))), extended(name, type));
   }
 }

@@ -24,6 +24,11 @@ public final class MoneyFunctions {
     }
   }
 
+  private static long difference(long a, long b) {
+    // The least amount has no negative.
+    return b == Long.MIN_VALUE ? sum(sum(a, 1), Long.MAX_VALUE) : sum(a, -b);
+  }
+
   private static long product(long a, long b) {
     try {
       return Math.multiplyExact(a, b);
@@ -54,7 +59,7 @@ public final class MoneyFunctions {
   static void bind(Bindings to) {
     to.scalar(Kernels.toText((_, a, row) -> MoneyWords.of(longAt(a, 0, row))), "cash_words(money)");
     to.scalar(Kernels.longs(MoneyFunctions::sum), "cash_pl(money,money)");
-    to.scalar(Kernels.longs((a, b) -> sum(a, -b)), "cash_mi(money,money)");
+    to.scalar(Kernels.longs(MoneyFunctions::difference), "cash_mi(money,money)");
     to.scalar(
         Kernels.toDouble(
             (_, a, row) -> quotient((double) longAt(a, 0, row), (double) longAt(a, 1, row))),

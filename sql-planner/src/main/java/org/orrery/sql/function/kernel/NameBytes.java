@@ -6,7 +6,6 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.Implementation;
 
 /** {@code name[i]}: PostgreSQL lets names be subscripted as arrays of 64 bytes, from 0 on. */
 public final class NameBytes {
@@ -15,21 +14,14 @@ public final class NameBytes {
 
   /** A name and an int4 to a {@code "char"}; it has no row in {@code pg_proc}. */
   public static final FunctionDef SUBSCRIPT =
-      new FunctionDef(
+      FunctionDef.internal(
           -999,
-          "pg_catalog",
           "name_subscript",
           List.of(BuiltinTypes.NAME, BuiltinTypes.INT4),
-          List.of("", ""),
-          List.of(),
-          false,
           BuiltinTypes.CHAR,
-          List.of(),
           true,
           FunctionDef.Volatility.IMMUTABLE,
-          false,
-          new Implementation.Scalar(
-              Kernels.rows((_, a, row, result) -> subscript(a, row, (LongVector) result))));
+          Kernels.rows((_, a, row, result) -> subscript(a, row, (LongVector) result)));
 
   private NameBytes() {}
 

@@ -1,9 +1,14 @@
 package org.orrery.sql.function.kernel;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
@@ -17,19 +22,31 @@ import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.RangeValue;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.data.type.Typmods;
 import org.orrery.storage.kernel.PartitionHash;
 
 /**
- * Hashes of arrays, rows and jsonb, made of the hashes of their parts as PostgreSQL makes them.
- * Storage knows nothing of these values, so a space dimension keeps their hashes beside the rows.
+ * Hashes of arrays, rows, ranges, jsonb and a few rare types, made of the hashes of their parts as
+ * PostgreSQL makes them. Storage knows nothing of these values, so a space dimension keeps their
+ * hashes beside the rows.
  */
 public final class NestedHashes {
 
   private static final int FACTOR = 31;
   private static final long OF_ARRAY = 0x4000_0000_4000_0000L;
   private static final long OF_OBJECT = 0x2000_0000_2000_0000L;
+
+  private static final Set<SqlType> OTHERS =
+      Set.of(
+          BuiltinTypes.JSONB,
+          BuiltinTypes.TIMETZ,
+          BuiltinTypes.PG_LSN,
+          BuiltinTypes.MACADDR,
+          BuiltinTypes.MACADDR8);
 
   private NestedHashes() {}
 
@@ -43,7 +60,10 @@ public final class NestedHashes {
     if (type.variety() == SqlType.Variety.COMPOSITE) {
       return type.attributes().stream().allMatch(each -> isHashable(each.type()));
     }
-    return type == BuiltinTypes.JSONB || PartitionHash.of(type) != null;
+    if (type.subtype() != null) {
+      return isHashable(type.boundType());
+    }
+    return OTHERS.contains(type) || PartitionHash.of(type) != null;
   }
 
   /** The hash of a value of such a type, with its sign; 0 for NULL. */
@@ -66,20 +86,65 @@ public final class NestedHashes {
       }
       return hash;
     }
-    if (type.variety() == SqlType.Variety.COMPOSITE) {
+    if (type.isRow()) {
       RecordValue fields = RecordValue.read((BytesVector) vector, row).named(type);
+      List<SqlType> types =
+          type == BuiltinTypes.RECORD
+              ? fields.types()
+              : type.attributes().stream().map(SqlType.Attribute::type).toList();
       long hash = 0;
-      for (int i = 0; i < type.attributes().size(); i++) {
-        SqlType field = type.attributes().get(i).type();
+      for (int i = 0; i < types.size(); i++) {
+        SqlType field = types.get(i);
         hash = FACTOR * hash + of(field, fields.field(i, field), 0, seed);
       }
       return hash;
+    }
+    if (type.subtype() != null) {
+      return ranges(type, vector, row, seed);
+    }
+    if (type == BuiltinTypes.TIMETZ) {
+      ByteBuffer parts = ByteBuffer.wrap(((BytesVector) vector).getBytes(row));
+      return scalar(BuiltinTypes.INT8, parts.getLong(), seed)
+          ^ scalar(BuiltinTypes.INT4, (long) parts.getInt(), seed);
+    }
+    if (type == BuiltinTypes.PG_LSN) {
+      return PartitionHash.BIGINT.of(vector, row, seed);
+    }
+    if (type == BuiltinTypes.MACADDR || type == BuiltinTypes.MACADDR8) {
+      var bytes = new ByteSink(Long.BYTES);
+      type.codec().formatBinary(vector, row, bytes);
+      return scalar(BuiltinTypes.BYTEA, bytes.toByteArray(), seed);
     }
     if (type == BuiltinTypes.JSONB) {
       String text = new String(((BytesVector) vector).getBytes(row), StandardCharsets.UTF_8);
       return json(JsonParser.parse(text), seed);
     }
-    return Objects.requireNonNull(PartitionHash.of(type)).of(vector, row, seed);
+    PartitionHash plain = PartitionHash.of(type);
+    if (plain == null) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_FUNCTION,
+          "could not identify a hash function for type %s",
+          TypeNames.format(type, Typmods.NONE));
+    }
+    return plain.of(vector, row, seed);
+  }
+
+  private static long ranges(SqlType type, Vector vector, int row, long seed) {
+    SqlType bound = type.boundType();
+    if (type.variety() == SqlType.Variety.RANGE) {
+      return range(bound, RangeValue.read(bound, vector, row), seed);
+    }
+    long hash = 1;
+    for (RangeValue range : RangeValue.all(type, vector, row)) {
+      hash = FACTOR * hash + range(bound, range, seed);
+    }
+    return hash;
+  }
+
+  private static long range(SqlType bound, RangeValue range, long seed) {
+    long flags = scalar(BuiltinTypes.INT4, (long) range.flags(), seed);
+    return rotated(flags ^ scalar(bound, range.lower().value(), seed))
+        ^ scalar(bound, range.upper().value(), seed);
   }
 
   private static long json(JsonValue value, long seed) {
@@ -125,7 +190,7 @@ public final class NestedHashes {
         | Integer.toUnsignedLong(Integer.rotateLeft((int) hash, 1));
   }
 
-  private static long scalar(SqlType type, Object value, long seed) {
+  private static long scalar(SqlType type, @Nullable Object value, long seed) {
     Vector vector = Vector.allocate(type.kind(), 1);
     vector.set(0, value);
     return of(type, vector, 0, seed);

@@ -90,6 +90,12 @@ public final class RangeFunctions {
         difference(1e6),
         "tsrange_subdiff(timestamp,timestamp)",
         "tstzrange_subdiff(timestamptz,timestamptz)");
+    to.scalar(
+        Kernels.toDouble(
+            (_, a, row) ->
+                Numerics.toDouble(
+                    Numerics.subtract(Kernels.numericAt(a, 0, row), Kernels.numericAt(a, 1, row)))),
+        "numrange_subdiff(numeric,numeric)");
   }
 
   private static ScalarKernel difference(double unit) {

@@ -31,6 +31,7 @@ public final class CatalogFunctions {
     NotifyFunctions.addTo(to);
     LargeObjectFunctions.addTo(to);
     IndexProperties.addTo(to);
+    IndexMaintenance.addTo(to);
     Privileges.addTo(to);
     AclFunctions.addTo(to);
     Sizes.addTo(to);

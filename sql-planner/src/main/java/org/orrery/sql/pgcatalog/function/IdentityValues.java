@@ -16,27 +16,20 @@ public final class IdentityValues {
 
   /** {@code nextval} without a row in {@code pg_proc}; its argument is the sequence. */
   public static final FunctionDef NEXT =
-      new FunctionDef(
+      FunctionDef.internal(
           Integer.MIN_VALUE + 6,
-          "pg_catalog",
           "nextval",
           List.of(BuiltinTypes.REGCLASS),
-          List.of(""),
-          List.of(),
-          false,
           BuiltinTypes.INT8,
-          List.of(),
           true,
           FunctionDef.Volatility.VOLATILE,
-          false,
-          new FunctionDef.Implementation.Scalar(
-              Kernels.rows(
-                  (context, arguments, row, result) ->
-                      ((LongVector) result)
-                          .setLong(
-                              row,
-                              SequenceFunctions.nextOfIdentity(
-                                  context, (int) longAt(arguments, 0, row))))));
+          Kernels.rows(
+              (context, arguments, row, result) ->
+                  ((LongVector) result)
+                      .setLong(
+                          row,
+                          SequenceFunctions.nextOfIdentity(
+                              context, (int) longAt(arguments, 0, row)))));
 
   private IdentityValues() {}
 }

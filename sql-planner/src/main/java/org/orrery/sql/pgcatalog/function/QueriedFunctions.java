@@ -43,7 +43,13 @@ final class QueriedFunctions {
     return Stream.of(
             signature.substring(signature.indexOf('(') + 1, signature.length() - 1).split(","))
         .filter(name -> !name.isEmpty())
-        .map(name -> name.equals("regclass") ? BuiltinTypes.REGCLASS : BuiltinTypes.OID)
+        .map(
+            name ->
+                switch (name) {
+                  case "regclass" -> BuiltinTypes.REGCLASS;
+                  case "int4" -> BuiltinTypes.INT4;
+                  default -> BuiltinTypes.OID;
+                })
         .toList();
   }
 

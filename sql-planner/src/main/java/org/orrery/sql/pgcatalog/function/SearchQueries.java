@@ -7,8 +7,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -25,9 +23,6 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.TextArrays;
 import org.orrery.sql.function.search.QueryRewriting;
 import org.orrery.sql.function.search.SearchFunctions;
-import org.orrery.sql.parser.ParsedStatement;
-import org.orrery.sql.parser.PgParser;
-import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 
@@ -53,13 +48,8 @@ final class SearchQueries {
       List<SqlType> types,
       String complaint,
       Consumer<Batch> output) {
-    List<ParsedStatement> parsed = PgParser.parse(sql);
-    if (parsed.size() != 1 || !(parsed.getFirst().statement() instanceof SelectStatement query)) {
-      throw OrreryException.of(
-          SqlState.INVALID_CURSOR_DEFINITION, "cannot open non-SELECT query as cursor");
-    }
     SessionAccess session = context.session(SessionAccess.class);
-    PlannedStatement plan = session.authorize(session.plan(query, List.of()));
+    PlannedStatement plan = session.planGiven(sql);
     List<ResultColumn> columns = plan.columns();
     if (columns == null
         || !columns.stream().map(each -> each.type().base()).toList().equals(types)) {

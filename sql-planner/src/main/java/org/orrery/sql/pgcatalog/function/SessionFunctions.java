@@ -126,6 +126,8 @@ final class SessionFunctions {
     // Rows have no numbers of transactions that could wrap around.
     to.count("age(xid)", (_, _, _) -> 0L);
     to.count("mxid_age(xid)", (_, _, _) -> 0L);
+    // Blocks of columns are compressed, never one value by itself.
+    to.nothing("pg_column_compression(any)");
     to.answer("pg_reload_conf()", (context, _, _) -> reload(context));
     to.answer(
         "row_security_active(oid)",

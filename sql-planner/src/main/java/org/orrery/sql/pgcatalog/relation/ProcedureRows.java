@@ -40,19 +40,13 @@ final class ProcedureRows {
     to.pg("pg_aggregate", ProcedureRows::aggregates);
   }
 
-  /** Whether a function is PostgreSQL's or a user's, or of an extension that was created. */
-  static boolean isShown(Catalog catalog, FunctionDef function) {
-    AvailableExtension extension = AvailableExtension.of(function);
-    return extension == null || catalog.extension(extension.sqlName()) != null;
-  }
-
   private void procedures(Catalog catalog, RowWriter rows) {
     catalog.routines().forEach(routine -> RoutineRows.add(catalog, routine, rows));
     for (FunctionDef function : catalog.functions().allFunctions()) {
       SchemaEntry schema = catalog.schema(function.schema());
       if (schema == null
           || catalog.routine(function.oid()) != null
-          || !isShown(catalog, function)) {
+          || !AvailableExtension.isCreated(catalog, function)) {
         continue;
       }
       procedure(rows, function.oid(), schema.oid(), function.name())

@@ -3,6 +3,7 @@ package org.orrery.sql.pgcatalog.relation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.AclEntry;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.DefaultAclEntry;
@@ -134,7 +135,7 @@ final class RoleRows {
         .lists()
         .forEach((column, list) -> initial(columns.classOid(), columns.oid(), column, list, rows));
     for (FunctionDef function : catalog.functions().allFunctions()) {
-      if (ProcedureRows.isShown(catalog, function)) {
+      if (AvailableExtension.isCreated(catalog, function)) {
         initial(SecuredObject.of(catalog, function), rows);
       }
     }

@@ -14,12 +14,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.geometry.ShapeParts;
 import org.orrery.sql.function.json.JsonbParts;
+import org.orrery.sql.function.kernel.HstoreParts;
 import org.orrery.sql.function.kernel.SliceAssignment;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscript;
 
 /**
- * An array or jsonb value with a part that subscripts lead to replaced.
+ * An array, jsonb, hstore or shape with a part that subscripts lead to replaced.
  *
  * @param type of the value
  * @param value as of {@link Vector#get}
@@ -31,6 +33,22 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     SqlType element = type.element();
     if (type == BuiltinTypes.JSONB) {
       return inJson(subscripts, frame.convert(part, partType, type, -1));
+    }
+    if (type == BuiltinTypes.HSTORE) {
+      if (subscripts.size() > 1 || subscripts.getFirst().isSlice()) {
+        throw HstoreParts.notOneSubscript();
+      }
+      return withOnePart(HstoreParts.PUT, subscripts.getFirst(), part, partType);
+    }
+    ShapeParts parts = ShapeParts.of(type);
+    if (parts != null) {
+      if (subscripts.stream().anyMatch(Subscript::isSlice)) {
+        throw OrreryException.notSupported("slices of fixed-length arrays not implemented");
+      } else if (subscripts.size() > 1) {
+        throw OrreryException.of(
+            SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+      }
+      return withOnePart(parts.setter(), subscripts.getFirst(), part, partType);
     }
     if (element == null) {
       throw OrreryException.of(
@@ -56,6 +74,17 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     var array = new ExpandedArray(element, (byte[]) value);
     array.put(places, converted);
     return array.toBytes();
+  }
+
+  /** By a function that takes the value, the part and one subscript. */
+  private @Nullable Object withOnePart(
+      FunctionDef setter, Subscript subscript, @Nullable Object part, SqlType partType) {
+    List<SqlType> types = setter.argumentTypes();
+    var values = new ArrayList<@Nullable Object>();
+    values.add(value);
+    values.add(frame.convert(part, partType, types.get(1), -1));
+    values.add(evaluated(subscript.upper(), types.get(2)));
+    return call(setter, types, values);
   }
 
   /** What subscripts of an assignment to an element are. */

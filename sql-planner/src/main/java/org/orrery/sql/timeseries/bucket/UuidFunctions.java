@@ -22,21 +22,14 @@ public final class UuidFunctions {
    * others the time of the first after them. Users cannot call it.
    */
   public static final FunctionDef LEADING_TIME =
-      new FunctionDef(
+      FunctionDef.internal(
           0,
-          "pg_catalog",
           "uuid_timestamp",
           List.of(UUID),
-          List.of(""),
-          List.of(),
-          false,
           TIMESTAMPTZ,
-          List.of(),
           true,
           Volatility.IMMUTABLE,
-          false,
-          new FunctionDef.Implementation.Scalar(
-              Kernels.toLong((_, a, row) -> UuidV7.leading((BytesVector) a[0], row))));
+          Kernels.toLong((_, a, row) -> UuidV7.leading((BytesVector) a[0], row)));
 
   private UuidFunctions() {}
 

@@ -57,7 +57,7 @@ final class PartitioningFunctions {
       return null;
     }
     String simple = name.substring(name.indexOf('.') + 1);
-    for (FunctionDef each : session.catalog().functions().functions(simple)) {
+    for (FunctionDef each : session.catalog().functionsNamed(simple)) {
       if (name.equals(each.schema() + "." + each.name()) && fits(each, column, request.isSpace())) {
         session.permissions().requireExecute(each);
         return PartitioningFunction.of(each, (int) session.tables().catalog().allocateOids(1));
