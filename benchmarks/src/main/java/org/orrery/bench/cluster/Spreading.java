@@ -157,11 +157,14 @@ final class Spreading {
     }
 
     /** Warms a query up, and fails when it answers otherwise than it did on the other setup. */
-    private Series warmSeries(String name, String sql) throws SQLException {
+    private Series warmSeries(String name, String sql) throws SQLException, InterruptedException {
       List<String> answer = Clients.values(leader, sql);
       if (!answers.computeIfAbsent(name, _ -> answer).equals(answer)) {
         throw new CommandFailed(name + " answers otherwise on three nodes than on one");
       }
+      var _ = series(_ -> sql);
+      // The compilers of several nodes would still be at work, and their time would count.
+      var _ = atRest();
       var _ = series(_ -> sql);
       return series(_ -> sql);
     }

@@ -123,6 +123,13 @@ SELECT add_data_node('local', host => 'localhost');
 --> NOTICE | TS120 | data node "local" already exists, skipping
 --> (add_data_node void)
 -->
+GRANT USAGE ON FOREIGN SERVER local TO PUBLIC;
+--> NOTICE | 00000 | every role may use data node "local"
+GRANT USAGE ON FOREIGN SERVER local, dn1 TO PUBLIC;
+--> NOTICE | 00000 | every role may use data node "local"
+--> ERROR | 42704 | server "dn1" does not exist
+REVOKE USAGE ON FOREIGN SERVER local FROM PUBLIC;
+--> ERROR | 42704 | server "local" does not exist
 SELECT attach_data_node('dn1', 'm');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
@@ -30,6 +31,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
+import org.orrery.sql.timeseries.hypertable.DataNodes;
 import org.orrery.storage.api.LockMode;
 
 /** Finds the objects that GRANT and REVOKE name. */
@@ -70,11 +72,22 @@ final class GrantTargets {
     for (ObjectReference reference : grant.objects()) {
       if (grant.allInSchema()) {
         addAll(grant.kind(), reference.name(), found);
+      } else if (grant.kind() == ObjectKind.SERVER
+          && grant.grant()
+          && isDataNode(reference.name().name())) {
+        session.notice(
+            Notice.notice("every role may use data node \"" + reference.name().name() + "\""));
       } else {
         found.add(find(grant.kind(), reference));
       }
     }
     return found;
+  }
+
+  /** TimescaleDB up to 2.13 had a foreign server for each node, which roles had to be granted. */
+  private boolean isDataNode(String name) {
+    return session.catalog().find(ServerEntry.class, 0, name) == null
+        && DataNodes.of(session.planning().evaluation()).names().contains(name);
   }
 
   private void addAll(ObjectKind kind, QualifiedName name, List<SecuredObject> found) {
