@@ -174,6 +174,27 @@ class ClientsIT {
     return values;
   }
 
+  @Test
+  void textsThatDifferInLiteralsKeepTheirOwnAnswersAndErrors() throws SQLException {
+    try (Connection connection = connect("preferQueryMode=extended");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TEMP TABLE alike AS SELECT g AS n FROM generate_series(1, 9) g");
+      List<String> sums = new ArrayList<>();
+      for (String list : List.of("1, 2", "4, 5", "4, 5.5", "'7', 3000000000")) {
+        try (ResultSet rows =
+            statement.executeQuery("SELECT sum(n) FROM alike WHERE n IN (" + list + ")")) {
+          rows.next();
+          sums.add(rows.getString(1));
+        }
+      }
+
+      assertThat(sums).containsExactly("3", "9", "4", "7");
+      assertThatThrownBy(() -> statement.execute("SELECT sum(n) FROM alike WHERE n IN ('x', 2)"))
+          .hasMessageContaining("invalid input syntax for type integer")
+          .hasMessageContaining("Position: 38");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -35,8 +35,13 @@ final class Rehearsal implements ServerCommand.FirstTask {
           "CREATE UNIQUE INDEX ON rehearsal.cpu (host, time DESC)",
           "ALTER TABLE rehearsal.cpu SET (timescaledb.enable_columnstore,"
               + " timescaledb.segmentby = 'host', timescaledb.orderby = 'time')",
-          "CREATE TABLE rehearsal.hosts (host text PRIMARY KEY, rack int)",
-          "INSERT INTO rehearsal.hosts SELECT 'host_' || i, i % 7 FROM generate_series(0, "
+          "CREATE TABLE rehearsal.load (time timestamptz NOT NULL, host_id int, host text, used"
+              + " float8, waited float8)",
+          "SELECT create_hypertable('rehearsal.load', 'time', chunk_time_interval => interval '8"
+              + " hours')",
+          "CREATE INDEX ON rehearsal.load (host_id, time DESC)",
+          "CREATE TABLE rehearsal.hosts (host text PRIMARY KEY, rack int, id int UNIQUE)",
+          "INSERT INTO rehearsal.hosts SELECT 'host_' || i, i % 7, i FROM generate_series(0, "
               + (HOSTS - 1)
               + ") i",
           "CREATE MATERIALIZED VIEW rehearsal.hourly WITH (timescaledb.continuous) AS"
@@ -60,6 +65,14 @@ final class Rehearsal implements ServerCommand.FirstTask {
               + " AND time >= '%2$s' AND time < '%3$s' GROUP BY hour ORDER BY hour",
           "SELECT * FROM rehearsal.cpu WHERE busy > 90.0 AND time >= '%2$s' AND time < '%3$s'"
               + " AND host IN ('%1$s')",
+          "SELECT time_bucket('1 minute', time) AS minute, max(used), max(waited) FROM"
+              + " rehearsal.load WHERE host_id IN (SELECT id FROM rehearsal.hosts WHERE host IN"
+              + " ('%1$s')) AND time >= '%2$s' AND time < '%3$s' GROUP BY minute ORDER BY minute",
+          "SELECT time_bucket('1 hour', time) AS hour, max(used), min(waited) FROM rehearsal.load"
+              + " WHERE host_id IN (SELECT id FROM rehearsal.hosts WHERE host IN ('%1$s', 'host_9',"
+              + " 'host_31')) AND time >= '%2$s' GROUP BY hour ORDER BY hour",
+          "SELECT * FROM rehearsal.load WHERE used > 60.0 AND time >= '%2$s' AND time < '%3$s' AND"
+              + " host_id IN (SELECT id FROM rehearsal.hosts WHERE host IN ('%1$s'))",
           "INSERT INTO rehearsal.cpu VALUES ('%2$s'::timestamptz + interval '1 ms', '%1$s', 1.5, 2,"
               + " NULL)",
           "UPDATE rehearsal.hosts SET rack = rack + 1 WHERE host = '%1$s'");
@@ -76,6 +89,16 @@ final class Rehearsal implements ServerCommand.FirstTask {
               + " AND time < '2020-01-01 09:10'",
           "SELECT time_bucket('1 minute', time) AS minute, max(busy) FROM rehearsal.cpu"
               + " WHERE time < '2020-01-01 09:10' GROUP BY minute ORDER BY minute DESC LIMIT 5",
+          "WITH hourly AS (SELECT time_bucket('1 hour', time) AS hour, host_id, avg(used) AS used,"
+              + " avg(waited) AS waited FROM rehearsal.load WHERE time >= '2020-01-01 00:50' AND"
+              + " time < '2020-01-01 09:10' GROUP BY 1, 2) SELECT hour, h.host, used, waited FROM"
+              + " hourly JOIN rehearsal.hosts h ON h.id = host_id ORDER BY hour, h.host",
+          "SELECT time_bucket('1 minute', time) AS minute, max(used) FROM rehearsal.load WHERE time"
+              + " < '2020-01-01 07:10' GROUP BY minute ORDER BY minute DESC LIMIT 5",
+          "SELECT * FROM rehearsal.load WHERE used > 70.0 AND time >= '2020-01-01 00:50'",
+          "SELECT DISTINCT ON (h.host) * FROM rehearsal.hosts h JOIN LATERAL (SELECT * FROM"
+              + " rehearsal.load WHERE host_id = h.id ORDER BY time DESC LIMIT 1) newest ON true"
+              + " ORDER BY h.host, newest.time DESC",
           "CALL refresh_continuous_aggregate('rehearsal.hourly', NULL, NULL, force => true)",
           "SELECT DISTINCT ON (host) * FROM rehearsal.cpu ORDER BY host, time DESC",
           "SELECT h.rack, count(*), last(c.busy, c.time) FROM rehearsal.cpu c"
@@ -110,6 +133,7 @@ final class Rehearsal implements ServerCommand.FirstTask {
     try (LocalSession session = node.openSession()) {
       SCHEMA.forEach(session::execute);
       session.copy("COPY rehearsal.cpu FROM STDIN", new ByteArrayInputStream(rows()));
+      session.copy("COPY rehearsal.load FROM STDIN", new ByteArrayInputStream(wanderingRows()));
       session.execute("CHECKPOINT");
       session.execute("SELECT compress_chunk(c) FROM show_chunks('rehearsal.cpu') c");
       try (var client = new RehearsalClient(node.address())) {
@@ -146,6 +170,25 @@ final class Rehearsal implements ServerCommand.FirstTask {
         statements.execute(change.formatted(round), isPrepared);
       }
     }
+  }
+
+  /** In COPY's text format: whole numbers that wander, as measurements do. */
+  private static byte[] wanderingRows() {
+    var text = new StringBuilder();
+    for (int step = 0; step < STEPS; step++) {
+      Instant time = BEGIN.plusSeconds((long) step * STEP_SECONDS);
+      for (int host = 0; host < HOSTS; host++) {
+        double wave =
+            30 * Math.sin(host + step / 90.0) + 1.5 * Math.sin((double) step * step + host);
+        text.append(time).append('\t').append(host).append("\thost_").append(host);
+        text.append('\t')
+            .append(50 + (int) wave)
+            .append('\t')
+            .append((int) Math.abs(wave / 2))
+            .append('\n');
+      }
+    }
+    return text.toString().getBytes(UTF_8);
   }
 
   /** In COPY's text format. */

@@ -42,10 +42,17 @@ record PreparedStatement(
     /** Whether the statement has {@link ConstantCalls} that no Bind has computed yet. */
     boolean hasUncheckedConstants;
 
+    /** The statement with parameters for its literals, which is planned in its place; else null. */
+    Statements.@Nullable SharedPlan shared;
+
     /** The plan, unless the catalog, the settings or the role are others by now. */
     @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
     @Nullable PlannedStatement in(Object newCatalog, Object newBasis) {
       return newCatalog == catalog && newBasis == basis ? plan : null;
+    }
+
+    void forget() {
+      plan = null;
     }
 
     void set(PlannedStatement newPlan, Object newCatalog, Object newBasis) {

@@ -16,8 +16,11 @@ import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.ast.UpdateStatement;
+import org.orrery.sql.parser.ast.WithClause;
+import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
 
 /**
  * A statement with parameters in the place of its literals, so that statements that differ in
@@ -45,6 +48,9 @@ final class SharedStatement {
   private static final Set<String> CAST_TYPES =
       Set.of("timestamptz", "timestamp", "date", "interval", "uuid", "jsonb", "float8", "numeric");
 
+  /** Longer lists of IN are seldom as long again. */
+  private static final int LISTED_MAX = 32;
+
   /** A literal's value as text. */
   private record Literal(String text, boolean isNumber) {}
 
@@ -53,6 +59,7 @@ final class SharedStatement {
   private final StringBuilder text = new StringBuilder();
   private final List<Literal> literals = new ArrayList<>();
   private int copied;
+  private boolean isOfJoin;
   private @Nullable PreparableStatement statement;
 
   private SharedStatement(String written, int start) {
@@ -82,6 +89,13 @@ final class SharedStatement {
   /** The statement with parameters. */
   PreparableStatement statement() {
     return Objects.requireNonNull(statement);
+  }
+
+  /**
+   * Whether literals were taken out of a query that joins, whose order of tables they might decide.
+   */
+  boolean isOfJoin() {
+    return isOfJoin;
   }
 
   /** Its text with parameters. */
@@ -130,7 +144,7 @@ final class SharedStatement {
 
   private PreparableStatement replaced(PreparableStatement whole) {
     return switch (whole) {
-      case SelectStatement select when select.with() == null -> select(select);
+      case SelectStatement select -> select(select);
       case UpdateStatement update when update.with() == null ->
           new UpdateStatement(
               null,
@@ -167,18 +181,52 @@ final class SharedStatement {
     if (!(select.body() instanceof QueryBody.Select body) || body.into() != null) {
       return select;
     }
+    WithClause with = select.with() == null ? null : with(select.with());
+    int before = literals.size();
+    Expression where = with == null || isOfOneTable(body) ? condition(body.where()) : body.where();
+    isOfJoin |= literals.size() > before && !isOfOneTable(body);
     return withBody(
         select,
+        with,
         new QueryBody.Select(
             body.distinct(),
             body.targets(),
             null,
             body.from(),
-            condition(body.where()),
+            where,
             body.groupBy(),
             body.having(),
             body.windows(),
             body.position()));
+  }
+
+  private static boolean isOfOneTable(QueryBody.Select body) {
+    return body.from().size() <= 1
+        && body.from().stream().noneMatch(TableRef.Join.class::isInstance);
+  }
+
+  /** A query inside of another. One that joins keeps its literals, which say how many rows meet. */
+  private SelectStatement inner(SelectStatement query) {
+    return query.body() instanceof QueryBody.Select body && isOfOneTable(body)
+        ? select(query)
+        : query;
+  }
+
+  private WithClause with(WithClause with) {
+    return with.recursive()
+        ? with
+        : new WithClause(false, with.ctes().stream().map(this::common).toList(), with.position());
+  }
+
+  private CommonTableExpression common(CommonTableExpression table) {
+    return new CommonTableExpression(
+        table.name(),
+        table.columns(),
+        table.materialized(),
+        table.statement() instanceof SelectStatement query ? inner(query) : table.statement(),
+        table.search(),
+        table.cycle(),
+        table.position());
   }
 
   /** One row of values; several are written anew each time, and seldom as many. */
@@ -189,12 +237,13 @@ final class SharedStatement {
       return source;
     }
     List<Expression> row = values.rows().getFirst().stream().map(this::insertedValue).toList();
-    return withBody(source, new QueryBody.Values(List.of(row), values.position()));
+    return withBody(source, null, new QueryBody.Values(List.of(row), values.position()));
   }
 
-  private static SelectStatement withBody(SelectStatement select, QueryBody body) {
+  private static SelectStatement withBody(
+      SelectStatement select, @Nullable WithClause with, QueryBody body) {
     return new SelectStatement(
-        null,
+        with,
         body,
         select.orderBy(),
         select.limit(),
@@ -236,6 +285,13 @@ final class SharedStatement {
               between.symmetric(),
               between.negated(),
               between.position());
+      case Expression.InList(Expression.ColumnRef column, var values, boolean negated, int position)
+          when values.size() <= LISTED_MAX
+              && values.stream().allMatch(each -> literal(each) != null) ->
+          new Expression.InList(
+              column, values.stream().map(this::value).toList(), negated, position);
+      case Expression.InSubquery(Expression operand, var query, boolean negated, int position) ->
+          new Expression.InSubquery(operand, inner(query), negated, position);
       default -> expression;
     };
   }

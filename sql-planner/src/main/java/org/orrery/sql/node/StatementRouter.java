@@ -2,7 +2,6 @@ package org.orrery.sql.node;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -30,9 +29,6 @@ import org.orrery.storage.api.Snapshot;
 
 /** Sends each statement to what runs it. Thread: the session's. */
 final class StatementRouter {
-
-  /** Classes of errors that are about what a statement says. */
-  private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
 
   private final SqlSession session;
   private final Statements statements;
@@ -95,7 +91,9 @@ final class StatementRouter {
       List<@Nullable Object> parameters,
       ResultSink receiver) {
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
-      return query(statements.plan(prepared, preparable), parameters);
+      PlannedStatement plan = statements.plan(prepared, preparable);
+      Statements.SharedPlan shared = prepared.latest().shared;
+      return query(plan, shared == null ? parameters : shared.values());
     }
     if (statement instanceof UtilityStatement.Call call) {
       return call(call, prepared.declaredTypes(), parameters);
@@ -118,28 +116,12 @@ final class StatementRouter {
   Execution start(Statement statement, String sql, int start, ResultSink receiver) {
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
       SharedStatement shared = SharedStatement.of(preparable, sql, start);
-      Execution execution = shared == null ? null : start(shared);
-      if (execution != null) {
-        return execution;
+      Statements.SharedPlan plan = shared == null ? null : statements.share(shared);
+      if (plan != null) {
+        return query(plan.plan(), plan.values());
       }
     }
     return start(statement, sql, List.of(), receiver);
-  }
-
-  /** Null when the statement is to be planned as it is written, if only to say what is wrong. */
-  private @Nullable Execution start(SharedStatement shared) {
-    PlannedStatement plan;
-    try {
-      plan = statements.plan(shared.statement(), shared.text(), List.of());
-    } catch (OrreryException e) {
-      if (STATEMENT_ERRORS.contains(e.state().code().substring(0, 2))) {
-        return null;
-      }
-      throw e;
-    }
-    List<@Nullable Object> values =
-        shared.values(plan.parameterTypes(), session.access().statement().format());
-    return values == null ? null : query(plan, values);
   }
 
   /** Starts a statement. Utility statements run to their end here. */

@@ -42,6 +42,13 @@ final class Statements {
   /** Longest text whose plan is remembered: long ones are inserts that never come again. */
   static final int PLAN_CHARACTERS_MAX = 8192;
 
+  /** Classes of errors that are about what a statement says. */
+  private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
+
+  /** A plan for all statements that differ in literals only, and the literals of one of them. */
+  record SharedPlan(
+      SharedStatement statement, PlannedStatement plan, List<@Nullable Object> values) {}
+
   private record PlanKey(String sql, List<@Nullable SqlType> types, Reading reading) {}
 
   /** On what it depends, besides the catalog, what a text means. */
@@ -125,9 +132,14 @@ final class Statements {
     List<SqlType> parameterTypes = List.of();
     var latest = new PreparedStatement.LatestPlan();
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
-      PlannedStatement plan = plan(preparable, sql, types);
+      SharedPlan shared = name.isEmpty() && types.isEmpty() ? share(preparable, sql) : null;
+      PlannedStatement plan = shared == null ? plan(preparable, sql, types) : shared.plan();
+      latest.shared = shared;
+      if (shared != null && !DumpedCatalog.isLoading(session.access().catalog())) {
+        latest.set(plan, session.access().catalog(), session.access().planBasis());
+      }
       columns = plan.columns();
-      parameterTypes = plan.parameterTypes();
+      parameterTypes = shared == null ? plan.parameterTypes() : List.of();
       latest.hasUncheckedConstants = sql.length() <= PLAN_CHARACTERS_MAX && isUnchecked(plan);
     } else if (statement instanceof UtilityStatement.Call call) {
       parameterTypes = new CallCommand(session.access()).plan(call, types, null).parameterTypes();
@@ -146,6 +158,28 @@ final class Statements {
             isFromSql,
             session.statementMicros(),
             latest));
+  }
+
+  /** Drivers send each text without parameters as the unnamed statement. */
+  private @Nullable SharedPlan share(PreparableStatement statement, String sql) {
+    SharedStatement shared = SharedStatement.of(statement, sql, 0);
+    return shared == null || shared.isOfJoin() ? null : share(shared);
+  }
+
+  /** Null when the statement is to be planned as it is written, if only to say what is wrong. */
+  @Nullable SharedPlan share(SharedStatement shared) {
+    PlannedStatement plan;
+    try {
+      plan = plan(shared.statement(), shared.text(), List.of());
+    } catch (OrreryException e) {
+      if (STATEMENT_ERRORS.contains(e.state().code().substring(0, 2))) {
+        return null;
+      }
+      throw e;
+    }
+    List<@Nullable Object> values =
+        shared.values(plan.parameterTypes(), session.access().statement().format());
+    return values == null ? null : new SharedPlan(shared, plan, values);
   }
 
   private boolean isUnchecked(PlannedStatement plan) {
@@ -316,12 +350,31 @@ final class Statements {
   }
 
   private PlannedStatement newPlan(PreparedStatement prepared, PreparableStatement statement) {
-    PlannedStatement plan = plan(statement, prepared.sql(), current(prepared.declaredTypes()));
+    PlannedStatement plan = sharedPlan(prepared.latest());
+    if (plan == null) {
+      plan = plan(statement, prepared.sql(), current(prepared.declaredTypes()));
+    }
     if (!sameColumns(plan.columns(), prepared.columns())) {
       throw OrreryException.notSupported("cached plan must not change result type")
           .from("RevalidateCachedQuery");
     }
     return plan;
+  }
+
+  /** The shared plan as it is now; null when there is none, or the literals no longer fit it. */
+  private @Nullable PlannedStatement sharedPlan(PreparedStatement.LatestPlan latest) {
+    SharedPlan before = latest.shared;
+    if (before == null) {
+      return null;
+    }
+    // Times were read when the statement was parsed, and stay; so the values are not made anew.
+    SharedPlan now = share(before.statement());
+    if (now != null && now.plan().parameterTypes().equals(before.plan().parameterTypes())) {
+      return now.plan();
+    }
+    latest.shared = null;
+    latest.forget();
+    return null;
   }
 
   private static boolean sameColumns(

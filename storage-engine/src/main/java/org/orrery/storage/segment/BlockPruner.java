@@ -18,6 +18,9 @@ public final class BlockPruner {
 
   private final int listed;
 
+  /** Blocks that are tested in the time of the two searches for a value, roughly. */
+  private static final int BLOCKS_PER_SEARCH = 4;
+
   private BlockPruner(Vector wanted, int listed) {
     this.wanted = wanted;
     this.listed = listed;
@@ -60,8 +63,13 @@ public final class BlockPruner {
   void prune(ColumnStatistics statistics, long[] candidates) {
     if (statistics.isAscending()) {
       int blocks = statistics.minima().capacity();
+      if (listed > 1 && listed <= blocks / BLOCKS_PER_SEARCH) {
+        keepListed(statistics, blocks, candidates);
+        return;
+      }
       int first = first(statistics.maxima(), blocks);
-      keep(candidates, first, Math.max(first, end(statistics.minima(), blocks)));
+      clear(candidates, 0, first);
+      clear(candidates, end(statistics.minima(), blocks), blocks);
     }
     for (int word = 0; word < candidates.length; word++) {
       for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
@@ -73,20 +81,21 @@ public final class BlockPruner {
     }
   }
 
-  /** Clears the bits outside {@code [from, to)}. */
-  private static void keep(long[] candidates, int from, int to) {
-    for (int word = 0; word < candidates.length; word++) {
-      int start = word << 6;
-      if (to <= start || from >= start + Long.SIZE) {
-        candidates[word] = 0;
-        continue;
-      }
-      if (from > start) {
-        candidates[word] &= -1L << from;
-      }
-      if (to < start + Long.SIZE) {
-        candidates[word] &= ~(-1L << to);
-      }
+  /** Clears the bits between the blocks of one listed value and the next; the bounds ascend. */
+  private void keepListed(ColumnStatistics statistics, int blocks, long[] candidates) {
+    int done = 0;
+    for (int i = 0; i < listed; i++) {
+      clear(candidates, done, search(statistics.maxima(), blocks, i, false));
+      done = search(statistics.minima(), blocks, i, true);
+    }
+    clear(candidates, done, blocks);
+  }
+
+  /** Clears the bits of {@code [from, to)}, which may be empty. */
+  private static void clear(long[] candidates, int from, int to) {
+    for (int bit = from; bit < to; bit = (bit | (Long.SIZE - 1)) + 1) {
+      long below = to >> 6 == bit >> 6 ? ~(-1L << to) : -1L;
+      candidates[bit >> 6] &= ~((-1L << bit) & below);
     }
   }
 
@@ -98,6 +107,10 @@ public final class BlockPruner {
     Vector maxima = statistics.maxima();
     if (minima.isNull(block)) {
       return false;
+    }
+    if (listed < 0 && wanted instanceof LongVector bounds) {
+      return (bounds.isNull(0) || bounds.getLong(0) <= ((LongVector) maxima).getLong(block))
+          && (bounds.isNull(1) || bounds.getLong(1) >= ((LongVector) minima).getLong(block));
     }
     if (listed >= 0) {
       int first = firstFrom(minima, block);
