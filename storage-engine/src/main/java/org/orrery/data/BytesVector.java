@@ -114,15 +114,25 @@ public final class BytesVector extends Vector {
    * Equal values may lie apart, too.
    */
   public boolean repeats(int row) {
-    return offsets[row] == offsets[row - 1] && lengths[row] == lengths[row - 1];
+    return isAt(row, row - 1);
+  }
+
+  /** Whether two rows that are not NULL have the very same bytes, like {@link #repeats}. */
+  public boolean isAt(int row, int other) {
+    return offsets[row] == offsets[other] && lengths[row] == lengths[other];
+  }
+
+  /** Gives a row the value that was set for another row, without a copy. */
+  public void repeat(int from, int row) {
+    offsets[row] = offsets[from];
+    lengths[row] = lengths[from];
   }
 
   /** Copies rows, none of which is NULL; a value that {@link #repeats} is copied once. */
   public void copyRows(BytesVector source, int from, int at, int count) {
     for (int i = 0; i < count; i++) {
       if (i > 0 && source.repeats(from + i)) {
-        offsets[at + i] = offsets[at + i - 1];
-        lengths[at + i] = lengths[at + i - 1];
+        repeat(at + i - 1, at + i);
       } else {
         setBytes(at + i, source.data, source.offsets[from + i], source.lengths[from + i]);
       }

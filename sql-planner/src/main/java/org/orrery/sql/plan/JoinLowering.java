@@ -17,6 +17,7 @@ import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.Plans;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */
 final class JoinLowering {
@@ -139,14 +140,21 @@ final class JoinLowering {
     };
   }
 
-  /** LATERAL: the right side runs for each left row, which it sees as it is here. */
-  Lowered correlate(LogicalCorrelate correlate) {
+  /** LATERAL: the right side runs for each left row, whose columns keep their places. */
+  Lowered correlate(LogicalCorrelate correlate, ImmutableBitSet needed) {
+    int correlation = correlate.getCorrelationId().getId();
+    PhysicalPlan right = plans.keyed(correlate.getRight());
+    List<SqlType> types = PlanLowering.types(correlate.getLeft().getRowType());
+    ImmutableBitSet.Builder read = needed.get(0, types.size()).rebuild();
+    Plans.visitExpressions(
+        right,
+        node -> {
+          if (node instanceof Expr.Outer outer && outer.correlation() == correlation) {
+            read.set(outer.index());
+          }
+        });
+    PhysicalPlan left = plans.lower(correlate.getLeft(), read.build()).completeWithNulls(types);
     return Lowered.same(
-        new PhysicalPlan.NestedLoop(
-            kind(correlate.getJoinType()),
-            plans.lower(correlate.getLeft()),
-            plans.lower(correlate.getRight()),
-            correlate.getCorrelationId().getId(),
-            null));
+        new PhysicalPlan.NestedLoop(kind(correlate.getJoinType()), left, right, correlation, null));
   }
 }

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
@@ -42,6 +44,45 @@ final class OuterValues {
     return finder.hasFound();
   }
 
+  /** The columns of an outer row that a plan reads. */
+  static ImmutableBitSet columnsReadBy(RelNode node, int correlation) {
+    var finder = new Finder(correlation);
+    node.accept(finder.plans());
+    return finder.columns.build();
+  }
+
+  /** A plan that reads the columns of an outer row so many places further on. */
+  static RelNode shifted(RelNode plan, int correlation, int offset) {
+    RexBuilder rex = plan.getCluster().getRexBuilder();
+    var values =
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall given) {
+            var call = (RexCall) super.visitCall(given);
+            PgForm.Form moved =
+                switch (call.getOperator() instanceof PgForm form ? form.form() : null) {
+                  case PgForm.Outer(int of, int index) when of == correlation ->
+                      new PgForm.Outer(of, index + offset);
+                  case PgForm.Subquery(var kind, RelNode inner, int own, var operators) ->
+                      new PgForm.Subquery(
+                          kind, shifted(inner, correlation, offset), own, operators);
+                  case null, default -> null;
+                };
+            return moved == null
+                ? call
+                : rex.makeCall(
+                    call.getType(), new PgForm(moved, call.getType()), call.getOperands());
+          }
+        };
+    return plan.accept(
+        new PlanShuttle() {
+          @Override
+          public RelNode visit(RelNode node) {
+            return visitChildren(node).accept(values);
+          }
+        });
+  }
+
   /** Whether running a plan again gives the same rows. */
   static boolean isRepeatable(RelNode node) {
     var finder = new Finder(-1);
@@ -71,6 +112,7 @@ final class OuterValues {
 
   private static final class Finder extends RexShuttle {
     private final int correlation;
+    private final ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
     private int depth;
     private boolean isFound;
     private boolean isFoundBelow;
@@ -92,6 +134,7 @@ final class OuterValues {
     @Override
     public RexNode visitCall(RexCall call) {
       if (captured(call, correlation) >= 0) {
+        columns.set(captured(call, correlation));
         isFound |= depth == 0;
         isFoundBelow |= depth > 0;
       }

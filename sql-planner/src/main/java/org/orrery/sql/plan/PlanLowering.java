@@ -150,7 +150,7 @@ final class PlanLowering {
       case LogicalJoin join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
           UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalJoin join -> joins.join(join, needed);
-      case LogicalCorrelate correlate -> joins.correlate(correlate);
+      case LogicalCorrelate correlate -> joins.correlate(correlate, needed);
       case LogicalAggregate aggregate -> aggregates.aggregate(aggregate);
       case LogicalSort sort -> sort(sort, needed);
       case Rels.Limit limit -> limit(limit, needed);

@@ -54,7 +54,9 @@ public final class Planner {
                 return visitChildren(node).accept(new SubqueryOptimizer(context));
               }
             });
-    return LogicalOptimizer.optimize(withSubqueries);
+    RelNode optimized = LogicalOptimizer.optimize(withSubqueries);
+    RelNode moved = optimized.accept(new EarlyLaterals());
+    return moved.equals(optimized) ? optimized : LogicalOptimizer.optimize(moved);
   }
 
   /** The condition of a filter with plans for its subqueries. */

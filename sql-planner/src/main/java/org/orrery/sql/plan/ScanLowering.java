@@ -3,7 +3,6 @@ package org.orrery.sql.plan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +11,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -46,9 +46,6 @@ final class ScanLowering {
 
   private final PlanContext context;
 
-  /** By storage: what rows of the scans may be looked up by beside columns. */
-  private final Map<Long, List<KeptExpression>> kept = new HashMap<>();
-
   ScanLowering(PlanContext context) {
     this.context = context;
   }
@@ -74,9 +71,7 @@ final class ScanLowering {
       columns[entries.size()] = wanted.size();
       columns[entries.size() + 1] = wanted.size() + 1;
     }
-    if (relation instanceof TableEntry table && !scan.kept().isEmpty()) {
-      kept.put(table.storageId(), scan.kept());
-    }
+
     PhysicalPlan plan =
         switch (relation) {
           case TableEntry table ->
@@ -88,7 +83,8 @@ final class ScanLowering {
                       List.of(),
                       null,
                       null,
-                      namesRows));
+                      namesRows,
+                      ScanIndexes.of(scan.kept())));
           case ChunkRelation chunk ->
               new PhysicalPlan.TableScan(
                   context.catalog().storageSchema(chunk),
@@ -166,7 +162,7 @@ final class ScanLowering {
             : scan.filter() == null ? condition : and(scan.filter(), condition);
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     var optional = new ArrayList<>(scan.indexes().optional());
-    List<KeptExpression> expressions = kept.getOrDefault(scan.table().storageId(), List.of());
+    List<KeptExpression> expressions = scan.indexes().kept();
     for (Expr conjunct : conjuncts(condition)) {
       addBounds(scan.columns(), expressions, conjunct, bounds);
       if (conjunct instanceof Expr.Or or) {
@@ -185,7 +181,7 @@ final class ScanLowering {
             all,
             scan.chunks(),
             scan.withRowIds(),
-            new ScanIndexes(0, Map.of(), terms, optional, null)));
+            new ScanIndexes(0, Map.of(), terms, optional, expressions, null)));
   }
 
   /** Adds the bounds of an OR of which only one branch reads the row. */
@@ -323,6 +319,14 @@ final class ScanLowering {
               Comparison.EQUAL,
               new Expr.Constant(0L, BuiltinTypes.BOOL),
               bounds);
+      case Expr.Not(Expr.Call(FunctionDef function, List<Expr> operands, var _))
+          when operands.size() == 2 -> {
+        Comparison opposite = opposite(function);
+        if (opposite != null) {
+          addBound(columns, expressions, operands.get(0), opposite, operands.get(1), bounds);
+          addBound(columns, expressions, operands.get(1), flip(opposite), operands.get(0), bounds);
+        }
+      }
       default -> {
         // Other conditions say nothing about a range.
       }
@@ -496,6 +500,22 @@ final class ScanLowering {
                   default -> true;
                 });
     return isKnown[0];
+  }
+
+  /** The comparison that holds when a built-in one is false; null for other functions. */
+  private @Nullable Comparison opposite(FunctionDef function) {
+    return switch (context.ordering(function)) {
+      case LESS -> Comparison.GREATER_OR_EQUAL;
+      case LESS_OR_EQUAL -> Comparison.GREATER;
+      case GREATER_OR_EQUAL -> Comparison.LESS;
+      case GREATER -> Comparison.LESS_OR_EQUAL;
+      case EQUAL, ANY -> null;
+      case null ->
+          Oids.isBuiltIn(function.oid())
+                  && "<>".equals(context.catalog().functions().symbol(function))
+              ? Comparison.EQUAL
+              : null;
+    };
   }
 
   private static Comparison flip(Comparison comparison) {

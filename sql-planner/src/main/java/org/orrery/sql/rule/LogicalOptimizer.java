@@ -130,7 +130,7 @@ public final class LogicalOptimizer {
 
   /** Rewrites a plan; the row type stays the same. */
   public static RelNode optimize(RelNode plan) {
-    RelNode optimized = pushed(CommonConditions.taken(plan));
+    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan)));
     RelNode narrowed = BranchConditions.spread(optimized);
     if (!narrowed.equals(optimized)) {
       optimized = pushed(narrowed);

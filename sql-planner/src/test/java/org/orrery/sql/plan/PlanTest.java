@@ -137,7 +137,7 @@ class PlanTest {
         "host = 'a'; host = constant",
         "host IN ('a', 'b', NULL); host any array of 2",
         "time < NULL; time < NULL",
-        "NOT (time < '2024-01-01'); ''",
+        "NOT (time < '2024-01-01'); time >= constant",
         "time < '2024-01-01' OR host = 'a'; ''",
         "time <> '2024-01-01'; ''",
         "time NOT IN ('2024-01-01'); ''",

@@ -123,11 +123,16 @@ final class ArrayEvaluators {
       Vector arrays = array.evaluate(input, selection, count);
       Vector[] positions = evaluateAll(indexes, input, selection, count);
       Vector result = scratch.cleared(Selections.extent(selection, count));
+      ArrayValue value = null;
+      int valueRow = -1;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         int element = -1;
         if (!arrays.isNull(row)) {
-          ArrayValue value = ArrayValue.read(elementType, (BytesVector) arrays, row);
+          if (value == null || !((BytesVector) arrays).isAt(row, valueRow)) {
+            value = ArrayValue.read(elementType, (BytesVector) arrays, row);
+            valueRow = row;
+          }
           element = elementIndex(value, positions, row);
           if (element >= 0) {
             result.copyFrom(value.elements(), element, row);

@@ -21,6 +21,9 @@ import org.orrery.sql.function.ScalarKernel;
  */
 final class QuantifiedEvaluator implements Evaluator {
 
+  /** For fewer rows an array is not worth a hash table. */
+  private static final int REPEATS_MIN = 32;
+
   private final EvaluationContext context;
   private final Evaluator operand;
   private final Evaluator array;
@@ -28,6 +31,7 @@ final class QuantifiedEvaluator implements Evaluator {
   private final SqlType elementType;
   private final ScalarKernel kernel;
   private final boolean isAll;
+  private final boolean isStable;
   private final boolean isFixed;
   private final boolean isHashed;
   private final Scratch scratch = new Scratch(PhysicalKind.LONG);
@@ -54,7 +58,8 @@ final class QuantifiedEvaluator implements Evaluator {
     this.elementType = Objects.requireNonNull(quantified.array().type().element());
     this.kernel = ExpressionCompiler.kernel(quantified.operator(), operandType, elementType);
     this.isAll = quantified.isAll();
-    this.isFixed = isSameArray && quantified.operator().volatility() != Volatility.VOLATILE;
+    this.isStable = quantified.operator().volatility() != Volatility.VOLATILE;
+    this.isFixed = isSameArray && isStable;
     this.isHashed =
         ValueSet.answers(quantified.operator(), isAll ? "ne" : "eq", operandType, elementType);
   }
@@ -63,9 +68,14 @@ final class QuantifiedEvaluator implements Evaluator {
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
     Vector operands = operand.evaluate(input, selection, count);
     if (isFixed && count > 0) {
-      return byOneArray(input, operands, selection, count);
+      first[0] = selection == null ? 0 : selection[0];
+      return byOneArray((BytesVector) array.evaluate(input, first, 1), operands, selection, count);
     }
-    Vector arrays = array.evaluate(input, selection, count);
+    var arrays = (BytesVector) array.evaluate(input, selection, count);
+    if (isStable && count >= REPEATS_MIN && isRepeated(arrays, selection, count)) {
+      first[0] = selection == null ? 0 : selection[0];
+      return byOneArray(arrays, operands, selection, count);
+    }
     LongVector result = scratch.longs(Selections.extent(selection, count));
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
@@ -73,7 +83,7 @@ final class QuantifiedEvaluator implements Evaluator {
         result.setNull(row);
         continue;
       }
-      ArrayValue elements = ArrayValue.read(elementType, (BytesVector) arrays, row);
+      ArrayValue elements = ArrayValue.read(elementType, arrays, row);
       result.set(
           row,
           Comparisons.quantify(
@@ -89,9 +99,21 @@ final class QuantifiedEvaluator implements Evaluator {
     return result;
   }
 
-  private Vector byOneArray(Batch input, Vector operands, int @Nullable [] selection, int count) {
-    first[0] = selection == null ? 0 : selection[0];
-    var arrays = (BytesVector) array.evaluate(input, first, 1);
+  /** Whether all rows have one array, as they have after a join with a single row. */
+  private static boolean isRepeated(BytesVector arrays, int @Nullable [] selection, int count) {
+    int firstRow = selection == null ? 0 : selection[0];
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (arrays.isNull(row) || !arrays.isAt(row, firstRow)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Tests all rows against the array of the row in {@link #first}. */
+  private Vector byOneArray(
+      BytesVector arrays, Vector operands, int @Nullable [] selection, int count) {
     if (arrays.isNull(first[0])) {
       LongVector result = scratch.longs(Selections.extent(selection, count));
       result.setAllNull(Selections.extent(selection, count));

@@ -39,6 +39,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** The values for all outer rows, where they are found by keys. */
   private final Subplans.@Nullable Keyed byKey;
 
+  private @Nullable Evaluator value;
   private @Nullable RowStore kept;
   private @Nullable MemberRows members;
   private final double rowsARun;
@@ -69,6 +70,11 @@ final class SubqueryEvaluator implements Evaluator {
 
   @Override
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
+    boolean isValue =
+        subquery.kind() == Expr.Subquery.Kind.SCALAR || subquery.kind() == Expr.Subquery.Kind.ARRAY;
+    if (isValue && subquery.correlation() < 0 && count > 0) {
+      return value().evaluate(input, selection, count);
+    }
     Vector[] compared = evaluate(operands, input, selection, count);
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (subquery.isByKey() && subquery.correlation() < 0) {
@@ -113,6 +119,22 @@ final class SubqueryEvaluator implements Evaluator {
       }
     }
     return result;
+  }
+
+  /** The value of a subquery that is the same for all rows. */
+  private Evaluator value() {
+    if (value == null) {
+      RowStore rows = run();
+      Vector one = Vector.allocate(subquery.type().kind(), 1);
+      if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
+        scalar(rows, 0, one);
+      } else {
+        array(rows, one, 0);
+      }
+      remember(one.retainedBytes());
+      value = new ConstantEvaluator(subquery.type(), one.get(0));
+    }
+    return value;
   }
 
   private static void scalars(

@@ -52,13 +52,7 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     this.filters =
         wanted.isEmpty()
             ? wanted
-            : wanted.stream()
-                .filter(
-                    each ->
-                        each.longs() != null
-                            && each.column() < plan.keys().size()
-                            && plan.groupingSets().size() == 1)
-                .toList();
+            : wanted.stream().filter(each -> KeySources.key(plan, each.column()) >= 0).toList();
     this.plan = plan;
     this.factory = factory;
     this.summaries = BlockSummaries.of(plan);

@@ -18,6 +18,7 @@ final class AppendOperator implements Operator {
 
   private final PhysicalPlan.Append append;
   private final OperatorFactory factory;
+  private final List<KeyFilter> filters;
   private @Nullable List<List<Object>> wanted;
   private @Nullable Operator current;
   private int nextInput;
@@ -25,7 +26,9 @@ final class AppendOperator implements Operator {
   /** The partitions from here to the last one in order are left out. */
   private int endOfOrdered;
 
-  AppendOperator(PhysicalPlan.Append append, OperatorFactory factory) {
+  /** An operator of whose rows those that pass some filters are enough. */
+  AppendOperator(PhysicalPlan.Append append, OperatorFactory factory, List<KeyFilter> filters) {
+    this.filters = filters;
     this.append = append;
     this.factory = factory;
   }
@@ -41,7 +44,9 @@ final class AppendOperator implements Operator {
         if (nextInput == append.inputs().size()) {
           return null;
         }
-        current = factory.create(append.inputs().get(nextInput++));
+        PhysicalPlan input = append.inputs().get(nextInput++);
+        current =
+            filters.isEmpty() ? factory.create(input) : SharedInput.alone(input, factory, filters);
       }
       Batch batch = current.next();
       if (batch != null) {

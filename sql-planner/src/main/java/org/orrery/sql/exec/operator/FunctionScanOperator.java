@@ -13,12 +13,14 @@ import org.orrery.sql.exec.rows.VectorCopy;
 /** Functions in FROM, side by side, shorter ones padded with NULLs. */
 final class FunctionScanOperator implements Operator {
 
+  private static final int FIRST_ROWS = 16;
+
   private final PhysicalPlan.FunctionScan scan;
   private final List<FunctionRows> calls = new ArrayList<>();
   private long ordinality;
 
   /** Batches begin small and grow: {@code unnest} of a row's array gives a few rows each time. */
-  private int rowsMax = 16;
+  private int rowsMax = FIRST_ROWS;
 
   private boolean isDone;
 
@@ -31,7 +33,20 @@ final class FunctionScanOperator implements Operator {
           new FunctionRows(call, factory, scan.types().subList(firstColumn, firstColumn + width)));
       firstColumn += width;
     }
+    start();
+  }
+
+  private void start() {
     calls.forEach(call -> call.start(OperatorFactory.noColumns(1), 0));
+  }
+
+  @Override
+  public boolean rewind() {
+    ordinality = 0;
+    rowsMax = FIRST_ROWS;
+    isDone = false;
+    start();
+    return true;
   }
 
   @Override

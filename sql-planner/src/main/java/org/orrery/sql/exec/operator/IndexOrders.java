@@ -3,8 +3,14 @@ package org.orrery.sql.exec.operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
@@ -54,6 +60,34 @@ final class IndexOrders {
       }
     }
     return best;
+  }
+
+  /**
+   * A sort of the rows that are equal to one row in the first keys; null when a key is computed or
+   * NULL.
+   */
+  static PhysicalPlan.@Nullable Sort within(PhysicalPlan.Sort sort, int keyCount, Vector[] row) {
+    PhysicalPlan.TableScan scan = Objects.requireNonNull(Pipelines.scan(sort.input()));
+    var bounds = new ArrayList<>(scan.bounds());
+    var conditions = new ArrayList<Expr>();
+    for (SortKey key : sort.keys().subList(0, keyCount)) {
+      int column = Pipelines.scanColumn(sort.input(), key.column());
+      Object value = row[key.column()].get(0);
+      if (column < 0 || value == null) {
+        return null;
+      }
+      SqlType type = sort.types().get(key.column());
+      List<Expr> pair = List.of(new Expr.Input(key.column(), type), new Expr.Constant(value, type));
+      bounds.add(
+          new PhysicalPlan.TableScan.Bound(
+              scan.columns().get(column), PhysicalPlan.TableScan.Comparison.EQUAL, pair.getLast()));
+      conditions.add(new Expr.Not(new Expr.Call(key.lessThan(), pair, BuiltinTypes.BOOL)));
+      conditions.add(
+          new Expr.Not(new Expr.Call(key.lessThan(), pair.reversed(), BuiltinTypes.BOOL)));
+    }
+    PhysicalPlan rows = Pipelines.with(sort.input(), scan.withBounds(bounds));
+    return new PhysicalPlan.Sort(
+        new PhysicalPlan.Filter(rows, new Expr.And(conditions)), sort.keys());
   }
 
   private static boolean isBetter(Match match, Match best) {
@@ -108,10 +142,34 @@ final class IndexOrders {
         && range(column) == null;
   }
 
-  /** A key's position in the schema; -1 when it is computed. */
+  /** A key's position in the schema; -1 when storage has no such values. */
   private int column(SortKey key) {
     int column = Pipelines.scanColumn(sort.input(), key.column());
-    return column < 0 ? -1 : scan.columns().get(column);
+    return column < 0 ? keptColumn(sort.input(), key.column()) : scan.columns().get(column);
+  }
+
+  /** The hidden column that has the values of a computed column; -1 for none. */
+  private int keptColumn(PhysicalPlan plan, int column) {
+    if (plan instanceof PhysicalPlan.Filter filter) {
+      return keptColumn(filter.input(), column);
+    }
+    if (!(plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs))) {
+      return -1;
+    }
+    if (outputs.get(column) instanceof Expr.Input(int index, var _)) {
+      return keptColumn(input, index);
+    }
+    IntUnaryOperator inSchema =
+        index -> {
+          int scanned = Pipelines.scanColumn(input, index);
+          return scanned < 0 ? -1 : scan.columns().get(scanned);
+        };
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.is(outputs.get(column), inSchema)) {
+        return kept.column();
+      }
+    }
+    return -1;
   }
 
   private boolean isFixed(int column) {

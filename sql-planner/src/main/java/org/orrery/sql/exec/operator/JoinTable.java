@@ -156,7 +156,7 @@ final class JoinTable {
       if (values != null) {
         filters.add(KeyFilter.of(columns.left().get(key), type, values));
       } else if (areFew && others != null && ScanOrder.isKept(type)) {
-        filters.add(new KeyFilter(columns.left().get(key), type, null, values(others, key)));
+        filters.add(KeyFilter.ofValues(columns.left().get(key), type, values(others, key)));
       }
     }
     return filters;

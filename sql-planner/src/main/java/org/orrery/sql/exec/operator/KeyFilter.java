@@ -2,7 +2,9 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -23,7 +25,7 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * @param type of the values
  * @param longs the values, if they are integers or times; scans test each row against them
  * @param listed the values, if they are few; storage looks them up by an index, or leaves out
- *     chunks and blocks
+ *     chunks and blocks. Without {@code longs} they ascend
  */
 record KeyFilter(
     int column, SqlType type, @Nullable LongKeys longs, @Nullable List<Object> listed) {
@@ -39,6 +41,16 @@ record KeyFilter(
         longs.count() > LISTED_MAX
             ? null
             : Arrays.stream(longs.values()).<Object>mapToObj(Long::valueOf).toList());
+  }
+
+  /** A filter of a few values, which may repeat, of a type that {@link ScanOrder#isKept}. */
+  static KeyFilter ofValues(int column, SqlType type, List<Object> values) {
+    if (type.kind() == PhysicalKind.LONG) {
+      long[] longs = values.stream().mapToLong(Long.class::cast).toArray();
+      return of(column, type, LongKeys.of(longs, longs.length));
+    }
+    ColumnRange sorted = ScanBounds.anyOf(column, values);
+    return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
   }
 
   /** The same filters on other columns, without those whose column becomes -1. */
@@ -85,10 +97,21 @@ record KeyFilter(
         || (ScanOrder.isKept(a) && ScanOrder.isSame(a, b));
   }
 
-  /** Selects the rows that pass; all rows when the values are no longs. */
+  /** Selects the rows that pass. */
   int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
     if (longs == null) {
-      return Selections.minus(selection, count, target, 0, target);
+      List<Object> sorted = Objects.requireNonNull(listed);
+      int kept = 0;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        Object value = batch.column(column).get(row);
+        target[kept] = row;
+        kept +=
+            value != null && Collections.binarySearch(sorted, value, ScanOrder::compare) >= 0
+                ? 1
+                : 0;
+      }
+      return kept;
     }
     var values = (LongVector) batch.column(column);
     int kept = longs.find(values.values(), selection, count, target, null);

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -20,6 +22,8 @@ final class NestedLoopOperator implements Operator {
   private final JoinPairs pairs;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
   private final int[] variantSpools;
+  private final boolean mayRewind;
+  private final List<SqlType> rightTypes;
   private final QueryMemory.Share memory;
 
   /** The right rows of all left ones, where they are found by keys. */
@@ -31,12 +35,23 @@ final class NestedLoopOperator implements Operator {
   private int leftIndex;
   private int rightRow;
 
-  NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory) {
+  /** The right input for the current left row. */
+  private @Nullable Operator run;
+
+  /** The batch of {@link #run} within which the pairs became full, and its next row. */
+  private @Nullable Batch runBatch;
+
+  private int runIndex;
+
+  /** A join of the left rows of {@code left}, which it closes. */
+  NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
     this.join = join;
     this.factory = factory;
-    this.left = factory.create(join.left());
+    this.left = left;
     this.memory = factory.context().memory().share("A nested loop");
     this.variantSpools = isCorrelated() ? Plans.variantSpools(join.right()) : new int[0];
+    this.mayRewind = isCorrelated() && !Plans.hasSubqueries(join.right());
+    this.rightTypes = join.right().types();
     this.byKey =
         isCorrelated() && join.right() instanceof PhysicalPlan.KeyedRows keyed
             ? factory.keyed(keyed)
@@ -67,16 +82,19 @@ final class NestedLoopOperator implements Operator {
       if (batch == null) {
         return isCorrelated() ? null : pairs.finishRight(independentRight(), unmatched);
       }
-      if (byKey != null && leftIndex == 0 && rightRow == 0) {
+      if (byKey != null && leftIndex == 0 && rightRow == 0 && runBatch == null) {
         keys = byKey.find(join.correlation(), batch, batch.selection(), batch.size());
       }
       boolean isDone =
-          (byKey != null && keys != null) ? collect(batch, byKey, keys) : collect(batch);
+          (byKey != null && keys != null)
+              ? collect(batch, byKey, keys)
+              : isCorrelated() ? collectRuns(batch) : collect(batch);
       Batch output = pairs.flush();
       if (output != null) {
         return output;
       }
       if (isDone) {
+        closeRun();
         leftBatch = null;
         Batch rest = pairs.finishLeft(batch);
         if (rest != null) {
@@ -88,18 +106,6 @@ final class NestedLoopOperator implements Operator {
 
   private RowStore independentRight() {
     if (right == null) {
-      right = SpoolOperator.readAll(factory, join.right(), memory);
-    }
-    return right;
-  }
-
-  private RowStore rightOf(Batch batch, int position) {
-    if (!isCorrelated()) {
-      return independentRight();
-    }
-    if (right == null) {
-      factory.context().bindOuter(join.correlation(), batch, position);
-      factory.context().forget(variantSpools);
       right = SpoolOperator.readAll(factory, join.right(), memory);
     }
     return right;
@@ -123,11 +129,12 @@ final class NestedLoopOperator implements Operator {
     return true;
   }
 
+  /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
+    RowStore rows = independentRight();
     while (leftIndex < batch.size()) {
       int position = batch.position(leftIndex);
       factory.context().checkCancelled();
-      RowStore rows = rightOf(batch, position);
       while (rightRow < rows.rowCount() && !pairs.isDecided(position)) {
         if (pairs.isFull()) {
           return false;
@@ -136,16 +143,55 @@ final class NestedLoopOperator implements Operator {
       }
       leftIndex++;
       rightRow = 0;
-      if (isCorrelated()) {
-        rows.close();
-        right = null;
-      }
     }
     return true;
   }
 
+  /** Like {@link #collect(Batch)}, with a run of the right input for each left row. */
+  private boolean collectRuns(Batch batch) {
+    var rows = new RowStore(rightTypes);
+    for (; leftIndex < batch.size(); leftIndex++) {
+      int position = batch.position(leftIndex);
+      Operator running = runBatch != null && run != null ? run : startRun(batch, position);
+      Batch found = runBatch == null ? running.next() : runBatch;
+      for (; found != null && !pairs.isDecided(position); found = running.next()) {
+        for (; runIndex < found.size(); runIndex++) {
+          if (pairs.isFull()) {
+            runBatch = found;
+            return false;
+          }
+          pairs.add(
+              batch, position, rows, rows.appendRow(found.columns(), found.position(runIndex)));
+        }
+        runIndex = 0;
+      }
+      runBatch = null;
+      runIndex = 0;
+    }
+    return true;
+  }
+
+  private Operator startRun(Batch batch, int position) {
+    factory.context().checkCancelled();
+    factory.context().bindOuter(join.correlation(), batch, position);
+    factory.context().forget(variantSpools);
+    if (run == null || !mayRewind || !run.rewind()) {
+      closeRun();
+      run = factory.create(join.right());
+    }
+    return run;
+  }
+
+  private void closeRun() {
+    if (run != null) {
+      run.close();
+      run = null;
+    }
+  }
+
   @Override
   public void close() {
+    closeRun();
     left.close();
     if (right != null) {
       right.close();

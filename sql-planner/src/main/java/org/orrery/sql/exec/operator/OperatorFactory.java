@@ -137,8 +137,8 @@ public final class OperatorFactory implements Subplans {
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);
       case PhysicalPlan.Window window -> new WindowOperator(window, this);
       case PhysicalPlan.HashJoin join -> SharedInput.alone(join, this, List.of());
-      case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this);
-      case PhysicalPlan.Append append -> new AppendOperator(append, this);
+      case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this, create(join.left()));
+      case PhysicalPlan.Append append -> new AppendOperator(append, this, List.of());
       case PhysicalPlan.SetOperation operation -> new SetOperationOperator(operation, this);
       case PhysicalPlan.Spool spool -> spool(spool);
       case PhysicalPlan.KeyedRows rows -> keyed(rows).start();
@@ -207,6 +207,11 @@ public final class OperatorFactory implements Subplans {
         Operator top = overSort(limit.input(), sort -> topOfSort(sort, (int) rows));
         return new LimitOperator(top, limit, expressions);
       }
+    }
+    if (!limit.tieKeys().isEmpty() && isOverSort(limit.input())) {
+      long rows = LimitOperator.rowsNeeded(limit, expressions);
+      return new LimitOperator(
+          overSort(limit.input(), sort -> inOrder(sort, rows)), limit, expressions);
     }
     if (limit.input() instanceof PhysicalPlan.LockRows lock && limit.tieKeys().isEmpty()) {
       long rows = LimitOperator.rowsNeeded(limit, expressions);
@@ -297,7 +302,7 @@ public final class OperatorFactory implements Subplans {
   }
 
   /** All rows of a sort, of which somebody may read the first ones only. */
-  private Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
+  Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
     return OrderedScanOperator.of(
         sort, rowsNeeded, this, () -> new SortOperator(create(sort.input()), sort, context));
   }
@@ -305,7 +310,7 @@ public final class OperatorFactory implements Subplans {
   private Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
     Operator groups = TimedGroups.of(sort, rows, this, () -> topOfAll(sort, rows));
     return groups == null
-        ? OrderedScanOperator.of(sort, rows, this, () -> topOfAll(sort, rows))
+        ? OrderedScanOperator.of(sort, rows, this, () -> TopByKeys.of(sort, rows, this))
         : groups;
   }
 

@@ -29,6 +29,9 @@ final class OrderedScanOperator implements Operator {
   /** The part of the rows that another index finds, roughly. */
   private static final int SHARE = 64;
 
+  /** Fewer rows that are equal in the index's keys are read and sorted. */
+  private static final int GROUP_ROWS_MIN = 128;
+
   private final PhysicalPlan.Sort sort;
   private final long rowsNeeded;
   private final OperatorFactory factory;
@@ -37,6 +40,7 @@ final class OrderedScanOperator implements Operator {
   private final Supplier<Operator> whole;
   private final QueryMemory.Share memory;
   private final RowOrder order;
+  private final int keyCount;
   private final boolean isComplete;
 
   /** By the keys that the index has. */
@@ -46,6 +50,14 @@ final class OrderedScanOperator implements Operator {
   private RowStore rows;
 
   private SortOperator.@Nullable SortedRows ready;
+
+  /**
+   * Gives, after {@link #ready}, the rows that are equal to {@link #groupRow} in the index's keys.
+   */
+  private @Nullable Operator group;
+
+  private Vector @Nullable [] groupRow;
+  private boolean mayGroup;
   private @Nullable Operator instead;
   private boolean hasBegun;
   private boolean isAtEnd;
@@ -68,6 +80,8 @@ final class OrderedScanOperator implements Operator {
     this.order = new RowOrder(sort.keys(), sort.types());
     this.prefix = new RowOrder(sort.keys().subList(0, keyCount), sort.types());
     this.isComplete = keyCount == sort.keys().size();
+    this.keyCount = keyCount;
+    this.mayGroup = !isComplete;
     this.rows = new RowStore(sort.types());
   }
 
@@ -151,6 +165,12 @@ final class OrderedScanOperator implements Operator {
     }
     while (true) {
       Batch batch = ready == null ? null : ready.next();
+      if (batch == null && group != null) {
+        batch = group.next();
+        if (batch == null) {
+          closeGroup();
+        }
+      }
       if (batch != null || isAtEnd) {
         return batch;
       }
@@ -174,6 +194,7 @@ final class OrderedScanOperator implements Operator {
       input.close();
       rows = new RowStore(sort.types());
       ready = null;
+      closeGroup();
       instead = whole.get();
     }
     budget.lift();
@@ -190,6 +211,10 @@ final class OrderedScanOperator implements Operator {
         break;
       }
       factory.context().checkCancelled();
+      batch = afterGroup(batch);
+      if (batch.size() == 0) {
+        continue;
+      }
       int end = isComplete ? batch.size() : endOfComplete(batch, complete);
       if (end >= 0 && complete.rowCount() + end >= wanted) {
         complete.append(part(batch, 0, end));
@@ -200,8 +225,61 @@ final class OrderedScanOperator implements Operator {
       complete.append(batch);
       budget.found(complete.rowCount());
       memory.set(complete.retainedBytes());
+      if (end < 0
+          && complete.rowCount() >= wanted + GROUP_ROWS_MIN
+          && startGroup(complete, wanted)) {
+        complete = before(complete);
+        rows = new RowStore(sort.types());
+        break;
+      }
     }
     ready = SortOperator.SortedRows.sort(complete, order);
+  }
+
+  /**
+   * Reads the rows that are equal to the last one in the index's keys in an order of their own, if
+   * an index has the next key behind these, as in {@code ORDER BY priority DESC, due}.
+   */
+  private boolean startGroup(RowStore read, long wanted) {
+    if (!mayGroup) {
+      return false;
+    }
+    var last = new RowStore(sort.types());
+    last.appendRow(read.pageOf(read.rowCount() - 1), RowStore.positionOf(read.rowCount() - 1));
+    PhysicalPlan.Sort within = IndexOrders.within(sort, keyCount, last.pageOf(0));
+    group =
+        within == null
+            ? null
+            : tryOf(
+                within,
+                wanted,
+                factory,
+                () -> new SortOperator(factory.create(within.input()), within, factory.context()));
+    mayGroup = group != null;
+    groupRow = mayGroup ? last.pageOf(0) : null;
+    return mayGroup;
+  }
+
+  /** The rows that come before the group that has been started. */
+  private RowStore before(RowStore read) {
+    var before = new RowStore(sort.types());
+    for (int row = 0; !isOfGroup(read.pageOf(row), RowStore.positionOf(row)); row++) {
+      before.appendRow(read.pageOf(row), RowStore.positionOf(row));
+    }
+    return before;
+  }
+
+  /** The rows of a batch that come after the last group that has been started. */
+  private Batch afterGroup(Batch batch) {
+    int first = 0;
+    while (first < batch.size() && isOfGroup(batch.columns(), batch.position(first))) {
+      first++;
+    }
+    return first == 0 ? batch : part(batch, first, batch.size());
+  }
+
+  private boolean isOfGroup(Vector[] columns, int position) {
+    return groupRow != null && prefix.compare(columns, position, groupRow, 0) == 0;
   }
 
   /**
@@ -235,8 +313,16 @@ final class OrderedScanOperator implements Operator {
     return part;
   }
 
+  private void closeGroup() {
+    if (group != null) {
+      group.close();
+      group = null;
+    }
+  }
+
   @Override
   public void close() {
+    closeGroup();
     input.close();
     if (instead != null) {
       instead.close();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
@@ -55,6 +56,7 @@ final class ProjectSetOperator implements Operator {
   /** Makes at most one output row of the current input row; returns how many. */
   private int expandRow(Batch rows, Vector[] columns, int row) {
     int position = rows.position(index);
+    boolean isRepeated = isStarted && row > 0;
     if (!isStarted) {
       calls.forEach(call -> call.start(rows, position));
       isStarted = true;
@@ -69,7 +71,11 @@ final class ProjectSetOperator implements Operator {
       return 0;
     }
     for (int column = 0; column < inputWidth; column++) {
-      columns[column].copyFrom(rows.column(column), position, row);
+      if (isRepeated && columns[column] instanceof BytesVector bytes && !bytes.isNull(row - 1)) {
+        bytes.repeat(row - 1, row);
+      } else {
+        columns[column].copyFrom(rows.column(column), position, row);
+      }
     }
     for (int i = 0; i < calls.size(); i++) {
       calls.get(i).copyTo(columns, inputWidth + i, row);

@@ -31,6 +31,9 @@ final class SharedInput implements AutoCloseable {
   private final @Nullable TopBound bound;
   private final Chain top;
 
+  /** The rows at the bottom of the chain, if they were read before the join's right input. */
+  private @Nullable LeftRowsFirst early;
+
   /**
    * The operators from a node down.
    *
@@ -173,6 +176,18 @@ final class SharedInput implements AutoCloseable {
       case HashJoin join -> join(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
+      case PhysicalPlan.Append append when !filters.isEmpty() ->
+          new Chain(() -> new AppendOperator(append, factory, filters), null);
+      case PhysicalPlan.Sort sort when !filters.isEmpty() ->
+          new Chain(
+              () ->
+                  new SortOperator(alone(sort.input(), factory, filters), sort, factory.context()),
+              null);
+      case PhysicalPlan.NestedLoop join when !filters.isEmpty() -> {
+        List<KeyFilter> ofLeft = KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i));
+        yield new Chain(
+            () -> new NestedLoopOperator(join, factory, alone(join.left(), factory, ofLeft)), null);
+      }
       default -> null;
     };
   }
@@ -192,7 +207,7 @@ final class SharedInput implements AutoCloseable {
   }
 
   /** The input column that an expression is; -1 when it computes something. */
-  private static int input(Expr expression) {
+  static int input(Expr expression) {
     return switch (expression) {
       case Expr.Input(int index, var _) -> index;
       case Expr.Relabel(Expr operand, var _) -> input(operand);
@@ -202,17 +217,26 @@ final class SharedInput implements AutoCloseable {
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
+    LeftRowsFirst first =
+        LeftRowsFirst.isWorth(join, handed, factory)
+            ? new LeftRowsFirst(join, factory, handed.left())
+            : null;
+    early = first == null ? early : first;
+    List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
     JoinBuild build =
         JoinBuild.of(
             join,
             factory,
             0,
-            reader -> ParallelParts.read(join.right(), factory, handed.right(), true, reader));
+            reader -> ParallelParts.read(join.right(), factory, ofRight, true, reader));
     builds.add(build);
     PartitionedJoin files = build.partitioned();
     if (files != null) {
-      files.withLeft(alone(join.left(), factory, handed.left()));
+      files.withLeft(first == null ? alone(join.left(), factory, handed.left()) : first);
       return new Chain(() -> files, null);
+    }
+    if (first != null) {
+      return new Chain(() -> new HashJoinOperator(build, factory, _ -> first, false, wanted), null);
     }
     List<JoinTable> tables = build.tables();
     if (JoinFilters.isOneByOne(join, tables)) {
@@ -239,6 +263,9 @@ final class SharedInput implements AutoCloseable {
   /** Frees what the joins hold, after all readers have ended. */
   @Override
   public void close() {
+    if (early != null) {
+      early.close();
+    }
     builds.forEach(JoinBuild::close);
   }
 }

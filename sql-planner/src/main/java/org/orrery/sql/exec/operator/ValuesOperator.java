@@ -81,6 +81,12 @@ final class ValuesOperator implements Operator {
   }
 
   @Override
+  public boolean rewind() {
+    nextRow = 0;
+    return true;
+  }
+
+  @Override
   public void close() {
     nextRow = rows.size();
   }

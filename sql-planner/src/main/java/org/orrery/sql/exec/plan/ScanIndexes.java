@@ -15,6 +15,7 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  *     schema
  * @param terms what indexes by terms are asked
  * @param optional bounds that hold only in some executions
+ * @param kept the expressions whose values indexes have
  * @param firstOf of which rows the first ones are enough; null when all are wanted
  */
 public record ScanIndexes(
@@ -22,15 +23,22 @@ public record ScanIndexes(
     Map<Integer, Integer> byFirstColumn,
     List<TermBound> terms,
     List<OptionalBounds> optional,
+    List<KeptExpression> kept,
     @Nullable FirstOf firstOf) {
 
   /** A table without indexes, or one that is cut into chunks, which know enough without. */
-  public static final ScanIndexes NONE = new ScanIndexes(0, Map.of(), List.of(), List.of(), null);
+  public static final ScanIndexes NONE = of(List.of());
 
   public ScanIndexes {
     byFirstColumn = Map.copyOf(byFirstColumn);
     terms = List.copyOf(terms);
     optional = List.copyOf(optional);
+    kept = List.copyOf(kept);
+  }
+
+  /** Indexes that are asked nothing yet. */
+  public static ScanIndexes of(List<KeptExpression> kept) {
+    return new ScanIndexes(0, Map.of(), List.of(), List.of(), kept, null);
   }
 
   /**
@@ -46,12 +54,12 @@ public record ScanIndexes(
 
   /** The same conditions, looked up in other indexes. */
   public ScanIndexes by(int index, Map<Integer, Integer> firstColumns) {
-    return new ScanIndexes(index, firstColumns, terms, optional, firstOf);
+    return new ScanIndexes(index, firstColumns, terms, optional, kept, firstOf);
   }
 
   /** The same where the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
-    return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, first);
+    return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, kept, first);
   }
 
   /** OID of the index when rows must be in further ranges too; 0 for none. */

@@ -142,16 +142,28 @@ public final class VectorCopy {
     int[] lengths = source.lengths();
     boolean mayHaveNulls = source.mayHaveNulls();
     long bytes = 0;
+    int last = -1;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? first + i : selection[first + i];
-      bytes += mayHaveNulls && source.isNull(row) ? 0 : lengths[row];
+      if (!mayHaveNulls || !source.isNull(row)) {
+        bytes += last >= 0 && source.isAt(row, last) ? 0 : lengths[row];
+        last = row;
+      }
     }
     target.expect(bytes);
+    int lastTarget = -1;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? first + i : selection[first + i];
       // What lies under a NULL is not specified, so it may not even be in the array.
       if (!mayHaveNulls || !source.isNull(row)) {
-        target.setBytes(targetRow + i, data, offsets[row], lengths[row]);
+        // A join repeats a value for each partner, however large the value is.
+        if (lastTarget >= 0 && source.isAt(row, last)) {
+          target.repeat(lastTarget, targetRow + i);
+        } else {
+          target.setBytes(targetRow + i, data, offsets[row], lengths[row]);
+        }
+        last = row;
+        lastTarget = targetRow + i;
       }
     }
   }

@@ -106,9 +106,8 @@ public final class Aggregates {
   }
 
   private static void bindFolds(Bindings to) {
-    to.aggregate(
-        (_, _, _) -> new FoldAccumulator((a, b) -> a & b, 1), "bool_and(bool)", "every(bool)");
-    to.aggregate((_, _, _) -> new FoldAccumulator((a, b) -> a | b, 0), "bool_or(bool)");
+    to.aggregate((_, _, _) -> new TruthAccumulator(true), "bool_and(bool)", "every(bool)");
+    to.aggregate((_, _, _) -> new TruthAccumulator(false), "bool_or(bool)");
     for (String type : new String[] {"int2", "int4", "int8"}) {
       String argument = "(" + type + ")";
       to.aggregate((_, _, _) -> new FoldAccumulator((a, b) -> a & b, -1), "bit_and" + argument);

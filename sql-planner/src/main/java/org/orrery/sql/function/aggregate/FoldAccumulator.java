@@ -9,10 +9,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
 
-/**
- * Aggregates that fold longs or booleans by an associative operator: {@code bool_and}, {@code
- * bit_or}.
- */
+/** Aggregates that fold longs by an associative operator, such as {@code bit_or}. */
 final class FoldAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
   private final LongBinaryOperator operator;

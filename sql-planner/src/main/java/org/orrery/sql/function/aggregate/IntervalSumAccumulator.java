@@ -52,6 +52,17 @@ final class IntervalSumAccumulator extends ColumnAccumulator implements Portable
     }
   }
 
+  @Override
+  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
+    for (int i = 0; i < count; i++) {
+      sums[group] =
+          TimeArithmetic.minus(
+              sums[group], ((IntervalVector) arguments[0]).getInterval(selection[i]));
+    }
+    counts[group] -= count;
+    return true;
+  }
+
   private void addValue(int group, Interval value, long count) {
     sums[group] = TimeArithmetic.plus(sums[group], value);
     counts[group] += count;

@@ -3,6 +3,7 @@ package org.orrery.sql.function.aggregate;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -25,6 +26,9 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
   private @Nullable Numeric[] otherSums = new Numeric[0];
   private @Nullable Numeric[] otherSquares = new Numeric[0];
   private long[] counts = new long[0];
+
+  /** The groups whose numerics have different scales; only frames of windows ask. */
+  private final BitSet mixed = new BitSet(0);
 
   NumericVarianceAccumulator(boolean isSample, boolean isDeviation) {
     this.isSample = isSample;
@@ -71,9 +75,44 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
     addOther(group, value, Numerics.multiply(value, value));
   }
 
+  @Override
+  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
+    for (int i = 0; i < count; i++) {
+      if (arguments[0] instanceof LongVector longs) {
+        long value = longs.values()[selection[i]];
+        if (value == Long.MIN_VALUE) {
+          return false;
+        }
+        sums.add(group, -value);
+        squareSums.addProduct(group, -value, value);
+        continue;
+      }
+      Numeric value = ((NumericVector) arguments[0]).getNumeric(selection[i]);
+      Numeric sum = otherSums[group];
+      // The result's scale follows from the greatest scale, which must not leave with this value.
+      if (sum == null || !sum.isFinite() || mixed.get(group)) {
+        return false;
+      }
+      Numeric negated = Numeric.of(value.value().negate());
+      addOther(group, negated, Numerics.multiply(negated, value));
+    }
+    counts[group] -= count;
+    if (counts[group] == 0) {
+      otherSums[group] = null;
+      otherSquares[group] = null;
+    }
+    return true;
+  }
+
   private void addOther(int group, Numeric value, Numeric square) {
     Numeric sum = otherSums[group];
     Numeric squares = otherSquares[group];
+    if (sum != null
+        && sum.isFinite()
+        && value.isFinite()
+        && sum.value().scale() != value.value().scale()) {
+      mixed.set(group);
+    }
     otherSums[group] = sum == null ? value : Numerics.add(sum, value);
     otherSquares[group] = squares == null ? square : Numerics.add(squares, square);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
@@ -47,10 +48,7 @@ final class AnyFunctions {
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Kernels.toText(
-                    (context, a, row) ->
-                        cast(context, types.get(0), a[0], row)
-                            + cast(context, types.get(1), a[1], row))),
+                Kernels.rows((context, a, row, result) -> append(context, types, a, row, result))),
         "textanycat(text,anynonarray)",
         "anytextcat(anynonarray,text)");
     to.scalar(
@@ -133,6 +131,24 @@ final class AnyFunctions {
       types.get(i).codec().formatText(arguments[i], row, context.format(), sink);
     }
     return sink.toString();
+  }
+
+  /** Joins a text and another value; the text, which may be long, is not decoded. */
+  private static void append(
+      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row, Vector result) {
+    int room = 32;
+    for (Vector argument : arguments) {
+      room = argument instanceof BytesVector text ? Math.max(room, text.lengths()[row] + 32) : room;
+    }
+    var sink = new ByteSink(Math.min(room, HeapGuard.REQUEST_BYTES_MIN));
+    for (int i = 0; i < arguments.length; i++) {
+      if (types.get(i) == BuiltinTypes.TEXT && arguments[i] instanceof BytesVector text) {
+        sink.writeBytes(text.data(), text.offsets()[row], text.lengths()[row]);
+      } else {
+        sink.writeString(cast(context, types.get(i), arguments[i], row));
+      }
+    }
+    ((BytesVector) result).setBytes(row, sink.array(), 0, sink.length());
   }
 
   /** The text that a cast gives, which for a few types is not their text form. */

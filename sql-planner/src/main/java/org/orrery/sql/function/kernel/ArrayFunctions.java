@@ -29,6 +29,8 @@ final class ArrayFunctions {
 
   private static final int HEADER_BYTES = 12;
 
+  private static final int SEARCHES_BEFORE_SORT = 16;
+
   private ArrayFunctions() {}
 
   static void bind(Bindings to) {
@@ -383,9 +385,7 @@ final class ArrayFunctions {
   }
 
   private static void bindSearches(Bindings to) {
-    to.scalar(
-        Kernels.rows((_, a, row, result) -> position(a, row, result, false)),
-        "array_position(anycompatiblearray,anycompatible)");
+    to.scalar(ArrayFunctions::positions, "array_position(anycompatiblearray,anycompatible)");
     to.scalar(
         Kernels.rows(
             (_, a, row, result) -> {
@@ -422,6 +422,31 @@ final class ArrayFunctions {
     to.scalar(
         Kernels.rows((_, a, row, result) -> position(a, row, result, true)),
         "array_position(anycompatiblearray,anycompatible,int4)");
+  }
+
+  /** {@code array_position}; an array that many rows search, as in ORDER BY, is sorted once. */
+  private static void positions(
+      EvaluationContext context, Vector[] a, int @Nullable [] selection, int count, Vector result) {
+    var arrays = (BytesVector) a[0];
+    ElementSet sorted = null;
+    int repeats = 0;
+    int last = -1;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      if (arrays.isNull(row) || a[1].isNull(row)) {
+        position(a, row, result, false);
+        continue;
+      }
+      repeats = last >= 0 && arrays.isAt(row, last) ? repeats + 1 : 0;
+      last = row;
+      if (repeats < SEARCHES_BEFORE_SORT) {
+        sorted = null;
+        position(a, row, result, false);
+      } else {
+        sorted = sorted == null ? new ElementSet(read(a, 0, row)) : sorted;
+        result.set(row, sorted.position(a[1], row));
+      }
+    }
   }
 
   private static void position(Vector[] a, int row, Vector result, boolean hasStart) {

@@ -1,6 +1,7 @@
 package org.orrery.sql.function.kernel;
 
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.TypeOrder;
@@ -27,22 +28,32 @@ final class ElementSet {
   }
 
   private boolean has(Vector values, int row) {
+    return indexOf(values, row) >= 0;
+  }
+
+  /** The subscript of the first element that is a value, in an array of one dimension; or null. */
+  @Nullable Long position(Vector values, int row) {
+    int index = indexOf(values, row);
+    return index < 0 ? null : (Long) ((long) index + array.lowerBounds()[0]);
+  }
+
+  /** Equal elements are sorted by their indexes, so the search ends at the first. */
+  private int indexOf(Vector values, int row) {
+    int found = -1;
     int low = 0;
     int high = sorted.length - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
       int order =
           TypeOrder.compare(array.elementType(), array.elements(), sorted[middle], values, row);
-      if (order == 0) {
-        return true;
-      }
+      found = order == 0 ? sorted[middle] : found;
       if (order < 0) {
         low = middle + 1;
       } else {
         high = middle - 1;
       }
     }
-    return false;
+    return found;
   }
 
   /** Whether an element of another array is in the set. */

@@ -112,8 +112,11 @@ final class Series {
     private final long stop;
     private final boolean isAscending;
     private final LongUnaryOperator step;
-    private final LongVector values = new LongVector(Batch.ROWS_MAX);
-    private final Batch batch = new Batch(new Vector[] {values}, 0);
+
+    /** Small at first: a series for each row of a table is mostly short. */
+    private LongVector values = new LongVector(16);
+
+    private Batch batch = new Batch(new Vector[] {values}, 0);
     private long next;
     private boolean isDone;
 
@@ -141,8 +144,12 @@ final class Series {
         return null;
       }
       context.checkCancelled();
+      if (batch.rowCount() > 0 && values.capacity() < Batch.ROWS_MAX) {
+        values = new LongVector(Batch.ROWS_MAX);
+        batch = new Batch(new Vector[] {values}, 0);
+      }
       int count = 0;
-      while (count < Batch.ROWS_MAX && !isDone) {
+      while (count < values.capacity() && !isDone) {
         values.setLong(count++, next);
         if (next == stop) {
           isDone = true;

@@ -1,0 +1,99 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * The left rows of a hash join, read before the right ones when they are likely to be few. If they
+ * are, their keys narrow the right input, which the planner took for the smaller one.
+ */
+final class LeftRowsFirst implements Operator {
+  private final HashJoin join;
+  private final Operator input;
+  private final RowStore rows;
+  private final RowStore.Reader reader;
+  private final QueryMemory.Share memory;
+  private boolean isComplete;
+
+  LeftRowsFirst(HashJoin join, OperatorFactory factory, List<KeyFilter> filters) {
+    this.join = join;
+    this.input = SharedInput.alone(join.left(), factory, filters);
+    this.rows = new RowStore(join.left().types());
+    this.reader = rows.reader();
+    this.memory = factory.context().memory().share("A hash join");
+  }
+
+  /** Whether the left rows are likely to be few, and the right ones many. */
+  static boolean isWorth(HashJoin join, JoinFilters filters, OperatorFactory factory) {
+    boolean dropsRight =
+        switch (join.kind()) {
+          case INNER, LEFT, SEMI, ANTI, RIGHT_SEMI -> true;
+          case RIGHT, FULL, RIGHT_ANTI -> false;
+        };
+    var few = new FewRows(factory.context().access(), List.of());
+    return dropsRight
+        && !join.nullsMatch()
+        && join.alternatives().size() == 1
+        && few.of(join.left(), filters.left())
+        && !few.of(join.right(), filters.right())
+        && join.alternatives().getFirst().right().stream()
+            .flatMap(column -> KeySources.of(join.right(), column).stream())
+            .anyMatch(source -> !few.isSmall(source.scan()));
+  }
+
+  /** Reads the rows; returns the filters of the right input, with their keys if they are few. */
+  List<KeyFilter> narrow(List<KeyFilter> ofRight) {
+    while (!isComplete) {
+      if (rows.rowCount() > KeyFilter.LISTED_MAX || memory.isTight()) {
+        return ofRight;
+      }
+      Batch batch = input.next();
+      isComplete = batch == null;
+      if (batch != null) {
+        rows.append(batch);
+        memory.set(rows.retainedBytes());
+      }
+    }
+    var filters = new ArrayList<>(ofRight);
+    HashJoin.Keys keys = join.alternatives().getFirst();
+    for (int key = 0; key < keys.left().size(); key++) {
+      int column = keys.left().get(key);
+      SqlType type = rows.types().get(column);
+      if (ScanOrder.isKept(type)) {
+        filters.add(KeyFilter.ofValues(keys.right().get(key), type, values(column)));
+      }
+    }
+    return filters;
+  }
+
+  private List<Object> values(int column) {
+    var values = new ArrayList<Object>(rows.rowCount());
+    for (int row = 0; row < rows.rowCount(); row++) {
+      Object value = rows.columnOf(row, column).get(RowStore.positionOf(row));
+      if (value != null) {
+        values.add(value);
+      }
+    }
+    return values;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    Batch batch = reader.next();
+    return batch != null || isComplete ? batch : input.next();
+  }
+
+  @Override
+  public void close() {
+    input.close();
+    memory.close();
+  }
+}

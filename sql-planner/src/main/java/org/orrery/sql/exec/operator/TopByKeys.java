@@ -1,0 +1,240 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * The first rows of a sort over joins or groups, when an index has the order of the first key. The
+ * index gives the first few values of that key, and the sort's input runs for these values alone.
+ * If that makes too few rows, it runs for more values, and at last for all.
+ */
+final class TopByKeys implements Operator {
+  /** Each round may repeat work that the values do not narrow. */
+  private static final int ROUNDS_MAX = 2;
+
+  private static final int FIRST_ROWS_MIN = 8;
+  private static final int GROWTH_MIN = 4;
+
+  /** The input's tables must have so many rows for each row that an index gives. */
+  private static final int TABLE_ROWS_A_KEY = 64;
+
+  private final PhysicalPlan.Sort sort;
+  private final SortKey key;
+  private final int rowsWanted;
+  private final OperatorFactory factory;
+  private final List<KeySources.Source> sources;
+  private final long keysMax;
+  private final QueryMemory.Share memory;
+  private @Nullable Supplier<@Nullable Batch> result;
+  private @Nullable Operator whole;
+
+  private TopByKeys(
+      PhysicalPlan.Sort sort,
+      int rowsWanted,
+      OperatorFactory factory,
+      List<KeySources.Source> sources,
+      long keysMax) {
+    this.sort = sort;
+    this.key = sort.keys().getFirst();
+    this.rowsWanted = rowsWanted;
+    this.factory = factory;
+    this.sources = sources;
+    this.keysMax = keysMax;
+    this.memory = factory.context().memory().share("A sort");
+  }
+
+  /** The first rows of a sort, by its first key's values where that is likely to pay. */
+  static Operator of(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
+    PhysicalPlan input = sort.input();
+    int column = sort.keys().getFirst().column();
+    List<KeySources.Source> sources = isMade(input) ? KeySources.of(input, column) : List.of();
+    var few =
+        new FewRows(
+            factory.context().access(), sources.stream().map(KeySources.Source::scan).toList());
+    if (rows == 0
+        || sources.isEmpty()
+        || !sources.stream().allMatch(each -> isOrdered(each, sort.types().get(column), few))
+        || few.of(input, List.of())
+        || !Plans.isRepeatable(input)) {
+      return factory.topOfAll(sort, rows);
+    }
+    var tableRows = new double[1];
+    Plans.visit(
+        input,
+        node -> {
+          if (node instanceof PhysicalPlan.TableScan scan) {
+            tableRows[0] =
+                Math.max(tableRows[0], few.tables().rowsEstimate(scan.table().storageId()));
+          }
+        });
+    long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
+    return new TopByKeys(sort, rows, factory, sources, keysMax);
+  }
+
+  /** Whether a plan does more than read the rows of tables. */
+  private static boolean isMade(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Filter filter -> isMade(filter.input());
+      case PhysicalPlan.Project project -> isMade(project.input());
+      case PhysicalPlan.HashJoin _, PhysicalPlan.NestedLoop _, PhysicalPlan.HashAggregate _ -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether a source's first values may be at hand. */
+  private static boolean isOrdered(KeySources.Source source, SqlType type, FewRows few) {
+    if (!(source.scan() instanceof PhysicalPlan.TableScan scan)
+        || !ScanOrder.isKept(type)
+        || !ScanOrder.isSame(scan.columnTypes().get(source.column()), type)) {
+      return false;
+    }
+    return scan.table().partitioning() == null
+        || few.isSmall(scan)
+        || FewRows.isIndexed(scan.table(), scan.columns().get(source.column()));
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (result == null) {
+      RowStore rows = byKeys();
+      whole = rows == null ? factory.topOfAll(sort, rowsWanted) : null;
+      result = rows == null ? Objects.requireNonNull(whole)::next : rows.reader()::next;
+    }
+    return result.get();
+  }
+
+  /** The wanted rows; null when a few values do not give them. */
+  private @Nullable RowStore byKeys() {
+    long count = Math.max(FIRST_ROWS_MIN, rowsWanted + rowsWanted / 2L + 1);
+    int rounds = 0;
+    while (rounds < ROUNDS_MAX && count <= keysMax) {
+      List<Object> values = firstValues((int) count);
+      if (values == null) {
+        return null;
+      }
+      if (values.isEmpty()) {
+        count *= 2 * GROWTH_MIN;
+        continue;
+      }
+      rounds++;
+      RowStore rows = top(KeyFilter.ofValues(key.column(), sort.types().get(key.column()), values));
+      if (rows.rowCount() >= rowsWanted) {
+        return rows;
+      }
+      long more =
+          count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
+      count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
+    }
+    return null;
+  }
+
+  /**
+   * All values of the key that come before the value of each source's row number {@code count}.
+   * Null when the sources have no more rows than that, or cannot tell.
+   */
+  private @Nullable List<Object> firstValues(int count) {
+    Comparator<Object> order =
+        key.isDescending() ? (a, b) -> ScanOrder.compare(b, a) : ScanOrder::compare;
+    var values = new TreeSet<>(order);
+    Object end = null;
+    for (KeySources.Source source : sources) {
+      List<@Nullable Object> first = firstValues(source, count);
+      if (first == null || (key.nullsFirst() && !first.isEmpty() && first.getFirst() == null)) {
+        return null;
+      }
+      Object last = first.size() < count ? null : first.getLast();
+      end = last != null && (end == null || order.compare(last, end) < 0) ? last : end;
+      first.stream().filter(Objects::nonNull).forEach(values::add);
+    }
+    return end == null ? null : List.copyOf(values.headSet(end));
+  }
+
+  /** The key in the first rows of a source; null when no index has its order. */
+  private @Nullable List<@Nullable Object> firstValues(KeySources.Source source, int count) {
+    var ofScan =
+        new PhysicalPlan.Sort(
+            source.scan(),
+            List.of(
+                new SortKey(
+                    source.column(), key.lessThan(), key.isDescending(), key.nullsFirst())));
+    var isSpent = new boolean[1];
+    Supplier<Operator> giveUp =
+        () -> {
+          isSpent[0] = true;
+          return factory.create(new PhysicalPlan.Values(List.of(), ofScan.types()));
+        };
+    try (Operator rows =
+        new FewRows(factory.context().access(), List.of()).isSmall(source.scan())
+            ? new ParallelTopOperator(ofScan, count, factory)
+            : OrderedScanOperator.tryOf(ofScan, count, factory, giveUp)) {
+      if (rows == null) {
+        return null;
+      }
+      var values = new ArrayList<@Nullable Object>();
+      for (Batch batch = rows.next();
+          batch != null;
+          batch = values.size() < count ? rows.next() : null) {
+        for (int i = 0; i < batch.size() && values.size() < count; i++) {
+          values.add(batch.column(source.column()).get(batch.position(i)));
+        }
+      }
+      return isSpent[0] ? null : values;
+    }
+  }
+
+  private RowStore top(KeyFilter filter) {
+    Operator input = SharedInput.alone(sort.input(), factory, List.of(filter));
+    var passing =
+        new Operator() {
+          private final int[] selection = new int[Batch.ROWS_MAX];
+
+          @Override
+          public @Nullable Batch next() {
+            for (Batch batch = input.next(); batch != null; batch = input.next()) {
+              var kept = new Batch(batch.columns(), batch.rowCount());
+              kept.select(
+                  selection, filter.select(batch, batch.selection(), batch.size(), selection));
+              if (kept.size() > 0) {
+                return kept;
+              }
+            }
+            return null;
+          }
+
+          @Override
+          public void close() {
+            input.close();
+          }
+        };
+    try (var top = new TopOperator(passing, sort, rowsWanted, factory.context(), null)) {
+      var rows = new RowStore(sort.types());
+      for (Batch batch = top.next(); batch != null; batch = top.next()) {
+        rows.append(batch);
+        memory.set(rows.retainedBytes());
+      }
+      return rows;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (whole != null) {
+      whole.close();
+    }
+    memory.close();
+  }
+}

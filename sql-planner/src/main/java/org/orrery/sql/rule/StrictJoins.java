@@ -1,0 +1,89 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.PgOperator;
+
+/**
+ * Makes an outer join an inner one when a join above it compares a column that the outer join pads
+ * with NULL, and so drops all padded rows. The tables can then be joined in any order.
+ */
+final class StrictJoins {
+  private StrictJoins() {}
+
+  /** The plan with such joins changed; the same object when there are none. */
+  static RelNode of(RelNode plan) {
+    return of(plan, ImmutableBitSet.of());
+  }
+
+  /** The same for a plan whose rows are dropped when one of some columns is NULL. */
+  private static RelNode of(RelNode node, ImmutableBitSet compared) {
+    if (node instanceof LogicalJoin join) {
+      return of(join, compared);
+    }
+    ImmutableBitSet below = ImmutableBitSet.of();
+    if (node instanceof LogicalFilter filter) {
+      below = compared.union(compared(filter.getCondition()));
+    } else if (node instanceof LogicalProject project && LogicalOptimizer.isRepeatable(project)) {
+      for (int column : compared) {
+        below =
+            project.getProjects().get(column) instanceof RexInputRef input
+                ? below.set(input.getIndex())
+                : below;
+      }
+    }
+    var inputs = new ArrayList<RelNode>(node.getInputs().size());
+    for (RelNode input : node.getInputs()) {
+      inputs.add(of(input, below));
+    }
+    return inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs);
+  }
+
+  private static RelNode of(LogicalJoin join, ImmutableBitSet compared) {
+    int width = join.getLeft().getRowType().getFieldCount();
+    JoinRelType type = join.getJoinType();
+    if (type.generatesNullsOnLeft() && !compared.get(0, width).isEmpty()) {
+      type = type.cancelNullsOnLeft();
+    }
+    if (type.generatesNullsOnRight() && compared.length() > width) {
+      type = type.cancelNullsOnRight();
+    }
+    ImmutableBitSet all =
+        type == JoinRelType.INNER ? compared.union(compared(join.getCondition())) : compared;
+    RelNode left = of(join.getLeft(), all.get(0, width));
+    RelNode right =
+        of(join.getRight(), all.get(width, Math.max(width, all.length())).shift(-width));
+    return type == join.getJoinType()
+            && left.equals(join.getLeft())
+            && right.equals(join.getRight())
+        ? join
+        : join.copy(
+            join.getTraitSet(), join.getCondition(), left, right, type, join.isSemiJoinDone());
+  }
+
+  /** The columns that must not be NULL for the equalities of a condition to hold. */
+  private static ImmutableBitSet compared(RexNode condition) {
+    ImmutableBitSet columns = ImmutableBitSet.of();
+    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+      if (conjunct instanceof RexCall call
+          && call.getKind() == SqlKind.EQUALS
+          && call.getOperator() instanceof PgOperator operator
+          && operator.function().isStrict()) {
+        for (RexNode operand : call.getOperands()) {
+          columns = operand instanceof RexInputRef input ? columns.set(input.getIndex()) : columns;
+        }
+      }
+    }
+    return columns;
+  }
+}
