@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LogUsage;
@@ -220,9 +221,14 @@ final class Maintenance implements AutoCloseable {
         });
   }
 
-  /** Whether what failed may be tried again: a full disk or heap has changed nothing. */
+  /**
+   * Whether what failed may be tried again: a full disk, a full heap, and keepers that do not
+   * answer have changed nothing.
+   */
   static boolean isPassing(OrreryException error) {
-    return error.state() == SqlState.DISK_FULL || error.state() == SqlState.OUT_OF_MEMORY;
+    return error.state() == SqlState.DISK_FULL
+        || error.state() == SqlState.OUT_OF_MEMORY
+        || DiskErrors.isUnreachable(error);
   }
 
   /**

@@ -115,14 +115,18 @@ public final class NodeVerifier {
     if (!hasCatalog && !chunks.isEmpty()) {
       damage.accept("shard %d: the snapshot of the catalog is missing".formatted(shard));
     }
+    SegmentFiles segmentFiles = SegmentFiles.alone(files, LocalNode.segmentsOf(shard));
     var verifier =
-        new ChunkVerifier(
-            SegmentFiles.alone(files, LocalNode.segmentsOf(shard)),
-            line -> damage.accept("shard " + shard + ": " + line));
+        new ChunkVerifier(segmentFiles, line -> damage.accept("shard " + shard + ": " + line));
     int segments = 0;
+    long away = 0;
     long rows = 0;
     for (ChunkState chunk : chunks) {
       segments += chunk.segments().size();
+      away +=
+          chunk.segments().stream()
+              .filter(each -> segmentFiles.isAway(each.file().fileName()))
+              .count();
       ChunkPlace place = places.get(chunk.info().chunkId());
       rows +=
           hasFirstRange(chunk, place) ? verifier.verify(chunk) : verifier.verifyInAnyRange(chunk);
@@ -145,6 +149,7 @@ public final class NodeVerifier {
         + " segments, "
         + rows
         + " rows"
+        + (away == 0 ? "" : ", " + away + " segments on other nodes only")
         + (orphans.isEmpty() ? "" : ", " + orphans.size() + " files that the next start removes");
   }
 }

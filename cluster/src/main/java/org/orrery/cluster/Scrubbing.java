@@ -82,8 +82,11 @@ final class Scrubbing implements AutoCloseable {
       long bytes = 0;
       while (!candidates.isEmpty() && bytes < ROUND_BYTES && !isClosed) {
         Candidate candidate = candidates.removeFirst();
-        bytes += candidate.file().bytes();
-        verify(candidate);
+        // Its keepers read a file that is away.
+        if (!candidate.manifest().segments().isAway(candidate.file().fileName())) {
+          bytes += candidate.file().bytes();
+          verify(candidate);
+        }
       }
     } catch (OrreryException e) {
       LOG.warn("scrubbing.failed state={}", e.state(), e);

@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
+import org.orrery.cluster.LocalNode;
 import org.orrery.cluster.NodeVerifier;
+import org.orrery.cluster.keepers.KeptFiles;
 import org.orrery.cluster.replica.ClusterDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,8 +51,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() {
     FileStore files = DataDirectory.existing(directory);
     PrintWriter out = out();
-    var verifier = new NodeVerifier(files, out::println, line -> out.println("DAMAGED " + line));
-    if (!verifier.isNode()) {
+    if (!verifier(files).isNode()) {
       requireComplete(files);
       throw OrreryException.of(
           SqlState.IO_ERROR, "directory \"%s\" is not a data directory", directory);
@@ -57,12 +59,25 @@ final class CheckCommand implements Callable<Integer> {
     AutoCloseable lock = DataDirectory.lock(files, directory);
     try {
       requireComplete(files);
-      int damaged = verifier.verify();
+      int damaged =
+          verifier(KeptFiles.ofStopped(files, LocalNode.directories(), new SystemClock())).verify();
       out.println(damaged == 0 ? "sound" : damaged + " damaged");
       return damaged == 0 ? 0 : DAMAGED;
+    } catch (IOException e) {
+      throw unreadable(e);
     } finally {
       DataDirectory.release(lock);
     }
+  }
+
+  private NodeVerifier verifier(FileStore files) {
+    PrintWriter out = out();
+    return new NodeVerifier(files, out::println, line -> out.println("DAMAGED " + line));
+  }
+
+  private OrreryException unreadable(IOException cause) {
+    return OrreryException.of(SqlState.IO_ERROR, "could not read directory \"%s\"", directory)
+        .causedBy(cause);
   }
 
   private void requireComplete(FileStore files) {
@@ -73,8 +88,7 @@ final class CheckCommand implements Callable<Integer> {
             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "this node is still copying its files");
       }
     } catch (IOException e) {
-      throw OrreryException.of(SqlState.IO_ERROR, "could not read directory \"%s\"", directory)
-          .causedBy(e);
+      throw unreadable(e);
     }
   }
 

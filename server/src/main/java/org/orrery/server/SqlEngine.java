@@ -24,6 +24,7 @@ import org.orrery.base.seam.system.SystemScheduler;
 import org.orrery.base.setting.ServerSettings;
 import org.orrery.cluster.LocalNode;
 import org.orrery.cluster.NodeOptions;
+import org.orrery.cluster.keepers.PlacedTables;
 import org.orrery.pgwire.PgServer;
 import org.orrery.pgwire.PgServerConfig;
 import org.orrery.pgwire.spi.Arrival;
@@ -270,6 +271,11 @@ final class SqlEngine implements Engine {
 
   boolean hasPasswords() {
     return sql.hasPasswords();
+  }
+
+  @Override
+  public PlacedTables placedTables() {
+    return new EngineTables(storage.tables(), sql.catalog());
   }
 
   EngineFigures figures() {

@@ -174,7 +174,9 @@ final class Feed {
       case TAKEN, BEHIND ->
           fitness.isStalled()
               ? NodeStatus.State.FULL
-              : keepsUp() ? NodeStatus.State.STREAMING : NodeStatus.State.CATCHUP;
+              : !keepsUp()
+                  ? NodeStatus.State.CATCHUP
+                  : fitness.isLacking() ? NodeStatus.State.COPYING : NodeStatus.State.STREAMING;
     };
   }
 

@@ -10,15 +10,21 @@ import org.orrery.data.ByteSink;
  * @param isStalled whether it cannot act on the next entry
  * @param freeBytes on its volume; -1 when not known
  * @param version of its program
+ * @param isLacking whether it has yet to fetch files that it should keep
  */
 public record Fitness(
-    long appliedIndex, boolean isStalled, long freeBytes, long volumeBytes, String version) {
+    long appliedIndex,
+    boolean isStalled,
+    long freeBytes,
+    long volumeBytes,
+    String version,
+    boolean isLacking) {
 
   /** The fitness of a node that has not answered yet. */
-  static final Fitness UNKNOWN = new Fitness(-1, false, -1, -1, "");
+  static final Fitness UNKNOWN = new Fitness(-1, false, -1, -1, "", false);
 
   Fitness applied(long index) {
-    return new Fitness(index, isStalled, freeBytes, volumeBytes, version);
+    return new Fitness(index, isStalled, freeBytes, volumeBytes, version, isLacking);
   }
 
   void write(ByteSink sink) {
@@ -27,6 +33,7 @@ public record Fitness(
     sink.writeLong(freeBytes);
     sink.writeLong(volumeBytes);
     Wire.writeText(version, sink);
+    Wire.writeFlag(isLacking, sink);
   }
 
   static Fitness read(ByteBuffer source) {
@@ -35,6 +42,7 @@ public record Fitness(
         Wire.readFlag(source),
         source.getLong(),
         source.getLong(),
-        Wire.readText(source));
+        Wire.readText(source),
+        source.hasRemaining() && Wire.readFlag(source));
   }
 }

@@ -451,10 +451,12 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
   }
 
   /** Says how this node is, for the leader to know. */
-  public void report(boolean isStalled, long freeBytes, long volumeBytes, String version) {
+  public void report(
+      boolean isStalled, long freeBytes, long volumeBytes, String version, boolean isLacking) {
     run(
         () -> {
-          seat.setFitness(new Fitness(appliedIndex, isStalled, freeBytes, volumeBytes, version));
+          seat.setFitness(
+              new Fitness(appliedIndex, isStalled, freeBytes, volumeBytes, version, isLacking));
           return true;
         });
   }

@@ -38,6 +38,8 @@ final class Statuses {
       state = State.FULL;
     } else if (!isLeader && consensus.following() == null) {
       state = State.UNREACHABLE;
+    } else if (fitness.isLacking()) {
+      state = State.COPYING;
     }
     var progress =
         new Progress(

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
+import org.orrery.cluster.keepers.CopyShortcuts;
+import org.orrery.cluster.keepers.Keeping;
 import org.orrery.cluster.raft.JournalEntry;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -39,6 +41,8 @@ final class Applier implements Runnable {
   private final FileSource source;
   private final SharedFiles shared;
   private final Function<Peer, FileCopy> copies;
+  private final Keeping keeping;
+  private final MemberNodes nodes;
   private final Clock clock;
 
   /** Held while the files change. */
@@ -49,6 +53,7 @@ final class Applier implements Runnable {
   /** What the log has said last of an attempt that is repeated. */
   private @Nullable String complaint;
 
+  private volatile long appliedIndex;
   private volatile boolean isFull;
   private volatile boolean isDistrusted;
   private volatile boolean isBroken;
@@ -59,19 +64,35 @@ final class Applier implements Runnable {
       FileSource source,
       SharedFiles shared,
       Function<Peer, FileCopy> copies,
+      Keeping keeping,
+      MemberNodes nodes,
       Clock clock) {
     this.raft = raft;
     this.replica = replica;
     this.source = source;
     this.shared = shared;
     this.copies = copies;
+    this.keeping = keeping;
+    this.nodes = nodes;
     this.clock = clock;
+    this.appliedIndex =
+        replica.mark().use() == ReplicaMark.Use.REPLICA ? replica.mark().id().index() : -1;
     this.markedNanos = clock.nanos();
   }
 
   /** Whether the next change cannot be made. */
   boolean isStalled() {
     return isFull || isBroken;
+  }
+
+  /** The files hold all changes up to this one; -1 while they are of no use. Any thread. */
+  long appliedIndex() {
+    return isBroken ? -1 : appliedIndex;
+  }
+
+  /** As {@link ReplicaMark#wholeIndex}. Any thread. */
+  long wholeIndex() {
+    return replica.mark().wholeIndex();
   }
 
   /** Has the files compared with the leader's, as soon as another node serves. */
@@ -165,7 +186,8 @@ final class Applier implements Runnable {
       }
     } finally {
       if (!entries.isEmpty()) {
-        raft.applied(replica.applied().id().index());
+        appliedIndex = replica.applied().id().index();
+        raft.applied(appliedIndex);
       }
     }
   }
@@ -180,12 +202,21 @@ final class Applier implements Runnable {
     FileCopy copy = copies.apply(leader);
     try {
       Listing listing = copy.list();
+      if (listing.applied().id().index() < replica.mark().id().index()) {
+        // The copy would remove later files, and other nodes may count on this node's.
+        throw new IOException("the leader's files are behind this node's");
+      }
+      appliedIndex = -1;
+      nodes.setListed(listing.applied().members());
+      CopyShortcuts shortcuts = keeping.beginCopy(leader.name(), listing.applied().id().index());
       beginCopy();
       LOG.info("cluster.copying from={} files={}", leader.name(), listing.files().size());
-      ReplicaMark copied = copy.copy(listing, shared);
+      ReplicaMark copied = copy.copy(listing, shared, shortcuts::settle);
       if (!raft.install(copied.applied(), () -> replica.endCopy(copied))) {
         return false;
       }
+      keeping.endCopy();
+      appliedIndex = copied.id().index();
       LOG.info(
           "cluster.copied from={} bytes={} micros={}",
           leader.name(),

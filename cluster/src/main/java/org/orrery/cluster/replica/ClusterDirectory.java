@@ -4,13 +4,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
+import org.orrery.cluster.keepers.Homecoming;
+import org.orrery.cluster.keepers.KeptFiles;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.EntryId;
 import org.orrery.cluster.raft.Member;
@@ -139,26 +144,44 @@ public final class ClusterDirectory {
   /**
    * Turns the directory into a lone server's, with all changes that the node has.
    *
-   * @return the last of them
+   * @param kept the directory's files
+   * @param missing told of the files that are away and still needed; throws to leave all as it is
+   * @return the last of the changes
    * @throws OrreryException {@code 55000} when the node never had all files
    */
-  public EntryId detach() throws IOException {
+  public EntryId detach(KeptFiles kept, Consumer<List<Path>> missing) throws IOException {
     ReplicaMark mark = mark();
+    var homecoming = new Homecoming(kept);
+    Set<Path> away = new LinkedHashSet<>(homecoming.away());
     long[] lastIndex = {mark.id().index()};
     if (mark.use() != ReplicaMark.Use.COPY) {
-      StoredJournal.replay(files, PATH, rng, mark.applied(), entry -> lastIndex[0] = entry.index());
+      StoredJournal.replay(
+          files,
+          PATH,
+          rng,
+          mark.applied(),
+          entry -> {
+            lastIndex[0] = entry.index();
+            if (!entry.isMembers()
+                && entry.body().length > 0
+                && Change.decode(entry.body()) instanceof Change.Delete(Path gone)) {
+              away.remove(gone);
+            }
+          });
     }
     if (mark.use() == ReplicaMark.Use.COPY || lastIndex[0] < mark.wholeIndex()) {
       throw OrreryException.of(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "this node was still copying its files")
           .withHint("Use the directory of another node.");
     }
+    missing.accept(List.copyOf(away));
     EntryId last;
-    try (var replica = new Replica(files, mark.as(ReplicaMark.Use.ALONE), lastIndex[0], _ -> {})) {
+    try (var replica = new Replica(kept, mark.as(ReplicaMark.Use.ALONE), lastIndex[0], _ -> {})) {
       StoredJournal.replay(files, PATH, rng, mark.applied(), replica::make);
       replica.sync();
       last = replica.applied().id();
     }
+    homecoming.end();
     Ballot.delete(files, PATH);
     StoredJournal.erase(files, PATH);
     boolean _ = files.delete(PEERS);

@@ -14,6 +14,10 @@ import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.keepers.KeeperNodes;
+import org.orrery.cluster.keepers.Keeping;
+import org.orrery.cluster.keepers.PlacedTables;
+import org.orrery.cluster.keepers.Placer;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -45,14 +49,18 @@ public final class ClusterMember implements AutoCloseable {
    * @param tailBytesMax changes kept for a node that is away; one that lacks more copies files
    */
   public record Options(
-      SharedFiles shared, String version, int journalFileBytes, long tailBytesMax) {
+      SharedFiles shared,
+      String version,
+      int journalFileBytes,
+      long tailBytesMax,
+      Keeping.Options keeping) {
 
     private static final int JOURNAL_FILE_BYTES = 16 << 20;
     private static final long TAIL_BYTES_MAX = 1L << 30;
 
     /** What a server uses. */
-    public static Options standard(SharedFiles shared, String version) {
-      return new Options(shared, version, JOURNAL_FILE_BYTES, TAIL_BYTES_MAX);
+    public static Options standard(SharedFiles shared, String version, Keeping.Options keeping) {
+      return new Options(shared, version, JOURNAL_FILE_BYTES, TAIL_BYTES_MAX, keeping);
     }
   }
 
@@ -63,6 +71,8 @@ public final class ClusterMember implements AutoCloseable {
   private final Options options;
   private final RaftNode raft;
   private final RaftNode.Listener listener;
+  private final MemberNodes nodes;
+  private final Keeping keeping;
   private final FileSource source;
   private final Replica replica;
   private final Applier applier;
@@ -78,15 +88,26 @@ public final class ClusterMember implements AutoCloseable {
       throws IOException {
     var directory = new ClusterDirectory(outside.files(), outside.rng());
     this.identity = Objects.requireNonNull(directory.ballot());
-    this.files = outside.files();
     this.calls = calls;
     this.clock = outside.clock();
     this.options = options;
     this.raft = raft;
     this.listener = listener;
+    this.nodes = new MemberNodes(identity, raft, calls, clock);
+    this.keeping =
+        new Keeping(
+            outside.files(),
+            options.shared().directories(),
+            nodes,
+            options.keeping(),
+            clock,
+            outside.rng());
+    this.files = keeping.files();
     this.source = new FileSource(files, options.shared(), clock, outside.rng());
     this.replica = new Replica(files, directory.mark(), raft.lastIndex(), source::leaving);
-    this.applier = new Applier(raft, replica, source, options.shared(), this::copyFrom, clock);
+    this.applier =
+        new Applier(raft, replica, source, options.shared(), this::copyFrom, keeping, nodes, clock);
+    nodes.follow(applier);
   }
 
   /**
@@ -114,8 +135,13 @@ public final class ClusterMember implements AutoCloseable {
     try {
       var member = new ClusterMember(outside, calls, options, raft, listener);
       raft.start(outside.scheduler(), outside.clock());
-      member.threads.add(outside.scheduler().spawn("replica-apply", member::apply));
+      member.threads.add(
+          outside.scheduler().spawn("replica-apply", () -> member.runOrFail(member.applier)));
       member.threads.add(outside.scheduler().spawn("replica-upkeep", member::keepUp));
+      member.threads.add(
+          outside
+              .scheduler()
+              .spawn("replica-keep", () -> member.runOrFail(member.keeping.keeper())));
       return member;
     } catch (IOException | RuntimeException e) {
       raft.close();
@@ -124,12 +150,12 @@ public final class ClusterMember implements AutoCloseable {
   }
 
   private FileCopy copyFrom(Peer peer) {
-    return new FileCopy(files, calls, identity.cluster(), peer);
+    return new FileCopy(files, calls, identity.cluster(), peer, clock);
   }
 
-  private void apply() {
+  private void runOrFail(Runnable body) {
     try {
-      applier.run();
+      body.run();
     } catch (RuntimeException e) {
       fail(e);
     }
@@ -155,14 +181,15 @@ public final class ClusterMember implements AutoCloseable {
   }
 
   private void keepUp(long freeBytes, long volumeBytes) {
-    raft.report(applier.isStalled(), freeBytes, volumeBytes, options.version());
+    raft.report(
+        applier.isStalled(), freeBytes, volumeBytes, options.version(), keeping.isLacking());
     RaftView view = raft.view();
     if (view.isElected()) {
-      List<NodeStatus> nodes = raft.statuses();
-      room = DiskRoom.of(nodes, volumeBytes);
+      List<NodeStatus> all = raft.statuses();
+      room = DiskRoom.of(all, volumeBytes);
       if (applier.isStalled()) {
         boolean _ = raft.handOver(view.term(), "its files take no changes");
-      } else if (DiskRoom.isBetterElsewhere(nodes, freeBytes, volumeBytes)) {
+      } else if (DiskRoom.isBetterElsewhere(all, freeBytes, volumeBytes)) {
         boolean _ = raft.handOver(view.term(), "its volume is nearly full");
       }
     }
@@ -193,14 +220,40 @@ public final class ClusterMember implements AutoCloseable {
     if (Wire.decode(request, "request for files", ByteBuffer::getLong) != identity.cluster()) {
       throw new IOException("this node belongs to another cluster");
     }
-    return service == NodeCalls.Service.LIST_FILES
-        ? applier.list().encode()
-        : source.read(Wanted.decode(request)).encode();
+    return switch (service) {
+      case LIST_FILES -> applier.list().encode();
+      case READ_FILE -> source.read(Wanted.decode(request)).encode();
+      case INSPECT_SEGMENTS ->
+          keeping.answer(KeeperNodes.Call.INSPECT, MemberNodes.requestOf(request));
+      case READ_SEGMENT -> keeping.answer(KeeperNodes.Call.READ, MemberNodes.requestOf(request));
+      default -> throw new IOException("this node does not answer " + service.method() + " now");
+    };
+  }
+
+  /** Which nodes keep which chunks, and this node's files for readers beside the engine. */
+  public Keeping keeping() {
+    return keeping;
+  }
+
+  /** The files hold all changes up to this index of the journal; -1 while they are being copied. */
+  public long appliedIndex() {
+    return applier.appliedIndex();
+  }
+
+  /** Waits until {@link #appliedIndex} has reached an index; false when that takes too long. */
+  public boolean awaitApplied(long index, long nanosMax) {
+    return nodes.awaitApplied(index, nanosMax);
+  }
+
+  /** Starts the thread that places chunks in a term that this node leads, and ends with it. */
+  public Scheduler.Task place(long term, PlacedTables tables, Scheduler scheduler) {
+    Placer placer = keeping.lead(new Term(term), tables);
+    return scheduler.spawn("chunk-place", () -> runOrFail(placer));
   }
 
   /** The files for the engine of a term in which this node leads. */
   public FileStore files(long term) {
-    return new ReplicatedFiles(files, new Term(term));
+    return new Term(term).files();
   }
 
   /** What ends a session whose node no longer leads. */
@@ -210,7 +263,7 @@ public final class ClusterMember implements AutoCloseable {
   }
 
   /** The agreement, for one term. */
-  private final class Term implements Agreement {
+  private final class Term implements Agreement, Placer.Term {
 
     private final long term;
 
@@ -224,7 +277,7 @@ public final class ClusterMember implements AutoCloseable {
           .thenAccept(
               isMade -> {
                 if (!isMade) {
-                  throw new CompletionException(deposed());
+                  throw new CompletionException(ClusterMember.deposed());
                 }
               });
     }
@@ -243,12 +296,30 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     @Override
+    public FileStore files() {
+      return new ReplicatedFiles(files, this);
+    }
+
+    @Override
+    public List<NodeStatus> nodes() {
+      return raft.statuses();
+    }
+
+    @Override
+    public OrreryException deposed() {
+      return ClusterMember.deposed();
+    }
+
+    @Override
     public DiskRoom room() {
       return room;
     }
 
     @Override
     public boolean restore(Path file, long bytes, int crc) {
+      if (files.isAway(file)) {
+        return keeping.repair(file);
+      }
       for (NodeStatus node : raft.statuses()) {
         boolean isOther = !node.name().equals(identity.self().name());
         try {

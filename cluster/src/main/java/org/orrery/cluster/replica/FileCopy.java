@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
+import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
+import org.orrery.cluster.keepers.CopyShortcuts;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.Wire;
 import org.orrery.cluster.replica.CopyMessages.Listing;
@@ -39,18 +42,30 @@ final class FileCopy {
   /** Pieces that are asked for while an earlier one is written. */
   private static final int PIECES_AHEAD = 4;
 
+  /** Well within the time after which a source ends a copy. */
+  private static final long QUIET_NANOS_MAX = 2_000_000_000L;
+
   private final FileStore files;
   private final NodeCalls calls;
   private final long cluster;
   private final Peer source;
+  private final Clock clock;
   private long reachedIndex;
   private long sentBytes;
+  private long askedNanos;
 
-  FileCopy(FileStore files, NodeCalls calls, long cluster, Peer source) {
+  /** As {@link CopyShortcuts#settle}. */
+  interface Shortcuts {
+    List<Path> settle(List<Path> segments, CopyShortcuts.Pulse pulse) throws IOException;
+  }
+
+  FileCopy(FileStore files, NodeCalls calls, long cluster, Peer source, Clock clock) {
     this.files = files;
     this.calls = calls;
     this.cluster = cluster;
     this.source = source;
+    this.clock = clock;
+    this.askedNanos = clock.nanos();
   }
 
   long sentBytes() {
@@ -64,7 +79,7 @@ final class FileCopy {
   }
 
   /** Copies all files, durably, and removes the others; the mark that fits them. */
-  ReplicaMark copy(Listing listing, SharedFiles shared) throws IOException {
+  ReplicaMark copy(Listing listing, SharedFiles shared, Shortcuts shortcuts) throws IOException {
     Set<Path> wanted = new HashSet<>(listing.files());
     for (Path file : shared.list(files)) {
       if (!wanted.contains(file)) {
@@ -72,15 +87,53 @@ final class FileCopy {
       }
     }
     shared.syncNames(files);
-    for (Path file : listing.files()) {
-      if (!shared.contains(file)) {
-        throw new IOException("the source lists a file that is not shared");
-      }
-      copy(listing.copy(), file);
+    if (!listing.files().stream().allMatch(shared::contains)) {
+      throw new IOException("the source lists a file that is not shared");
+    }
+    for (int from = 0; from < listing.files().size(); ) {
+      int to = stepEnd(listing.files(), from);
+      copy(listing.copy(), listing.files().subList(from, to), shortcuts);
+      from = to;
     }
     shared.syncNames(files);
     return new ReplicaMark(
         ReplicaMark.Use.REPLICA, listing.applied().id(), listing.applied().members(), reachedIndex);
+  }
+
+  /** The files of a step share a directory, so the placement comes before the first segment. */
+  private static int stepEnd(List<Path> all, int from) {
+    Path directory = SharedFiles.parent(all.get(from));
+    int to = from + 1;
+    while (to < Math.min(all.size(), from + CopyShortcuts.FILES_MAX)
+        && SharedFiles.parent(all.get(to)).equals(directory)) {
+      to++;
+    }
+    return to;
+  }
+
+  private void copy(long copy, List<Path> step, Shortcuts shortcuts) throws IOException {
+    List<Path> segments = step.stream().filter(CopyShortcuts::appliesTo).toList();
+    Set<Path> settled = new HashSet<>(segments);
+    if (!segments.isEmpty()) {
+      CopyShortcuts.Pulse pulse =
+          () -> {
+            if (clock.nanos() - askedNanos > QUIET_NANOS_MAX) {
+              touch(copy, step.getFirst());
+            }
+          };
+      shortcuts.settle(segments, pulse).forEach(settled::remove);
+      touch(copy, step.getFirst());
+    }
+    for (Path file : step) {
+      if (!settled.contains(file)) {
+        copy(copy, file);
+      }
+    }
+  }
+
+  /** Asks for nothing: the source learns that the copy goes on, and says how far its files are. */
+  private void touch(long copy, Path next) throws IOException {
+    var _ = take(ask(copy, next, Long.MAX_VALUE / 2, NOTHING));
   }
 
   /** Copies one file that never changes, if the source's has that length and CRC-32C. */
@@ -171,6 +224,7 @@ final class FileCopy {
   }
 
   private CompletableFuture<byte[]> ask(long copy, Path file, long offset, byte[] digest) {
+    askedNanos = clock.nanos();
     byte[] request = new Wanted(cluster, copy, file, offset, digest).encode();
     return calls.call(source, Service.READ_FILE, request);
   }

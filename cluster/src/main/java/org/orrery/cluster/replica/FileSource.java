@@ -141,7 +141,8 @@ final class FileSource {
       throw new IOException("no such piece is shared");
     }
     if (wanted.copy() == CopyMessages.PRESENT) {
-      try (StoredFile file = openIfThere(wanted.file())) {
+      // Who repairs a file asks its keepers too.
+      try (StoredFile file = files.isAway(wanted.file()) ? null : openIfThere(wanted.file())) {
         return read(file, wanted);
       }
     }

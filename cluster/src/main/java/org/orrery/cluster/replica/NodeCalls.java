@@ -16,6 +16,10 @@ public interface NodeCalls {
     DESCRIBE("orrery.Nodes/Describe", 2_000),
     /** To begin a copy of its files. */
     LIST_FILES("orrery.Files/List", 15_000),
+    /** Which of some segment files it has; it may read them all. */
+    INSPECT_SEGMENTS("orrery.Segments/Inspect", 60_000),
+    /** For bytes of a segment file that it has. */
+    READ_SEGMENT("orrery.Segments/Read", 4_000),
     /** For a piece of a file. */
     READ_FILE("orrery.Files/Read", 15_000);
 
@@ -43,6 +47,15 @@ public interface NodeCalls {
    * answer ends the call.
    */
   CompletableFuture<byte[]> call(Peer peer, Service service, byte[] request);
+
+  /** The failure of a call that the other node's version does not have. */
+  final class UnknownCall extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnknownCall(String reason) {
+      super(reason);
+    }
+  }
 
   /** Waits for an answer; the message of a failure says why there is none. */
   static byte[] await(CompletableFuture<byte[]> answer) throws IOException {

@@ -147,6 +147,11 @@ final class ReplicatedFiles implements FileStore {
   }
 
   @Override
+  public boolean isAway(Path file) {
+    return local.isAway(file);
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return Math.min(local.freeBytes(), agreement.room().scaledBytes());
   }

@@ -2,6 +2,7 @@ package org.orrery.cluster.replica;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -21,9 +22,11 @@ public final class SwitchedFiles implements FileStore {
   private final StampedLock switching = new StampedLock();
 
   private final Set<Writer> writers = ConcurrentHashMap.newKeySet();
+  private final FileStore local;
   private volatile FileStore current;
 
   public SwitchedFiles(FileStore local) {
+    this.local = local;
     this.current = local;
   }
 
@@ -70,7 +73,9 @@ public final class SwitchedFiles implements FileStore {
   @Override
   public StoredFile open(Path file, Mode mode) throws IOException {
     if (mode == Mode.READ) {
-      return current.open(file, mode);
+      FileStore store = current;
+      StoredFile opened = store.open(file, mode);
+      return store.equals(local) ? new Reader(file, opened) : opened;
     }
     return between(
         () -> {
@@ -146,6 +151,11 @@ public final class SwitchedFiles implements FileStore {
   }
 
   @Override
+  public boolean isAway(Path file) {
+    return current.isAway(file);
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return current.freeBytes();
   }
@@ -153,6 +163,63 @@ public final class SwitchedFiles implements FileStore {
   @Override
   public long volumeBytes() throws IOException {
     return current.volumeBytes();
+  }
+
+  /**
+   * A file that was opened for reading before the switch. An interrupt makes the machine's handle
+   * open its file again, and the node may have given its copy up by then.
+   */
+  private final class Reader implements StoredFile {
+    private final Path path;
+    private final StoredFile file;
+
+    Reader(Path path, StoredFile file) {
+      this.path = path;
+      this.file = file;
+    }
+
+    @Override
+    public int read(long offset, ByteBuffer target) throws IOException {
+      int start = target.position();
+      try {
+        return file.read(offset, target);
+      } catch (NoSuchFileException _) {
+        try (StoredFile present = current.open(path, Mode.READ)) {
+          return present.read(offset, target.position(start));
+        }
+      }
+    }
+
+    @Override
+    public long length() throws IOException {
+      try {
+        return file.length();
+      } catch (NoSuchFileException _) {
+        try (StoredFile present = current.open(path, Mode.READ)) {
+          return present.length();
+        }
+      }
+    }
+
+    @Override
+    public void write(long offset, ByteBuffer source) throws IOException {
+      file.write(offset, source);
+    }
+
+    @Override
+    public void sync() throws IOException {
+      file.sync();
+    }
+
+    @Override
+    public void preallocate(long length) throws IOException {
+      file.preallocate(length);
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
   }
 
   /** A file that is open for writing. */

@@ -207,7 +207,11 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
           @Override
           public void onClose(Status status, Metadata trailers) {
             if (!answer.isDone()) {
-              answer.completeExceptionally(new IOException(NodeChannels.reason(status)));
+              String reason = NodeChannels.reason(status);
+              answer.completeExceptionally(
+                  status.getCode() == Status.Code.UNIMPLEMENTED
+                      ? new UnknownCall(reason)
+                      : new IOException(reason));
             }
           }
         },

@@ -26,7 +26,10 @@ class EnvelopeTest {
               false,
               List.of(new JournalEntry(new EntryId(3, 5), false, new byte[] {7, 8}))),
           new RaftMessage.Appended(
-              new Stamp(1, 2), RaftMessage.Outcome.FULL, 3, new Fitness(4, true, 5, 6, "0.1 ä")),
+              new Stamp(1, 2),
+              RaftMessage.Outcome.FULL,
+              3,
+              new Fitness(4, true, 5, 6, "0.1 ä", true)),
           new RaftMessage.Vote(true, new EntryId(1, 2)),
           new RaftMessage.Voted(false, 1, true, 2),
           new RaftMessage.TakeOver());

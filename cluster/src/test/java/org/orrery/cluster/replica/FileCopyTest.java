@@ -35,7 +35,8 @@ class FileCopyTest {
   private final SimFileStore there = new SimFileStore();
   private final SimFileStore here = new SimFileStore();
   private final FileSource source = new FileSource(there, SHARED, new SimClock(), new SimRng(1));
-  private final FileCopy copy = new FileCopy(here, this::call, 1, new Peer("a", "a:1"));
+  private final FileCopy copy =
+      new FileCopy(here, this::call, 1, new Peer("a", "a:1"), new SimClock());
 
   FileCopyTest() throws IOException {
     new SplittableRandom(1).nextBytes(content);
@@ -73,7 +74,7 @@ class FileCopyTest {
     write(here, FILE, older);
     write(here, DIRECTORY.resolve("gone"), new byte[1]);
 
-    var _ = copy.copy(list(), SHARED);
+    var _ = copy.copy(list(), SHARED, (all, _) -> all);
 
     assertCopied();
     assertThat(copy.sentBytes()).isEqualTo(2L * PIECE_BYTES + 5);
@@ -83,7 +84,7 @@ class FileCopyTest {
   void aFileThatIsLongerHereIsMadeAnew() throws IOException {
     write(here, FILE, Arrays.copyOf(content, content.length + 1));
 
-    var _ = copy.copy(list(), SHARED);
+    var _ = copy.copy(list(), SHARED, (all, _) -> all);
 
     assertCopied();
   }
@@ -96,7 +97,7 @@ class FileCopyTest {
     boolean _ = there.delete(FILE);
     write(there, FILE, new byte[1]);
 
-    ReplicaMark mark = copy.copy(listing, SHARED);
+    ReplicaMark mark = copy.copy(listing, SHARED, (all, _) -> all);
 
     assertCopied();
     assertThat(mark.wholeIndex()).isEqualTo(9);

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.cluster.replica.SimTime.MILLI;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
@@ -16,9 +14,7 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.NegligentFileStore;
-import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimRng;
-import org.orrery.base.seam.sim.SimScheduler;
 import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.cluster.replica.SimCluster.World;
 
@@ -39,31 +35,14 @@ class ReplicationSimulationTest {
   }
 
   private static void simulate(long seed, World world, int nodes, Story story) {
-    var clock = new SimClock();
-    var scheduler = new SimScheduler(new SimRng(seed), clock);
-    var time = new SimTime(clock, new SimRng(seed).split("faults"));
-    var isDone = new AtomicBoolean();
-    var _ =
-        scheduler.spawn(
-            "story",
-            () -> {
-              try {
-                var cluster = new SimCluster(scheduler, time, world, nodes);
-                cluster.await(
-                    "the first numbers", () -> cluster.isWhole() && cluster.acknowledged() > 3);
-                story.tell(cluster, time);
-                cluster.stop();
-                isDone.set(true);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
-    try {
-      scheduler.run();
-    } catch (AssertionError e) {
-      throw new AssertionError("orrery.seed=" + seed, e.getCause());
-    }
-    assertThat(isDone).as("orrery.seed=%d ended in a deadlock", seed).isTrue();
+    SimCluster.simulate(
+        seed,
+        (scheduler, time) -> {
+          var cluster = new SimCluster(scheduler, time, world, nodes);
+          cluster.await("the first numbers", () -> cluster.isWhole() && cluster.acknowledged() > 3);
+          story.tell(cluster, time);
+          cluster.stop();
+        });
   }
 
   private static void randomFaults(SimCluster cluster, SimTime time) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -23,7 +24,12 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.sim.FaultPlan;
 import org.orrery.base.seam.sim.FaultyFileStore;
+import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.base.seam.sim.SimScheduler;
+import org.orrery.cluster.keepers.Keeping;
+import org.orrery.cluster.keepers.KeptFiles;
 import org.orrery.cluster.raft.Member;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -36,10 +42,9 @@ import org.orrery.storage.api.NodeStatus;
  */
 final class SimCluster {
 
-  private static final SharedFiles SHARED = new SharedFiles(List.of(Ledger.DIRECTORY), List.of());
-
-  private static final ClusterMember.Options OPTIONS =
-      new ClusterMember.Options(SHARED, "test", 8 << 10, 32 << 10);
+  private static final SharedFiles SHARED =
+      new SharedFiles(
+          List.of(Ledger.DIRECTORY, Keeping.PLACEMENT.getParent(), Shelves.DIRECTORY), List.of());
 
   /** What the product counts on; a test takes one of these away to see that it is noticed. */
   interface World {
@@ -56,6 +61,47 @@ final class SimCluster {
     default Rng chance(String node, Rng rng) {
       return rng;
     }
+
+    default NodeCalls calls(NodeCalls calls) {
+      return calls;
+    }
+
+    default Keeping.Options keeping() {
+      return new Keeping.Options(() -> 0, () -> 0);
+    }
+
+    /** Starts what a leader runs beside its ledger. */
+    default void lead(ClusterMember member, long term, Scheduler scheduler) {}
+  }
+
+  /** What happens in a simulation. */
+  interface Plot {
+    void unfold(Scheduler scheduler, SimTime time) throws IOException;
+  }
+
+  /** Runs a plot in simulated time, with all chance drawn from a seed. */
+  static void simulate(long seed, Plot plot) {
+    var clock = new SimClock();
+    var scheduler = new SimScheduler(new SimRng(seed), clock);
+    var time = new SimTime(clock, new SimRng(seed).split("faults"));
+    var isDone = new AtomicBoolean();
+    var _ =
+        scheduler.spawn(
+            "story",
+            () -> {
+              try {
+                plot.unfold(scheduler, time);
+                isDone.set(true);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    try {
+      scheduler.run();
+    } catch (AssertionError e) {
+      throw new AssertionError("orrery.seed=" + seed, e.getCause());
+    }
+    assertThat(isDone).as("orrery.seed=%d ended in a deadlock", seed).isTrue();
   }
 
   private final Scheduler scheduler;
@@ -96,8 +142,19 @@ final class SimCluster {
       return member == null ? RaftView.NONE : member.raft().view();
     }
 
+    ClusterMember member() {
+      return Objects.requireNonNull(Objects.requireNonNull(run).member);
+    }
+
     RaftNode raft() {
-      return Objects.requireNonNull(Objects.requireNonNull(run).member).raft();
+      return member().raft();
+    }
+
+    /** Ends the process and starts another; what was not synced stays so. */
+    void restart() {
+      if (run != null && run.member != null) {
+        run.member.raft().stop();
+      }
     }
 
     void start() {
@@ -158,7 +215,9 @@ final class SimCluster {
         plug = wires.new Plug(node.name());
         Clock clock = world.clock(node.name(), time.clock());
         var outside = new RaftNode.Surroundings(files, plug, clock, scheduler, rng);
-        try (ClusterMember started = ClusterMember.start(outside, plug, OPTIONS, this)) {
+        var options = new ClusterMember.Options(SHARED, "test", 8 << 10, 32 << 10, world.keeping());
+        try (ClusterMember started =
+            ClusterMember.start(outside, world.calls(plug), options, this)) {
           member = started;
           if (!isOver) {
             plug.plugIn(started);
@@ -183,6 +242,7 @@ final class SimCluster {
         var ledger = new Ledger(started.files(view.term()), promises);
         if (!isOver && started.raft().confirm(view.term())) {
           started.raft().setServing(view.term(), true);
+          world.lead(started, view.term(), scheduler);
           var _ = scheduler.spawn("queries", () -> query(ledger));
           while (!isOver && started.raft().view().term() == view.term()) {
             if (isWriting) {
@@ -245,6 +305,7 @@ final class SimCluster {
       var _ = nodes.computeIfAbsent(String.valueOf((char) ('a' + each)), Node::new);
     }
     Node first = node("a");
+    SHARED.syncNames(first.disk);
     var directory = new ClusterDirectory(first.disk, world.chance("a", rng));
     directory.found(first.peer, peers());
     cluster = Objects.requireNonNull(directory.ballot()).cluster();
@@ -353,8 +414,13 @@ final class SimCluster {
     nodes.values().forEach(Node::start);
     int before = acknowledged();
     await("a whole cluster", () -> isWhole() && acknowledged() > before + 3);
-    isWriting = false;
+    rest();
     await("equal files", () -> nodes.values().stream().map(this::content).distinct().count() == 1);
+  }
+
+  /** The ledger gets no more numbers. */
+  void rest() {
+    isWriting = false;
   }
 
   private Map<Path, ByteBuffer> content(Node node) {
@@ -369,7 +435,11 @@ final class SimCluster {
 
   /** Checks that a stopped node's files, taken out of the cluster, keep all promises. */
   void checkAlone(Node node) throws IOException {
-    var _ = new ClusterDirectory(node.disk, rng).detach();
+    var _ =
+        new ClusterDirectory(node.disk, rng)
+            .detach(
+                KeptFiles.ofStopped(node.disk, SHARED.directories(), time.clock()),
+                missing -> assertThat(missing).isEmpty());
     assertThat(new ClusterDirectory(node.disk, rng).ballot()).isNull();
     new Ledger(node.disk, promises).query();
   }

@@ -1,5 +1,7 @@
 package org.orrery.server.cluster;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -14,6 +16,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.keepers.Keeping;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
@@ -234,7 +237,13 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     var outside =
         new RaftNode.Surroundings(
             setup.files(), network.transport(), setup.clock(), setup.scheduler(), setup.rng());
-    var options = ClusterMember.Options.standard(setup.shared(), setup.version().name());
+    var options =
+        ClusterMember.Options.standard(
+            setup.shared(),
+            setup.version().name(),
+            new Keeping.Options(
+                () -> SECONDS.toNanos(setup.settings().number("orrery.spare_copy_time")),
+                () -> SECONDS.toNanos(setup.settings().number("orrery.dead_node_time"))));
     ClusterMember started = ClusterMember.start(outside, network, options, this);
     member = started;
     network.deliverTo(started.raft());
@@ -243,7 +252,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
 
   /** Runs an engine whenever this node leads; at first the given one, if any. */
   void startLeading(@Nullable Engine adopted) {
-    var thread = new Leading(Objects.requireNonNull(member), engines, signal, adopted);
+    var thread =
+        new Leading(Objects.requireNonNull(member), engines, signal, setup.scheduler(), adopted);
     leading = thread;
     if (isClosing) {
       thread.stop();
@@ -309,6 +319,11 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   /** Only for who knows that this node has joined, such as its engine. */
   RaftNode raft() {
     return Objects.requireNonNull(member).raft();
+  }
+
+  /** Null until this node has joined. */
+  @Nullable ClusterMember member() {
+    return member;
   }
 
   Peer self() {

@@ -2,6 +2,7 @@ package org.orrery.server.cluster;
 
 import java.util.concurrent.CompletableFuture;
 import org.orrery.base.seam.FileStore;
+import org.orrery.cluster.keepers.PlacedTables;
 import org.orrery.pgwire.port.ClientPort;
 import org.orrery.storage.api.ClusterAccess;
 
@@ -10,6 +11,9 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
 
   /** Completes when the engine has ended: false when it has failed, and another must recover. */
   CompletableFuture<Boolean> end();
+
+  /** The chunks and hypertables, for their placement. */
+  PlacedTables placedTables();
 
   /** Ends as a crash would. */
   void abandon();

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.raft.RaftView;
 import org.orrery.cluster.replica.ClusterMember;
@@ -42,6 +43,7 @@ final class Leading implements Runnable {
   private final RaftNode raft;
   private final Function<FileStore, Engine> engines;
   private final Signal signal;
+  private final Scheduler scheduler;
 
   /** Null until clients may come, and again once they may not. */
   private volatile @Nullable Engine serving;
@@ -60,11 +62,13 @@ final class Leading implements Runnable {
       ClusterMember member,
       Function<FileStore, Engine> engines,
       Signal signal,
+      Scheduler scheduler,
       @Nullable Engine adopted) {
     this.member = member;
     this.raft = member.raft();
     this.engines = engines;
     this.signal = signal;
+    this.scheduler = scheduler;
     this.adopted = adopted;
     this.serving = adopted;
   }
@@ -113,6 +117,7 @@ final class Leading implements Runnable {
       return;
     }
     var _ = engine.end().thenRun(signal::raise);
+    Scheduler.Task placing = member.place(term, engine.placedTables(), scheduler);
     // Waits for the predecessor's lease to end.
     if (raft.confirm(term)) {
       serving = engine;
@@ -138,6 +143,11 @@ final class Leading implements Runnable {
     engine.abandon();
     boolean _ = engine.end().join();
     leave(term, reason);
+    try {
+      placing.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private @Nullable Engine start(long term) {

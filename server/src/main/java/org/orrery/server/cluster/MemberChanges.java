@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
@@ -187,10 +188,24 @@ final class MemberChanges {
         });
   }
 
+  /** Moves a node's chunks to the others, and takes it out of the cluster. */
   void remove(String name) {
     RaftNode raft = node.raft();
     long term = node.view().term();
-    await(term, () -> raft.areMembersSettled(term));
+    requireRemovable(name, term);
+    Runnable removal =
+        () -> {
+          // Moving chunks may have taken hours.
+          requireRemovable(name, term);
+          await(term, () -> raft.changeMembers(term, present -> present.without(name)));
+          await(term, () -> raft.areMembersSettled(term));
+        };
+    Objects.requireNonNull(node.member()).keeping().placer().vacate(name, checkCancel, removal);
+    LOG.info("cluster.node_removed name={}", name);
+  }
+
+  private void requireRemovable(String name, long term) {
+    await(term, () -> node.raft().areMembersSettled(term));
     Members members = node.view().members();
     if (members.find(name) == null) {
       throw unknown(name);
@@ -213,9 +228,6 @@ final class MemberChanges {
     if (answering <= rest.voterCount() / 2) {
       throw unfit("too few nodes would answer without node \"%s\"", name);
     }
-    await(term, () -> raft.changeMembers(term, present -> present.without(name)));
-    await(term, () -> raft.areMembersSettled(term));
-    LOG.info("cluster.node_removed name={}", name);
   }
 
   boolean drain(String name) {

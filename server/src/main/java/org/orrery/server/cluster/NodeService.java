@@ -15,7 +15,9 @@ import org.orrery.cluster.replica.ClusterMember;
 import org.orrery.cluster.replica.SwitchedFiles;
 import org.orrery.pgwire.port.ClientPort;
 import org.orrery.pgwire.spi.Arrival;
+import org.orrery.storage.api.ChunkPlacement;
 import org.orrery.storage.api.ClusterAccess;
+import org.orrery.storage.api.EverywherePlacement;
 import org.orrery.storage.api.NodeStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -215,6 +217,13 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
       throw ClusterMember.deposed();
     }
     return nodes;
+  }
+
+  @Override
+  public ChunkPlacement placement() {
+    ClusterNode node = cluster;
+    ClusterMember member = node == null ? null : node.member();
+    return member != null ? member.keeping() : new EverywherePlacement(() -> List.of(name()));
   }
 
   /** The nodes that this one knows about, itself included. */

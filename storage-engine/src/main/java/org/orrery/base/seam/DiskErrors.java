@@ -2,8 +2,11 @@ package org.orrery.base.seam;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 
 /** Tells apart the errors of a {@link FileStore} that callers treat differently. */
 public final class DiskErrors {
@@ -24,6 +27,51 @@ public final class DiskErrors {
       }
     }
     return false;
+  }
+
+  /** A file is away, and no node that has it answers. That says nothing about the file. */
+  private static final class Unreachable extends FileSystemException {
+    private static final long serialVersionUID = 1;
+
+    Unreachable(Path file, String detail) {
+      super(file.getFileName().toString(), null, detail);
+    }
+  }
+
+  /**
+   * The error of a file that is away while no node gives it.
+   *
+   * @param detail a sentence for clients, or nothing
+   */
+  public static IOException unreachable(Path file, String detail) {
+    return new Unreachable(file, detail);
+  }
+
+  /** Whether an error follows from {@link #unreachable}, and so may pass by itself. */
+  public static boolean isUnreachable(@Nullable Throwable error) {
+    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+      if (cause instanceof Unreachable) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * What clients are told of a failed file operation: {@code 53100} or {@code 58030}.
+   *
+   * @param failure what could not be done, such as "could not open segment file"
+   */
+  public static OrreryException error(String failure, IOException cause) {
+    if (cause instanceof Unreachable away) {
+      OrreryException error =
+          OrreryException.of(
+              SqlState.IO_ERROR, "no node that keeps segment file %s answers", away.getFile());
+      return (away.getReason().isEmpty() ? error : error.withDetail(away.getReason()))
+          .causedBy(cause);
+    }
+    SqlState state = isDiskFull(cause) ? SqlState.DISK_FULL : SqlState.IO_ERROR;
+    return OrreryException.of(state, "%s", failure).causedBy(cause);
   }
 
   /**

@@ -44,6 +44,7 @@ final class StandardSettings {
     overrideDefaults(builder, facts);
     addFlags(builder);
     declareOwn(builder);
+    declareOfNodes(builder);
     addChecks(builder);
     addAliases(builder);
   }
@@ -57,6 +58,34 @@ final class StandardSettings {
             false,
             "Connections and Authentication / SSL",
             "Lets only encrypted connections in."));
+    builder.declare(
+        Setting.integer(
+            "orrery.http_port",
+            null,
+            SettingContext.POSTMASTER,
+            -1,
+            65_535,
+            8432,
+            "Connections and Authentication / Connection Settings",
+            "The port for health checks and metrics; 0 picks a free one, -1 opens none."));
+    builder.declare(
+        new Setting(
+            "orrery.serializable_as",
+            SettingType.ENUM,
+            null,
+            SettingContext.USER,
+            0,
+            0,
+            List.of("serializable", "snapshot", "error"),
+            Map.of(),
+            "serializable",
+            CLIENT,
+            "What the isolation level SERIALIZABLE means: itself, REPEATABLE READ, or an error.",
+            Set.of(),
+            Setting.ANY));
+  }
+
+  private static void declareOfNodes(SettingsRegistry.Builder builder) {
     builder.declare(
         Setting.text(
             "orrery.node",
@@ -90,29 +119,25 @@ final class StandardSettings {
             "A node whose clock is further from the others' does not join them; 0 lets any."));
     builder.declare(
         Setting.integer(
-            "orrery.http_port",
-            null,
-            SettingContext.POSTMASTER,
-            -1,
-            65_535,
-            8432,
-            "Connections and Authentication / Connection Settings",
-            "The port for health checks and metrics; 0 picks a free one, -1 opens none."));
+            "orrery.dead_node_time",
+            SettingUnit.SECONDS,
+            SettingContext.SIGHUP,
+            0,
+            Integer.MAX_VALUE,
+            600,
+            "Replication",
+            "Other nodes take over the chunks of a node that is silent for this long; 0 waits for"
+                + " ever."));
     builder.declare(
-        new Setting(
-            "orrery.serializable_as",
-            SettingType.ENUM,
-            null,
-            SettingContext.USER,
+        Setting.integer(
+            "orrery.spare_copy_time",
+            SettingUnit.SECONDS,
+            SettingContext.SIGHUP,
             0,
-            0,
-            List.of("serializable", "snapshot", "error"),
-            Map.of(),
-            "serializable",
-            CLIENT,
-            "What the isolation level SERIALIZABLE means: itself, REPEATABLE READ, or an error.",
-            Set.of(),
-            Setting.ANY));
+            Integer.MAX_VALUE,
+            30,
+            "Replication",
+            "How long a node keeps a new segment of a chunk that other nodes keep."));
   }
 
   private static void read(

@@ -18,8 +18,8 @@ import org.orrery.storage.segment.SegmentVerifier;
 
 /**
  * Compares what the manifest says of chunks with their files, which are read from end to end:
- * checksums, statistics, order, ranges, deletes, former names, indexes. For chunks that nobody has
- * open. One thread.
+ * checksums, statistics, order, ranges, deletes, former names, indexes. Files that are away are
+ * left out. For chunks that nobody has open. One thread.
  */
 public final class ChunkVerifier {
 
@@ -59,7 +59,9 @@ public final class ChunkVerifier {
         check(
             containers.add(file.container()) && file.container() < state.nextContainer(),
             "its number");
-        verify(info, each);
+        if (!files.isAway(file.fileName())) {
+          verify(info, each);
+        }
         rows += file.rowCount();
       } catch (OrreryException e) {
         damage.accept(
@@ -108,6 +110,9 @@ public final class ChunkVerifier {
 
   private void verifyIndexes(SegmentFile file, SegmentReader segment) {
     for (String name : files.indexesOf(file.fileName())) {
+      if (files.isAway(name)) {
+        continue;
+      }
       try (var index = SegmentReader.open(files.files(), files.path(name))) {
         SegmentIndexVerifier.verify(index, segment, file, SegmentIndexes.columnsOf(name));
       } catch (OrreryException e) {

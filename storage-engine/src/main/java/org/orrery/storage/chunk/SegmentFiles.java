@@ -72,6 +72,20 @@ public final class SegmentFiles implements SegmentOpener {
     return chunkId + "-" + container + ".oseg";
   }
 
+  /** The chunk of a segment or of an index of one, by the file's name; -1 for any other name. */
+  public static long chunkOf(String name) {
+    int end = name.indexOf('-');
+    if (end <= 0 || end > 18 || !(name.endsWith(".oseg") || name.endsWith(SegmentIndexes.SUFFIX))) {
+      return -1;
+    }
+    for (int at = 0; at < end; at++) {
+      if (name.charAt(at) < '0' || name.charAt(at) > '9') {
+        return -1;
+      }
+    }
+    return Long.parseLong(name, 0, end, 10);
+  }
+
   /** The name of the file with the former names of a segment's rows. */
   public static String mapNameOf(String segmentName) {
     return segmentName.replace(".oseg", ".map");
@@ -153,6 +167,11 @@ public final class SegmentFiles implements SegmentOpener {
     } finally {
       repairing.unlock();
     }
+  }
+
+  /** Whether a file is on other nodes only. */
+  public boolean isAway(String name) {
+    return files.isAway(path(name));
   }
 
   /** Removes a segment's files. */

@@ -101,8 +101,6 @@ public final class AtomicFiles {
 
   /** The error of a failed file operation. */
   public static OrreryException error(String action, IOException cause) {
-    SqlState state = DiskErrors.isDiskFull(cause) ? SqlState.DISK_FULL : SqlState.IO_ERROR;
-    return OrreryException.of(state, "could not %s file of the data directory", action)
-        .causedBy(cause);
+    return DiskErrors.error("could not " + action + " file of the data directory", cause);
   }
 }

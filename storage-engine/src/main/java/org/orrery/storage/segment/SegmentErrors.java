@@ -22,7 +22,6 @@ final class SegmentErrors {
   }
 
   static OrreryException ioError(String action, IOException cause) {
-    SqlState state = DiskErrors.isDiskFull(cause) ? SqlState.DISK_FULL : SqlState.IO_ERROR;
-    return OrreryException.of(state, "could not %s segment file", action).causedBy(cause);
+    return DiskErrors.error("could not " + action + " segment file", cause);
   }
 }

@@ -28,6 +28,9 @@ import org.orrery.storage.codec.ColumnDecoder;
  */
 public final class SegmentReader implements AutoCloseable {
 
+  /** {@link #verifyChecksums} reads so many bytes at a time. */
+  private static final int VERIFIED_BYTES = 256 << 10;
+
   private final SegmentBytes source;
   private final SegmentContents contents;
   private final int[] columnIds;
@@ -296,6 +299,54 @@ public final class SegmentReader implements AutoCloseable {
   void reread(StoredFile repaired) throws IOException {
     source.reread(repaired);
     distrust();
+  }
+
+  /**
+   * Reads all blocks and checks them against their checksums; opening has checked the rest of the
+   * file. Decodes no block.
+   *
+   * @throws OrreryException {@code XX001} when a block is damaged
+   */
+  public void verifyChecksums() {
+    var run = new byte[(int) Math.min(source.size(), VERIFIED_BYTES)];
+    for (int first = 0; first < blockCount(); first += SegmentFormat.PAGE_BLOCKS_MAX) {
+      for (int column = 0; column < columnIds.length; column++) {
+        int end = Math.min(blockCount(), first + SegmentFormat.PAGE_BLOCKS_MAX);
+        for (int block = first; block < end; ) {
+          block = verifyRun(column, block, end, run);
+        }
+      }
+    }
+  }
+
+  /** Verifies blocks of one page that follow each other in the file; returns the next block. */
+  private int verifyRun(int column, int first, int blockEnd, byte[] run) {
+    ColumnStatistics page = pageOf(column, first);
+    long start = page.offset(entryOf(first));
+    long stop = start;
+    int next = first;
+    for (; next < blockEnd && page.offset(entryOf(next)) == stop; next++) {
+      long padded = SegmentFormat.padded(page.length(entryOf(next)));
+      if (stop < 0 || padded < 0 || stop > source.size() - padded) {
+        throw damaged("block outside of the file");
+      }
+      if (next > first && stop + padded - start > run.length) {
+        break;
+      }
+      stop += padded;
+    }
+    if (stop - start > run.length) {
+      verify(column, first, source.crc(start, stop - start), page.crc(entryOf(first)));
+      return next;
+    }
+    source.read(start, run, 0, (int) (stop - start));
+    for (int block = first; block < next; block++) {
+      int entry = entryOf(block);
+      int padded = (int) SegmentFormat.padded(page.length(entry));
+      verify(
+          column, block, Crc.of(run, (int) (page.offset(entry) - start), padded), page.crc(entry));
+    }
+    return next;
   }
 
   /** Whether a block's bytes were checked, padding included, since {@link #distrust}. */

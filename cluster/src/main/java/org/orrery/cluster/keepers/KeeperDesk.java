@@ -1,0 +1,164 @@
+package org.orrery.cluster.keepers;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
+import org.orrery.cluster.keepers.KeeperMessages.Finding;
+import org.orrery.cluster.keepers.KeeperMessages.Holding;
+import org.orrery.cluster.keepers.KeeperMessages.Question;
+import org.orrery.cluster.keepers.KeeperMessages.Report;
+import org.orrery.cluster.keepers.KeeperMessages.Scrutiny;
+import org.orrery.cluster.keepers.KeeperMessages.Span;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers other nodes' questions about this node's segment files. Safe for all threads. */
+final class KeeperDesk {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeeperDesk.class);
+
+  private final KeptFiles files;
+  private final PlacementFile placement;
+  private final Fetcher fetcher;
+  private final KeeperNodes nodes;
+  private final Clock clock;
+
+  private final AtomicLong damageCount = new AtomicLong();
+
+  KeeperDesk(
+      KeptFiles files, PlacementFile placement, Fetcher fetcher, KeeperNodes nodes, Clock clock) {
+    this.files = files;
+    this.placement = placement;
+    this.fetcher = fetcher;
+    this.nodes = nodes;
+    this.clock = clock;
+  }
+
+  byte[] read(Span span) throws IOException {
+    Path path = span.stub().file();
+    if (files.find(path) == null || files.isAway(path)) {
+      throw new IOException("it has no copy");
+    }
+    if (span.offset() < 0 || span.bytes() <= 0 || span.bytes() > KeeperMessages.READ_BYTES_MAX) {
+      throw new IOException("no such bytes are shared");
+    }
+    try (StoredFile file = files.disk().open(path, FileStore.Mode.READ)) {
+      var bytes = new byte[span.bytes()];
+      if (!Fingerprint.of(file).equals(span.stub().print())
+          || file.read(span.offset(), ByteBuffer.wrap(bytes)) != bytes.length) {
+        throw new IOException("its copy is another file");
+      }
+      return bytes;
+    } catch (NoSuchFileException e) {
+      throw new IOException("it has no copy", e);
+    }
+  }
+
+  Report inspect(Question question) throws IOException {
+    if (!nodes.awaitApplied(question.afterIndex())) {
+      throw new IOException("it lags behind");
+    }
+    placement.refresh();
+    List<Finding> findings = new ArrayList<>();
+    List<Path> held = new ArrayList<>();
+    for (Path path : question.files()) {
+      findings.add(inspect(path, question.scrutiny()));
+      if (question.scrutiny() != Scrutiny.LIGHT && findings.getLast().holding() == Holding.COPY) {
+        held.add(path);
+      }
+    }
+    files.syncAll(KeptFiles.parents(held));
+    return new Report(nodes.horizonIndex(), fetcher.fetchedBytes(), findings);
+  }
+
+  private Finding inspect(Path path, Scrutiny scrutiny) throws IOException {
+    while (true) {
+      KeptFile file = files.find(path);
+      if (file == null) {
+        return Finding.NOTHING;
+      }
+      Finding finding = inspect(file, scrutiny);
+      if (files.isCurrent(file)) {
+        return finding;
+      }
+    }
+  }
+
+  private Finding inspect(KeptFile file, Scrutiny scrutiny) throws IOException {
+    Fingerprint away = file.away();
+    if (away != null) {
+      return new Finding(Holding.STUB, away, 0);
+    }
+    if (scrutiny == Scrutiny.SUSPICIOUS
+        || (scrutiny == Scrutiny.THOROUGH && !file.isTrusted(clock.nanos()))) {
+      verify(file);
+    }
+    Fingerprint print = printOf(file);
+    if (file.isDamaged()) {
+      return new Finding(Holding.DAMAGED_COPY, print, 0);
+    }
+    KeeperSet assignment = placement.of(file.chunkId());
+    long version =
+        assignment != null && assignment.keepers().contains(nodes.self()) && files.stays(file)
+            ? assignment.version()
+            : 0;
+    return new Finding(Holding.COPY, print, version);
+  }
+
+  /** The fingerprint of a copy; a copy that has vanished counts as damaged. */
+  Fingerprint printOf(KeptFile file) throws IOException {
+    try {
+      return Fingerprint.of(files.disk(), file.path());
+    } catch (IOException e) {
+      verify(file);
+      if (file.isDamaged()) {
+        return Fingerprint.NONE;
+      }
+      throw e;
+    }
+  }
+
+  /** Reads a copy from end to end and syncs it; the file notes the outcome. */
+  void verify(KeptFile file) throws IOException {
+    if (file.isDamaged()) {
+      return;
+    }
+    if (Fingerprint.isSound(files.disk(), file.path()) && isSynced(file.path())) {
+      file.foundSound(clock.nanos());
+      return;
+    }
+    file.foundDamaged();
+    // A file that was removed or given up meanwhile looks damaged too.
+    if (files.stays(file)) {
+      LOG.warn("cluster.copy_damaged file={}", file.path());
+    }
+    damageCount.incrementAndGet();
+  }
+
+  /** A second sync would pass and lie, so a copy whose sync fails has to be made anew. */
+  private boolean isSynced(Path path) throws IOException {
+    try (StoredFile file = files.disk().open(path, FileStore.Mode.WRITE)) {
+      try {
+        file.sync();
+        return true;
+      } catch (IOException e) {
+        LOG.warn("cluster.copy_not_synced file={}", path, e);
+        return false;
+      }
+    } catch (NoSuchFileException _) {
+      return false;
+    }
+  }
+
+  /** Grows whenever a copy is found damaged. */
+  long damageCount() {
+    return damageCount.get();
+  }
+}

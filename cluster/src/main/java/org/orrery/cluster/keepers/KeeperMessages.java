@@ -1,0 +1,175 @@
+package org.orrery.cluster.keepers;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.orrery.cluster.raft.Wire;
+import org.orrery.data.ByteSink;
+
+/**
+ * What nodes ask each other about segment files. Each is encoded as its components in their order.
+ *
+ * <pre>
+ * node ── Question ──► node ── Report ────► node
+ * node ── Span ──────► node ── the bytes ─► node
+ * </pre>
+ */
+final class KeeperMessages {
+
+  /** A question names so many files at most. */
+  static final int FILES_MAX = 256;
+
+  /** A read asks for so many bytes at most. */
+  static final int READ_BYTES_MAX = 1 << 20;
+
+  private KeeperMessages() {}
+
+  private static void writePath(Path path, ByteSink sink) {
+    Wire.writeText(path.toString(), sink);
+  }
+
+  private static Path readPath(ByteBuffer source) {
+    return Path.of(Wire.readText(source));
+  }
+
+  /** Waits for an answer; the message of a failure says why there is none. */
+  static byte[] await(CompletableFuture<byte[]> answer) throws IOException {
+    try {
+      return answer.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+    }
+  }
+
+  /** How closely a node looks at its copies. */
+  enum Scrutiny {
+    /** It reads their fingerprints. */
+    LIGHT,
+    /** It reads and syncs them, unless it has just done so. */
+    THOROUGH,
+    /** It reads them in any case: the asker has met damage. */
+    SUSPICIOUS
+  }
+
+  /**
+   * Asks what a node has under some names.
+   *
+   * @param afterIndex the node first makes all changes up to this one: an earlier file may have had
+   *     the same name and bytes
+   */
+  record Question(long afterIndex, Scrutiny scrutiny, List<Path> files) {
+
+    CompletableFuture<byte[]> send(KeeperNodes nodes, String node) {
+      byte[] request =
+          Wire.encode(
+              sink -> {
+                sink.writeLong(afterIndex);
+                Wire.writeConstant(scrutiny, sink);
+                Wire.writeList(files, KeeperMessages::writePath, sink);
+              });
+      return nodes.ask(node, KeeperNodes.Call.INSPECT, request);
+    }
+
+    static Question decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "question about files",
+          source ->
+              new Question(
+                  source.getLong(),
+                  Wire.readConstant(source, Scrutiny.class),
+                  Wire.readList(source, KeeperMessages::readPath)));
+    }
+  }
+
+  /** What a node has under a name. */
+  enum Holding {
+    NOTHING,
+    STUB,
+    COPY,
+    DAMAGED_COPY
+  }
+
+  /**
+   * What a node says of one file.
+   *
+   * @param version of the assignment under which the node confirms that it keeps its copy; 0 when
+   *     it confirms nothing
+   */
+  record Finding(Holding holding, Fingerprint print, long version) {
+
+    static final Finding NOTHING = new Finding(Holding.NOTHING, Fingerprint.NONE, 0);
+
+    boolean confirms(KeeperSet assignment) {
+      return holding == Holding.COPY && version == assignment.version();
+    }
+
+    private void write(ByteSink sink) {
+      Wire.writeConstant(holding, sink);
+      print.write(sink);
+      sink.writeLong(version);
+    }
+
+    private static Finding read(ByteBuffer source) {
+      return new Finding(
+          Wire.readConstant(source, Holding.class), Fingerprint.read(source), source.getLong());
+    }
+  }
+
+  /**
+   * Answers a question.
+   *
+   * @param horizonIndex the findings hold no later change
+   * @param fetchedBytes what the node has fetched since its start
+   * @param findings one for each file of the question
+   */
+  record Report(long horizonIndex, long fetchedBytes, List<Finding> findings) {
+
+    byte[] encode() {
+      return Wire.encode(
+          sink -> {
+            sink.writeLong(horizonIndex);
+            sink.writeLong(fetchedBytes);
+            Wire.writeList(findings, Finding::write, sink);
+          });
+    }
+
+    static Report await(CompletableFuture<byte[]> answer) throws IOException {
+      return Wire.decode(
+          KeeperMessages.await(answer),
+          "report about files",
+          source ->
+              new Report(source.getLong(), source.getLong(), Wire.readList(source, Finding::read)));
+    }
+  }
+
+  /** Asks for bytes of the file that a stub stands for. A node without that file refuses. */
+  record Span(Stub stub, long offset, int bytes) {
+
+    CompletableFuture<byte[]> send(KeeperNodes nodes, String node) {
+      byte[] request =
+          Wire.encode(
+              sink -> {
+                writePath(stub.file(), sink);
+                stub.print().write(sink);
+                sink.writeLong(offset);
+                sink.writeInt(bytes);
+              });
+      return nodes.ask(node, KeeperNodes.Call.READ, request);
+    }
+
+    static Span decode(byte[] bytes) {
+      return Wire.decode(
+          bytes,
+          "request for bytes",
+          source ->
+              new Span(
+                  new Stub(readPath(source), Fingerprint.read(source)),
+                  source.getLong(),
+                  source.getInt()));
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package org.orrery.cluster.keepers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Rng;
+import org.orrery.cluster.keepers.KeeperMessages.Question;
+import org.orrery.cluster.keepers.KeeperMessages.Span;
+import org.orrery.storage.api.ChunkPlacement;
+import org.orrery.storage.api.EverywherePlacement;
+import org.orrery.storage.manifest.AtomicFiles;
+
+/** This node's part in the keeping of chunks; puts the package together. Safe for all threads. */
+public final class Keeping implements ChunkPlacement {
+
+  /** Where the placement is among the shared files. Nodes of older versions replicate it too. */
+  public static final Path PLACEMENT = Path.of("manifest", "placement");
+
+  /**
+   * The settings; each is read when it is needed.
+   *
+   * @param spareNanos how long a node keeps a new segment of a chunk that it is no keeper of
+   * @param deadNanos how long a node may be silent before its copies are made anew; 0 for ever
+   */
+  public record Options(LongSupplier spareNanos, LongSupplier deadNanos) {}
+
+  private final KeeperNodes nodes;
+  private final Options options;
+  private final Clock clock;
+  private final Rng rng;
+  private final PlacementFile placement;
+  private final KeptFiles files;
+  private final KeeperDesk desk;
+  private final Fetcher fetcher;
+  private final Keeper keeper;
+  private final ChunkPlacement everywhere;
+
+  /** The placer of the latest term that this node has led. */
+  private volatile @Nullable Placer placer;
+
+  /**
+   * Reads what a disk has, and removes what crashes have left.
+   *
+   * @param directories those that may have segments
+   */
+  public Keeping(
+      FileStore disk,
+      List<Path> directories,
+      KeeperNodes nodes,
+      Options options,
+      Clock clock,
+      Rng rng)
+      throws IOException {
+    this.nodes = nodes;
+    this.options = options;
+    this.clock = clock;
+    this.rng = rng;
+    this.placement = new PlacementFile(disk, PLACEMENT);
+    var reads = new AwayReads(placement, nodes, clock);
+    this.files = new KeptFiles(disk, directories, clock, reads, nodes::distrustFiles);
+    this.fetcher = new Fetcher(files, reads, nodes, clock);
+    this.desk = new KeeperDesk(files, placement, fetcher, nodes, clock);
+    this.keeper = new Keeper(files, placement, desk, fetcher, nodes, options, clock, rng);
+    this.everywhere = new EverywherePlacement(nodes::members);
+    files.tidy();
+    placement.refresh();
+  }
+
+  /** The files, for the changes that all nodes agree on. */
+  public FileStore files() {
+    return files;
+  }
+
+  /** The files, for readers beside the engine. */
+  public FileStore readOnlyFiles() {
+    return new ReadOnlyFiles(files, this::repair);
+  }
+
+  /** The body of the thread that fetches, gives up and scrubs copies until the node stops. */
+  public Runnable keeper() {
+    return keeper;
+  }
+
+  /** Whether this node may lack files of chunks that it should keep. */
+  public boolean isLacking() {
+    return keeper.isLacking();
+  }
+
+  /** Answers another node. */
+  public byte[] answer(KeeperNodes.Call call, byte[] request) throws IOException {
+    return switch (call) {
+      case INSPECT -> desk.inspect(Question.decode(request)).encode();
+      case READ -> desk.read(Span.decode(request));
+    };
+  }
+
+  /** A copy of the leader's files begins, as they were after a change. */
+  public CopyShortcuts beginCopy(String leader, long listedIndex) {
+    keeper.expectStubs();
+    files.setCopying(true);
+    return new CopyShortcuts(files, placement, desk, nodes, leader, listedIndex);
+  }
+
+  /** The copy is durable. */
+  public void endCopy() {
+    keeper.expectStubs();
+    files.setCopying(false);
+  }
+
+  /**
+   * A reader has met damage in a segment: puts a sound copy on this node's disk.
+   *
+   * @return false when the file is none of the segments, or all copies are damaged
+   * @throws OrreryException {@code 58030} when no node gives a sound copy now; the file is not to
+   *     be given up for that, because a node that does not answer may have one
+   */
+  public boolean repair(Path path) {
+    KeptFile file = files.find(path);
+    try {
+      if (file != null && file.away() == null) {
+        desk.verify(file);
+      }
+      if (file != null && (file.away() != null || file.isDamaged())) {
+        fetcher.replace(file);
+      }
+      return file != null;
+    } catch (IOException e) {
+      throw AtomicFiles.error("repair", e);
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Begins to place chunks in a term that this node leads; the caller runs the placer. */
+  public Placer lead(Placer.Term term, PlacedTables tables) {
+    var next = new Placer(term, tables, files, placement, nodes, options, clock, rng);
+    placer = next;
+    return next;
+  }
+
+  /**
+   * The placer of the term that this node leads.
+   *
+   * @throws OrreryException {@code 55000} when it leads none, or does not serve yet
+   */
+  public Placer placer() {
+    Placer present = placer;
+    if (present == null || present.isOver()) {
+      throw OrreryException.of(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "this node does not place chunks now");
+    }
+    return present;
+  }
+
+  @Override
+  public List<String> keepers(long chunkId) {
+    Placer present = placer;
+    KeeperSet assignment =
+        present == null || present.isOver() ? placement.of(chunkId) : present.assignmentOf(chunkId);
+    return assignment == null ? everywhere.keepers(chunkId) : assignment.keepers();
+  }
+
+  @Override
+  public void keepOn(long chunkId, List<String> keepers, Runnable checkCancel) {
+    placer().keepOn(chunkId, keepers, checkCancel);
+  }
+}

@@ -1,0 +1,175 @@
+package org.orrery.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.it.harness.OrreryCluster.NAMES;
+import static org.orrery.it.harness.OrreryCluster.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.orrery.bench.process.Commands;
+import org.orrery.bench.process.OrreryServer;
+import org.orrery.cluster.LocalNode;
+import org.orrery.it.harness.OrreryCluster;
+
+/** A fourth node takes its share of the chunks, and the cluster lives with files that are away. */
+@Timeout(1800)
+class KeepersIT {
+
+  private static final List<String> FOUR = List.of("a", "b", "c", "d");
+  private static final int CHUNKS = 12;
+  private static final String SUM = "SELECT count(*) || ' ' || sum(length(note) + n) FROM notes";
+
+  private final OrreryCluster cluster = new OrreryCluster("384m");
+  private List<String> sum = List.of();
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private void start(String name, List<String> peers) {
+    List<String> options = new ArrayList<>(cluster.options(name, peers));
+    options.addAll(List.of("-c", "orrery.spare_copy_time=0"));
+    cluster.start(name, data(name), Map.of(), options);
+  }
+
+  private Path data(String node) {
+    return cluster.home().resolve(node);
+  }
+
+  /** The segments on a node's disk, as paths within its directory. */
+  private List<Path> segments(String node) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path directory : LocalNode.directories()) {
+      try (Stream<Path> files = Files.list(data(node).resolve(directory))) {
+        files
+            .filter(file -> file.toString().endsWith(".oseg"))
+            .map(data(node)::relativize)
+            .forEach(found::add);
+      }
+    }
+    return found;
+  }
+
+  private void awaitShares(List<String> nodes, int segmentsOfEach) {
+    for (String node : nodes) {
+      eventually(node + " has its share", () -> segments(node).size() == segmentsOfEach);
+    }
+  }
+
+  @Test
+  void aFourthNodeMakesRoom() throws Exception {
+    cluster.startAll(name -> start(name, NAMES));
+    load();
+    awaitShares(NAMES, CHUNKS);
+
+    start("d", FOUR);
+    var _ = cluster.ask("b", "SELECT orrery.add_nodes('" + cluster.peer("d") + "')");
+
+    awaitShares(FOUR, CHUNKS * 3 / 4);
+    assertThat(cluster.ask("d", "SELECT DISTINCT chunks FROM orrery.cluster")).containsExactly("9");
+    assertThat(cluster.ask("d", SUM)).isEqualTo(sum);
+    String first = cluster.leader();
+    loseLeaderWithItsDisk(first);
+    List<String> rest = removeFollower();
+    awaitShares(rest, CHUNKS);
+    assertThat(cluster.ask(rest.getFirst(), SUM)).isEqualTo(sum);
+  }
+
+  private void load() throws SQLException {
+    var _ =
+        cluster.ask(
+            "a",
+            """
+            CREATE TABLE notes (n int PRIMARY KEY, note text);
+            CREATE INDEX ON notes (note);
+            SELECT create_hypertable('notes', by_range('n', 3000));
+            ALTER TABLE notes SET (timescaledb.compress);
+            INSERT INTO notes SELECT n, md5(n::text) FROM generate_series(0, 3000 * %d - 1) n
+            """
+                .formatted(CHUNKS));
+    var _ = cluster.ask("a", "SELECT compress_chunk(c) FROM show_chunks('notes') c");
+    sum = cluster.ask("a", SUM);
+  }
+
+  /** The next leader lacks files, and the emptied node fetches its share and no more. */
+  private void loseLeaderWithItsDisk(String first) throws Exception {
+    cluster.node(first).kill();
+    String other = cluster.leader();
+    damageFor(other, first);
+
+    assertThat(cluster.ask(other, SUM)).isEqualTo(sum);
+    assertThat(cluster.log(other)).contains("cluster.file_restored").doesNotContain("quarantined");
+    assertThat(
+            cluster.ask(
+                other,
+                ("INSERT INTO notes SELECT n * 3000 FROM generate_series(0, %d) n ON CONFLICT DO"
+                     + " NOTHING RETURNING n")
+                    .formatted(CHUNKS - 1)))
+        .isEmpty();
+    assertThat(cluster.ask(other, "SELECT count(*) FROM notes WHERE note = md5('20000')"))
+        .containsExactly("1");
+    goOnAlone(first);
+
+    cluster.forget(first);
+    Commands.deleteTree(data(first));
+    start(first, FOUR);
+    cluster.awaitWhole();
+    assertThat(segments(first)).hasSize(CHUNKS * 3 / 4);
+  }
+
+  private void goOnAlone(String stopped) throws Exception {
+    String directory = data(stopped).toString();
+    assertThat(OrreryServer.runCommand("check", "-D", directory))
+        .contains("on other nodes only", "sound");
+    assertThatThrownBy(() -> OrreryServer.runCommand("recover", "--alone", "-D", directory))
+        .hasMessageContaining("3 segments are on other nodes only");
+
+    var recover = new ArrayList<>(List.of("recover", "--alone", "-D", directory));
+    cluster.others(stopped).forEach(other -> recover.add("--from=" + data(other)));
+    var _ = OrreryServer.runCommand(recover.toArray(String[]::new));
+
+    assertThat(segments(stopped)).hasSize(CHUNKS);
+    assertThat(OrreryServer.runCommand("check", "-D", directory))
+        .contains("sound")
+        .doesNotContain("other nodes");
+  }
+
+  /** Damages the copies of a keeper from which the leader would read files that it lacks. */
+  private void damageFor(String leader, String down) throws Exception {
+    String keeper =
+        cluster
+            .ask(
+                leader,
+                "SELECT (array_remove(nodes, '%s'))[1] FROM orrery.chunks WHERE '%s' <> ALL (nodes)"
+                    .formatted(down, leader))
+            .getFirst();
+    List<Path> away = segments(keeper);
+    away.removeAll(segments(leader));
+    for (Path file : away) {
+      byte[] bytes = Files.readAllBytes(data(keeper).resolve(file));
+      bytes[bytes.length / 2] ^= 1;
+      var _ = Files.write(data(keeper).resolve(file), bytes);
+    }
+  }
+
+  private List<String> removeFollower() throws SQLException {
+    String leader = cluster.leader();
+    String removed = cluster.others(leader).getLast();
+
+    var _ = cluster.ask(leader, "SELECT orrery.remove_node('" + removed + "')");
+
+    cluster.forget(removed);
+    return cluster.names();
+  }
+}
