@@ -321,6 +321,11 @@ public final class SharedCatalog {
     return null;
   }
 
+  /** Another object whenever any database has changed. */
+  public Object version() {
+    return databases;
+  }
+
   /** Takes what a running transaction has made of its database; null when it has ended. */
   public void setUncommitted(Object transaction, @Nullable CatalogValue value) {
     if (value == null) {

@@ -53,13 +53,7 @@ final class CursorPlaces implements CursorPositions {
 
   @Override
   public @Nullable RowMoves moves(int tableOid) {
-    for (Portal portal : portals.all()) {
-      CursorRows rows = portal.rows();
-      if (rows != null && !portal.isFromBefore() && rows.namesRowsOf(tableOid)) {
-        return portals.moves();
-      }
-    }
-    return null;
+    return portals.nameRowsOf(tableOid) ? portals.moves() : null;
   }
 
   @Override

@@ -102,6 +102,17 @@ final class Portals {
     return moves;
   }
 
+  /** Whether a cursor of the open transaction names rows of a table. */
+  boolean nameRowsOf(int tableOid) {
+    for (Bound bound : byName.values()) {
+      CursorRows rows = bound.portal().rows();
+      if (rows != null && !bound.portal().isFromBefore() && rows.namesRowsOf(tableOid)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   Collection<Portal> all() {
     return byName.values().stream().map(Bound::portal).toList();
   }
@@ -148,14 +159,29 @@ final class Portals {
    * writes.
    */
   void beforeWrite() {
+    if (!hasUnreadRows()) {
+      return;
+    }
     // Functions that a query calls may open and close cursors.
     for (Bound bound : List.copyOf(byName.values())) {
-      Portal portal = bound.portal();
-      boolean isRunning = portal.execution() instanceof QueryExecution query && query.isQuery();
-      if (isRunning && !portal.isDone() && !portal.isGiving()) {
-        keep(portal, bound.roleOid());
+      if (hasUnreadRows(bound.portal())) {
+        keep(bound.portal(), bound.roleOid());
       }
     }
+  }
+
+  private boolean hasUnreadRows() {
+    for (Bound bound : byName.values()) {
+      if (hasUnreadRows(bound.portal())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasUnreadRows(Portal portal) {
+    boolean isRunning = portal.execution() instanceof QueryExecution query && query.isQuery();
+    return isRunning && !portal.isDone() && !portal.isGiving();
   }
 
   private void keep(Portal portal, int roleOid) {
@@ -202,7 +228,8 @@ final class Portals {
 
   /** Closes everything that ends with its transaction. */
   void endTransaction() {
-    for (Bound bound : new ArrayList<>(byName.values())) {
+    close("");
+    for (Bound bound : byName.isEmpty() ? List.<Bound>of() : new ArrayList<>(byName.values())) {
       Portal portal = bound.portal();
       boolean outlives = portal.isHeld() && portal.execution() instanceof UtilityExecution;
       if (outlives) {

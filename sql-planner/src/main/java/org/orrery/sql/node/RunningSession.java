@@ -104,6 +104,7 @@ final class RunningSession implements SessionAccess {
   private @Nullable Acting acting;
 
   private @Nullable PlanBasis planBasis;
+  private @Nullable SessionRights rights;
   private @Nullable KnownPath knownPath;
 
   /** The search path, and all that it follows from. */
@@ -542,6 +543,27 @@ final class RunningSession implements SessionAccess {
           Integer.toUnsignedString(oid));
     }
     return role;
+  }
+
+  @Override
+  public Permissions permissions() {
+    return rights().permissions();
+  }
+
+  @Override
+  public PlannedStatement authorize(PlannedStatement plan) {
+    rights().check(plan.privileges());
+    return plan;
+  }
+
+  private SessionRights rights() {
+    SessionRights known = rights;
+    CatalogValue catalog = catalog();
+    if (known == null || !known.areOf(currentOid(), catalog)) {
+      known = new SessionRights(catalog, permissions(currentRole()));
+      rights = known;
+    }
+    return known;
   }
 
   /** OID of the role whose rights count. */

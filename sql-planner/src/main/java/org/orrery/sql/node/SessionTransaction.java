@@ -62,6 +62,9 @@ final class SessionTransaction {
       SessionChannels.Mark channels,
       boolean wasReadOnly) {}
 
+  /** The database's catalog at a {@link SharedCatalog#version} or later. */
+  private record Committed(Object version, CatalogValue catalog) {}
+
   /** Name of the savepoints of routines' sub-transactions; no user can write it. */
   private static final String INNER = "";
 
@@ -92,6 +95,7 @@ final class SessionTransaction {
 
   private @Nullable CatalogValue ownCatalog;
   private @Nullable CatalogValue ownBase;
+  private @Nullable Committed committed;
 
   private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
   private boolean isReadOnly;
@@ -323,7 +327,7 @@ final class SessionTransaction {
 
   /** The newest committed catalog with this transaction's changes. */
   CatalogValue catalog() {
-    CatalogValue current = shared.current(database);
+    CatalogValue current = committed();
     if (changes.isEmpty()) {
       return current;
     }
@@ -345,6 +349,18 @@ final class SessionTransaction {
   /** Whether the transaction has changed the catalog. */
   boolean hasCatalogChanges() {
     return !changes.isEmpty();
+  }
+
+  /** The newest committed catalog, which a statement asks for a dozen times. */
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  private CatalogValue committed() {
+    Object version = shared.version();
+    Committed known = committed;
+    if (known == null || known.version != version) {
+      known = new Committed(version, shared.current(database));
+      committed = known;
+    }
+    return known.catalog;
   }
 
   /**
@@ -500,9 +516,11 @@ final class SessionTransaction {
       if (end != End.PREPARED) {
         counters.transactionEnded(isCommitted);
       }
-      List<Runnable> actions = isCommitted ? List.copyOf(afterCommit) : List.of();
-      afterCommit.clear();
-      actions.forEach(Runnable::run);
+      if (!afterCommit.isEmpty()) {
+        List<Runnable> actions = isCommitted ? List.copyOf(afterCommit) : List.of();
+        afterCommit.clear();
+        actions.forEach(Runnable::run);
+      }
     }
   }
 

@@ -253,7 +253,7 @@ public final class SqlSession implements BackendSession {
     arrived(sql);
     cancellation.begin(settings.number("statement_timeout"));
     try {
-      List<ParsedStatement> parsed = PgParser.parse(sql, access.dialect());
+      List<ParsedStatement> parsed = statements.parse(sql);
       if (parsed.size() > 1) {
         throw OrreryException.of(
             SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");

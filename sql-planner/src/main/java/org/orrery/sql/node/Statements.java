@@ -22,6 +22,8 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.parser.Dialect;
+import org.orrery.sql.parser.ParsedStatement;
+import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -48,6 +50,11 @@ final class Statements {
   /** A plan for all statements that differ in literals only, and the literals of one of them. */
   record SharedPlan(
       SharedStatement statement, PlannedStatement plan, List<@Nullable Object> values) {}
+
+  /** Syntax trees that a session remembers. */
+  private static final int TREES_MAX = 64;
+
+  private record Parsed(Dialect dialect, List<ParsedStatement> statements) {}
 
   private record PlanKey(String sql, List<@Nullable SqlType> types, Reading reading) {}
 
@@ -79,6 +86,15 @@ final class Statements {
         }
       };
 
+  /** What the texts of Parse messages say. Many drivers send the text with every execution. */
+  private final Map<String, Parsed> trees =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Parsed> eldest) {
+          return size() > TREES_MAX;
+        }
+      };
+
   /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
   private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -93,6 +109,20 @@ final class Statements {
 
   Collection<PreparedStatement> all() {
     return byName.values();
+  }
+
+  /** The statements of a text that may come again. */
+  List<ParsedStatement> parse(String sql) {
+    Dialect dialect = session.access().dialect();
+    if (sql.length() > PLAN_CHARACTERS_MAX) {
+      return PgParser.parse(sql, dialect);
+    }
+    Parsed known = trees.get(sql);
+    if (known == null || !known.dialect.equals(dialect)) {
+      known = new Parsed(dialect, PgParser.parse(sql, dialect));
+      trees.put(sql, known);
+    }
+    return known.statements;
   }
 
   /** Types of the protocol's OIDs; null for 0 and for {@code unknown}. */
@@ -294,8 +324,8 @@ final class Statements {
 
   /** The types by which the parameters of a prepared statement are read now. */
   List<SqlType> parameterTypes(PreparedStatement prepared) {
-    for (SqlType type : prepared.parameterTypes()) {
-      if (type.isDefined()) {
+    for (int i = 0; i < prepared.parameterTypes().size(); i++) {
+      if (prepared.parameterTypes().get(i).isDefined()) {
         return current(prepared.parameterTypes()).stream().map(Objects::requireNonNull).toList();
       }
     }
@@ -325,8 +355,8 @@ final class Statements {
   }
 
   private static boolean hasDefined(List<ResultColumn> columns) {
-    for (ResultColumn column : columns) {
-      if (column.type().isDefined()) {
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).type().isDefined()) {
         return true;
       }
     }

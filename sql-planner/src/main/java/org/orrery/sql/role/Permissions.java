@@ -27,7 +27,7 @@ import org.orrery.sql.privilege.RelationAccess;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.privilege.RowReader;
 
-/** What one role may do with the objects of a catalog. Thread: one. */
+/** What one role may do with the objects of a catalog. Thread-safe. */
 public final class Permissions {
 
   private static final int ANY_WRITE =
@@ -45,7 +45,7 @@ public final class Permissions {
   private final Catalog catalog;
   private final RoleEntry role;
   private final String temporarySchema;
-  private @Nullable Set<Integer> inherited;
+  private volatile @Nullable Set<Integer> inherited;
 
   /** The permissions of a role outside of any session. */
   public Permissions(Catalog catalog, RoleEntry role) {

@@ -29,8 +29,8 @@ final class InRowOrder {
   /** For some expressions; null when at most one call among them has effects. */
   static @Nullable InRowOrder of(List<Expr> expressions, ExpressionCompiler compiler) {
     int calls = 0;
-    for (Expr expression : expressions) {
-      calls += callsWithEffects(expression, compiler);
+    for (int i = 0; i < expressions.size(); i++) {
+      calls += callsWithEffects(expressions.get(i), compiler);
     }
     if (calls < 2) {
       return null;
@@ -44,7 +44,7 @@ final class InRowOrder {
   }
 
   private static int callsWithEffects(Expr expression, ExpressionCompiler compiler) {
-    if (expression instanceof Expr.Input) {
+    if (expression instanceof Expr.Input || expression instanceof Expr.Parameter) {
       return 0;
     }
     var count = new int[1];

@@ -80,6 +80,10 @@ final class ModifyOperator implements Operator {
 
   /** Reads the input; a scan by several threads, unless RETURNING shows the order of its rows. */
   private void keep(KeptRows rows) {
+    if (plan.traits().readsByKey()) {
+      drain(once(factory.create(plan.input())), batch -> rows.append(write.untouched(batch)));
+      return;
+    }
     boolean isDivisible =
         plan.kind() != Modify.Kind.INSERT
             && plan.returning() == null

@@ -1,9 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -38,8 +36,9 @@ final class ScanBounds {
 
   /** The ranges; null when a bound is NULL or two exclude each other, so that no row can match. */
   static @Nullable List<ColumnRange> ranges(List<Bound> bounds, ExpressionCompiler expressions) {
-    Map<Integer, ColumnRange> ranges = new LinkedHashMap<>();
-    for (Bound bound : bounds) {
+    List<ColumnRange> ranges = new ArrayList<>(bounds.size());
+    for (int i = 0; i < bounds.size(); i++) {
+      Bound bound = bounds.get(i);
       Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
       if (value == null) {
         return null;
@@ -48,14 +47,25 @@ final class ScanBounds {
           bound.comparison() == Comparison.ANY
               ? anyOf(bound.column(), elements(bound.value().type(), (byte[]) value))
               : range(bound.column(), bound.comparison(), value);
-      ColumnRange known = ranges.get(bound.column());
-      ColumnRange both = range == null || known == null ? range : intersect(known, range);
-      if (both == null) {
+      if (range == null || !narrow(ranges, range)) {
         return null;
       }
-      ranges.put(bound.column(), both);
     }
-    return new ArrayList<>(ranges.values());
+    return ranges;
+  }
+
+  /** Adds a range, or narrows that of its column; false when no row can be in both. */
+  private static boolean narrow(List<ColumnRange> ranges, ColumnRange range) {
+    for (int i = 0; i < ranges.size(); i++) {
+      if (ranges.get(i).column() == range.column()) {
+        ColumnRange both = intersect(ranges.get(i), range);
+        if (both != null) {
+          ranges.set(i, both);
+        }
+        return both != null;
+      }
+    }
+    return ranges.add(range);
   }
 
   /** The ranges and one more; null when no row can be in all. */

@@ -25,6 +25,9 @@ public final class Exprs {
 
   /** Whether an expression calls a function of users that may write. */
   public static boolean mayWrite(Expr expression) {
+    if (isLeaf(expression)) {
+      return false;
+    }
     var found = new boolean[1];
     visit(
         expression,
@@ -79,12 +82,18 @@ public final class Exprs {
    */
   public static void visit(Expr expression, Consumer<Expr> action) {
     action.accept(expression);
-    children(expression).forEach(child -> visit(child, action));
-    switch (expression) {
-      case Expr.Constrained constrained ->
-          constrained.rules().forEach(rule -> visitPart(rule.condition(), action));
-      case Expr.ArrayCast cast -> visitPart(cast.element(), action);
-      default -> {}
+    if (isLeaf(expression)) {
+      return;
+    }
+    List<Expr> children =
+        expression instanceof Expr.Call call ? call.arguments() : children(expression);
+    for (int i = 0; i < children.size(); i++) {
+      visit(children.get(i), action);
+    }
+    if (expression instanceof Expr.Constrained constrained) {
+      constrained.rules().forEach(rule -> visitPart(rule.condition(), action));
+    } else if (expression instanceof Expr.ArrayCast cast) {
+      visitPart(cast.element(), action);
     }
   }
 
@@ -99,6 +108,13 @@ public final class Exprs {
             action.accept(each);
           }
         });
+  }
+
+  /** Whether an expression is a column, a constant or a parameter, as most are. */
+  private static boolean isLeaf(Expr expression) {
+    return expression instanceof Expr.Input
+        || expression instanceof Expr.Constant
+        || expression instanceof Expr.Parameter;
   }
 
   /** Direct operands of an expression. */

@@ -41,7 +41,8 @@ public final class LongBounds {
       return null;
     }
     int column = scan.columns().get(index);
-    for (Bound bound : scan.bounds()) {
+    for (int i = 0; i < scan.bounds().size(); i++) {
+      Bound bound = scan.bounds().get(i);
       if (bound.column() == column
           && bound.comparison() == comparison
           && bound.value().equals(value)) {

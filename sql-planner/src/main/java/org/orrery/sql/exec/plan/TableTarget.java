@@ -95,12 +95,22 @@ public record TableTarget(
 
   /** Whether updated rows have all unique keys of the rows they replace, computed keys too. */
   public boolean keepsAllKeys() {
-    return keepsKeys && schema.uniqueKeys().stream().allMatch(schema::isOfColumns);
+    for (int i = 0; i < schema.uniqueKeys().size(); i++) {
+      if (!schema.isOfColumns(schema.uniqueKeys().get(i))) {
+        return false;
+      }
+    }
+    return keepsKeys;
   }
 
   /** Whether a column of the schema is computed of others, which may change it. */
   public boolean isComputed(int column) {
-    return computed.stream().anyMatch(each -> each.column() == column);
+    for (int i = 0; i < computed.size(); i++) {
+      if (computed.get(i).column() == column) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The columns that are looked at of rows that go, but for RETURNING: all others stay unread. */
@@ -118,6 +128,9 @@ public record TableTarget(
 
   /** Types of all columns of the schema. */
   public List<SqlType> storedTypes() {
+    if (computed.isEmpty()) {
+      return columnTypes;
+    }
     var types = new ArrayList<>(columnTypes);
     for (Computed each : computed) {
       if (each.column() >= columnTypes.size()) {

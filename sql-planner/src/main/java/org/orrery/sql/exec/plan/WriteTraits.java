@@ -15,11 +15,19 @@ import org.orrery.sql.function.FunctionDef;
  * @param readsLate whether a subquery or a function may read tables after rows have been written
  * @param volatileRoutines OIDs of the volatile functions of users that are called, which see the
  *     rows written so far
+ * @param listsOneRow whether the input is a single row of VALUES
+ * @param readsByKey whether the input is what a scan finds by the value of a unique key
  */
 public record WriteTraits(
-    boolean readsTarget, boolean givesRowsOnce, boolean readsLate, List<Integer> volatileRoutines) {
+    boolean readsTarget,
+    boolean givesRowsOnce,
+    boolean readsLate,
+    List<Integer> volatileRoutines,
+    boolean listsOneRow,
+    boolean readsByKey) {
 
-  private static final WriteTraits NONE = new WriteTraits(false, false, false, List.of());
+  private static final WriteTraits NONE =
+      new WriteTraits(false, false, false, List.of(), false, false);
 
   /** The traits of a write of these parts. */
   static WriteTraits of(
@@ -58,6 +66,23 @@ public record WriteTraits(
             .filter(each -> each.volatility() == FunctionDef.Volatility.VOLATILE)
             .map(FunctionDef::oid)
             .distinct()
-            .toList());
+            .toList(),
+        source(input) instanceof PhysicalPlan.Values(var rows) && rows.size() == 1,
+        source(input) instanceof PhysicalPlan.TableScan scan && isByKey(scan));
+  }
+
+  /** What is below the projections at the top of a plan. */
+  private static PhysicalPlan source(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Project project ? source(project.input()) : plan;
+  }
+
+  private static boolean isByKey(PhysicalPlan.TableScan scan) {
+    Set<Integer> given = new HashSet<>();
+    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
+      if (bound.comparison() == PhysicalPlan.TableScan.Comparison.EQUAL) {
+        given.add(scan.table().columns().get(bound.column()).columnId());
+      }
+    }
+    return scan.table().uniqueKeys().stream().anyMatch(key -> given.containsAll(key.columnIds()));
   }
 }

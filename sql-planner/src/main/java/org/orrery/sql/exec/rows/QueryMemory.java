@@ -81,6 +81,9 @@ public final class QueryMemory {
      */
     public void set(long newBytes) {
       long more = newBytes - held;
+      if (more == 0) {
+        return;
+      }
       held = newBytes;
       long total = bytes.addAndGet(more);
       long poolTotal = pool.add(more);

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.write;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,9 @@ final class KeyWatch implements AutoCloseable {
    */
   KeyWatch(List<WatchedKey> watched, List<SqlType> types, ExecutionContext context) {
     this.memory = context.memory().share("A foreign key");
-    watched.forEach(each -> watchers.add(new Watcher(each, types)));
+    for (int i = 0; i < watched.size(); i++) {
+      watchers.add(new Watcher(watched.get(i), types));
+    }
   }
 
   /** Whether nothing needs to be told. */
@@ -68,7 +71,11 @@ final class KeyWatch implements AutoCloseable {
 
   private void account() {
     if (!watchers.isEmpty()) {
-      memory.set(watchers.stream().mapToLong(Watcher::retainedBytes).sum());
+      long bytes = 0;
+      for (Watcher each : watchers) {
+        bytes += each.retainedBytes();
+      }
+      memory.set(bytes);
     }
   }
 
@@ -104,18 +111,21 @@ final class KeyWatch implements AutoCloseable {
     private final @Nullable KeyTable added;
     private final RowStore before;
     private final RowStore after;
-    private final int[] numbers = new int[Batch.ROWS_MAX];
+    private int[] numbers = {};
 
     Watcher(WatchedKey key, List<SqlType> tableTypes) {
       this.key = key;
-      this.types = key.columns().stream().map(tableTypes::get).toList();
+      this.types = new ArrayList<>(key.columns().size());
+      key.columns().forEach(column -> types.add(tableTypes.get(column)));
       this.added = key.isReferenced() ? null : new KeyTable(types);
       this.before = new RowStore(types);
       this.after = new RowStore(types);
     }
 
     private Vector[] columns(Batch rows) {
-      return key.columns().stream().map(rows::column).toArray(Vector[]::new);
+      var columns = new Vector[types.size()];
+      Arrays.setAll(columns, i -> rows.column(key.columns().get(i)));
+      return columns;
     }
 
     private Batch keys(Batch rows) {
@@ -124,6 +134,7 @@ final class KeyWatch implements AutoCloseable {
 
     void added(Batch rows) {
       if (added != null) {
+        numbers = numbers.length < rows.size() ? new int[rows.size()] : numbers;
         added.assign(columns(rows), rows.selection(), rows.size(), numbers);
       }
     }

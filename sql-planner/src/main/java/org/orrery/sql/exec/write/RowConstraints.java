@@ -62,6 +62,12 @@ final class RowConstraints {
     this.plan = write.plan();
     this.sort = sort;
     this.frozen = new FrozenChunks(context, schema);
+    if (!table.checks().isEmpty() || !plan.target().checks().isEmpty()) {
+      compile(write);
+    }
+  }
+
+  private void compile(Write write) {
     for (TableTarget.Check rule : table.checks()) {
       if (rule.isOfPartition() && (isNew() || sort == Rows.ROUTED)) {
         bounds = new Check(rule, write.compiler().compile(rule.condition()));

@@ -21,7 +21,7 @@ final class RowNames {
 
   /** A growing list of row ids. */
   private static final class RowIds {
-    private long[] ids = new long[16];
+    private long[] ids = new long[2];
     private int count;
 
     void add(long id) {
@@ -94,7 +94,9 @@ final class RowNames {
     if (count == 0) {
       return true;
     }
-    byChunk.keySet().forEach(new FrozenChunks(context, schema)::requireThawed);
+    if (schema.partitioning() != null) {
+      byChunk.keySet().forEach(new FrozenChunks(context, schema)::requireThawed);
+    }
     if (!areLocked && byChunk.size() > 1 && count <= MANY) {
       // Nothing may be written before it is known that all of it can be.
       var _ = lock(context, schema, isReplaced ? RowLock.NO_KEY_UPDATE : RowLock.UPDATE);

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -89,7 +88,12 @@ final class TableWriter implements AutoCloseable {
   }
 
   private RowConstraints constraints(Rows rows) {
-    return constraints.computeIfAbsent(rows, _ -> new RowConstraints(write, target, layout, rows));
+    RowConstraints known = constraints.get(rows);
+    if (known == null) {
+      known = new RowConstraints(write, target, layout, rows);
+      constraints.put(rows, known);
+    }
+    return known;
   }
 
   private ComputedColumns computed(Kind kind) {
@@ -357,8 +361,9 @@ final class TableWriter implements AutoCloseable {
 
   /** The stored rows that a batch names, one after the other. */
   private Batch former(Batch rows) {
-    return FormerRows.of(
-        target, context.transaction(), rows, width, IntStream.range(0, width).toArray());
+    var columns = new int[width];
+    Arrays.setAll(columns, column -> column);
+    return FormerRows.of(target, context.transaction(), rows, width, columns);
   }
 
   /** Checks the policies for stored rows that MERGE or an upsert is about to change. */

@@ -2,9 +2,9 @@ package org.orrery.sql.exec.write;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -92,10 +92,12 @@ final class Upsert implements AutoCloseable {
     // With one key, a row does not depend on earlier rows that have another value in it.
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
-    this.order = isFree ? new StorageOrder(target.schema()) : null;
+    // A single row has no order, and meets no key of its own statement.
+    boolean isAlone = write.plan().traits().listsOneRow();
+    this.order = isFree && !isAlone ? new StorageOrder(target.schema()) : null;
     this.waiting = new RowStore(target.storedTypes());
     this.successors = new RowStore(target.storedTypes());
-    for (UniqueKey arbiter : conflict.arbiters()) {
+    for (UniqueKey arbiter : isAlone ? List.<UniqueKey>of() : conflict.arbiters()) {
       int[] columns =
           arbiter.columnIds().stream().mapToInt(id -> target.schema().indexOf(id)).toArray();
       keys.add(new CommandKeys(columns, target.storedTypes(), arbiter.hasEqualNulls()));
@@ -103,15 +105,27 @@ final class Upsert implements AutoCloseable {
   }
 
   private int[] formerColumns() {
-    var columns = new TreeSet<Integer>();
-    conflict.assignments().forEach(each -> columns.addAll(Exprs.inputs(each)));
+    var isRead = new BitSet();
+    Consumer<Expr> note =
+        node -> {
+          if (node instanceof Expr.Input input) {
+            isRead.set(input.index());
+          }
+        };
+    conflict.assignments().forEach(each -> Exprs.visit(each, note));
     Expr condition = conflict.where();
     if (condition != null) {
-      columns.addAll(Exprs.inputs(condition));
+      Exprs.visit(condition, note);
     }
-    return IntStream.range(0, width)
-        .filter(i -> columns.contains(table.layout().namedColumn(i)))
-        .toArray();
+    var columns = new int[width];
+    int count = 0;
+    for (int column = 0; column < width; column++) {
+      int named = table.layout().namedColumn(column);
+      if (named >= 0 && isRead.get(named)) {
+        columns[count++] = column;
+      }
+    }
+    return Arrays.copyOf(columns, count);
   }
 
   private boolean keepsKeys() {
@@ -135,9 +149,9 @@ final class Upsert implements AutoCloseable {
     if (!(conflict.assignments().get(named) instanceof Expr.Input(int index, var _))) {
       return false;
     }
-    boolean isEqual =
-        conflict.arbiters().stream().allMatch(each -> each.columnIds().contains(columnId));
-    return index == named || (isEqual && index == named + width);
+    return index == named
+        || (index == named + width
+            && conflict.arbiters().stream().allMatch(each -> each.columnIds().contains(columnId)));
   }
 
   private boolean isUpdate() {
@@ -152,7 +166,7 @@ final class Upsert implements AutoCloseable {
         if (isExcluded(row)) {
           continue;
         }
-        if (keys.isEmpty()) {
+        if (conflict.arbiters().isEmpty()) {
           context.transaction().append(target.schema(), row);
           table.inserted(row, table.namesOf(row), Kind.INSERT);
         } else {
@@ -206,15 +220,19 @@ final class Upsert implements AutoCloseable {
   }
 
   private void account() {
-    memory.set(
-        waiting.retainedBytes()
-            + successors.retainedBytes()
-            + keys.stream().mapToLong(CommandKeys::retainedBytes).sum());
+    long bytes = waiting.retainedBytes() + successors.retainedBytes();
+    for (CommandKeys each : keys) {
+      bytes += each.retainedBytes();
+    }
+    memory.set(bytes);
   }
 
   private void insertNow(Batch rows) {
     context.checkCancelled();
-    List<int[]> numbers = keys.stream().map(each -> each.number(rows)).toList();
+    List<int[]> numbers = new ArrayList<>(keys.size());
+    for (CommandKeys each : keys) {
+      numbers.add(each.number(rows));
+    }
     account();
     int next = 0;
     while (next < rows.size()) {

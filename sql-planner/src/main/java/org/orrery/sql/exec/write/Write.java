@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -57,7 +56,7 @@ public final class Write implements AutoCloseable {
   private final Returning returning;
 
   /** By the numbers of their parts; a table that gets no rows has none. */
-  private final Map<Integer, TableWriter> writers = new TreeMap<>();
+  private final @Nullable TableWriter[] writers;
 
   private @Nullable StatementTriggers triggers;
   private StatementTriggers.@Nullable OfRelation namedTriggers;
@@ -85,6 +84,7 @@ public final class Write implements AutoCloseable {
     this.width = target.columnTypes().size();
     this.context = context;
     this.compiler = compiler;
+    this.writers = new @Nullable TableWriter[tree == null ? 1 : tree.parts().size()];
     this.returning = new Returning(plan, context, compiler);
   }
 
@@ -132,11 +132,18 @@ public final class Write implements AutoCloseable {
     return context.session(StatementTriggers.Source.class);
   }
 
-  private List<KeyChanges> writeAll(Runnable source) {
+  /** Finds out what the routines that are called between the rows may see of them. */
+  private void lookAtRoutines() {
     for (int routineOid : routines()) {
       Set<Integer> read = sessionTriggers().readByQuiet(routineOid).orElse(null);
       isRowByRow |= read == null || read.stream().anyMatch(this::isWritten);
       runsStatements |= read == null || !read.isEmpty();
+    }
+  }
+
+  private List<KeyChanges> writeAll(Runnable source) {
+    if (hasTriggers() || !plan.traits().volatileRoutines().isEmpty()) {
+      lookAtRoutines();
     }
     if (hasTriggers() || plan.traits().readsLate()) {
       // The statement's own scans see neither its rows nor what its triggers and functions write.
@@ -148,7 +155,7 @@ public final class Write implements AutoCloseable {
       }
       source.run();
       var changes = new ArrayList<KeyChanges>();
-      writers.values().forEach(writer -> writer.finish(changes));
+      eachWriter(writer -> writer.finish(changes));
       if (movedKeys != null) {
         movedKeys.addTo(changes);
       }
@@ -261,7 +268,7 @@ public final class Write implements AutoCloseable {
               : !tree.triggered().isEmpty();
       if (!isAsked) {
         rows.forEach(this::retire);
-        writers.values().forEach(this::deleteAhead);
+        eachWriter(this::deleteAhead);
         hasRetired = true;
       }
     }
@@ -350,7 +357,20 @@ public final class Write implements AutoCloseable {
   // ---- finding the table of a row
 
   private TableWriter writer(int part) {
-    return writers.computeIfAbsent(part, this::newWriter);
+    TableWriter known = writers[part];
+    if (known == null) {
+      known = newWriter(part);
+      writers[part] = known;
+    }
+    return known;
+  }
+
+  private void eachWriter(Consumer<TableWriter> action) {
+    for (TableWriter writer : writers) {
+      if (writer != null) {
+        action.accept(writer);
+      }
+    }
   }
 
   private TableWriter newWriter(int number) {
@@ -459,8 +479,8 @@ public final class Write implements AutoCloseable {
   }
 
   boolean hasChecks(Rows rows) {
-    for (TableTarget.Check check : target.checks()) {
-      if (check.rows() == rows) {
+    for (int i = 0; i < target.checks().size(); i++) {
+      if (target.checks().get(i).rows() == rows) {
         return true;
       }
     }
@@ -542,7 +562,7 @@ public final class Write implements AutoCloseable {
 
   /** The error for a row, unless storage has one for an earlier row. */
   OrreryException refusal(Batch rows, Violation violation) {
-    writers.values().forEach(TableWriter::appendGathered);
+    eachWriter(TableWriter::appendGathered);
     context.transaction().flush();
     refusedPosition = rows.position(violation.index());
     return violation.error();
@@ -586,7 +606,7 @@ public final class Write implements AutoCloseable {
 
   @Override
   public void close() {
-    writers.values().forEach(TableWriter::close);
+    eachWriter(TableWriter::close);
     if (movedKeys != null) {
       movedKeys.close();
     }
