@@ -158,6 +158,8 @@ final class PlanDescriber {
           details.put("Whole Blocks", "from statistics");
       case PhysicalPlan.HashAggregate aggregate when !aggregate.keys().isEmpty() ->
           details.put("Group Key", keys(aggregate.keys(), columnNames(aggregate.input())));
+      case PhysicalPlan.HashJoin join when join.alternatives().getFirst().left().isEmpty() ->
+          details.put("Partners", "from a sorted band");
       case PhysicalPlan.HashJoin join -> {
         List<String> left = columnNames(join.left());
         List<String> right = columnNames(join.right());

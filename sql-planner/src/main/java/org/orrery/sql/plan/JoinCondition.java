@@ -35,6 +35,11 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
     }
   }
 
+  /** The same condition for a hash join in which all rows have one key, of no columns. */
+  JoinCondition withEmptyKey() {
+    return new JoinCondition(List.of(new Keys()), false, residual);
+  }
+
   /** Whether partners can be found by keys. */
   boolean hasKeys() {
     return !alternatives.isEmpty();
@@ -42,14 +47,16 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
 
   /** Takes conditions over two inputs apart. */
   static final class Splitter {
-    private final RexLowering expressions;
+    private final RexLowering ofLeft;
+    private final RexLowering ofRight;
     private final int leftWidth;
     private final IntUnaryOperator leftColumns;
     private final IntUnaryOperator rightColumns;
 
     /** For inputs of which the left one has {@code leftWidth} logical columns. */
     Splitter(RexLowering expressions, Lowered left, Lowered right, int leftWidth) {
-      this.expressions = expressions;
+      this.ofLeft = expressions.over(List.of(left.plan()));
+      this.ofRight = expressions.over(List.of(right.plan()));
       this.leftWidth = leftWidth;
       this.leftColumns = left::column;
       this.rightColumns = i -> right.column(i - leftWidth);
@@ -78,7 +85,7 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
 
     /** Keys for each branch of an OR; null when a branch has none. */
     private @Nullable List<Keys> alternatives(RexNode conjunct) {
-      List<RexNode> branches = expressions.branches(conjunct);
+      List<RexNode> branches = ofLeft.branches(conjunct);
       if (branches.size() < 2 || branches.size() > ALTERNATIVES_MAX) {
         return null;
       }
@@ -110,8 +117,8 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
       }
       HashKeys keys =
           HashKeys.of(
-              expressions.lower(isInOrder ? a : b, leftColumns),
-              expressions.lower(isInOrder ? b : a, rightColumns));
+              ofLeft.lower(isInOrder ? a : b, leftColumns),
+              ofRight.lower(isInOrder ? b : a, rightColumns));
       result.left().add(keys.left());
       result.right().add(keys.right());
       return true;

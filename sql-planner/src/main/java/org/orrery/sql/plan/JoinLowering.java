@@ -12,6 +12,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -21,6 +22,14 @@ import org.orrery.sql.exec.plan.Plans;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */
 final class JoinLowering {
+
+  /** With fewer rows on one side, or fewer pairs, all pairs are compared soon enough. */
+  private static final double BAND_ROWS_MIN = 10;
+
+  private static final double BAND_PAIRS_MIN = 100_000;
+
+  /** How many rows pass through a band in the time of one look-up by an index. */
+  private static final double ROWS_A_LOOKUP = 300;
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -80,7 +89,11 @@ final class JoinLowering {
             isSwapped ? rightPlan.types().size() : 0,
             right.columns(),
             isSwapped ? 0 : leftPlan.types().size());
-    Expr residual = residual(condition.residual(), new Lowered(leftPlan, columns));
+    Expr residual =
+        residual(
+            condition.residual(),
+            new Lowered(leftPlan, columns),
+            isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan));
     PhysicalPlan plan =
         !condition.hasKeys()
             ? plans.loop(kind, leftPlan, rightPlan, residual)
@@ -92,7 +105,26 @@ final class JoinLowering {
                     Arrays.asList(alternatives),
                     condition.nullsMatch(),
                     residual));
+    if (!condition.hasKeys()
+        && residual != null
+        && isBandBetter(plan, leftPlan, rightPlan, residual)) {
+      return join(kind, left, right, condition.withEmptyKey());
+    }
     return new Lowered(plan, kind.givesPairs() ? columns : left.columns());
+  }
+
+  /** Whether sorting the smaller side by what a condition compares costs less than a loop. */
+  private boolean isBandBetter(
+      PhysicalPlan loop, PhysicalPlan left, PhysicalPlan right, Expr when) {
+    if (Band.of(when, left.types().size()) == null) {
+      return false;
+    }
+    double fewer = Math.min(context.estimates().rows(left), context.estimates().rows(right));
+    double more = Math.max(context.estimates().rows(left), context.estimates().rows(right));
+    boolean looksUp = !(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0);
+    return fewer >= BAND_ROWS_MIN
+        && fewer * more >= BAND_PAIRS_MIN
+        && (!looksUp || fewer * ROWS_A_LOOKUP >= more);
   }
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */
@@ -103,8 +135,8 @@ final class JoinLowering {
         .toArray();
   }
 
-  private @Nullable Expr residual(List<RexNode> conjuncts, Lowered pair) {
-    List<Expr> lowered = expressions.lowerAll(conjuncts, pair::column);
+  private @Nullable Expr residual(List<RexNode> conjuncts, Lowered pair, List<PhysicalPlan> sides) {
+    List<Expr> lowered = expressions.over(sides).lowerAll(conjuncts, pair::column);
     lowered.removeIf(
         conjunct ->
             conjunct instanceof Expr.Constant(var value, SqlType _)

@@ -41,11 +41,28 @@ final class RexLowering {
   private record Members(PhysicalPlan rows, List<Expr> columns, List<Integer> captured) {}
 
   /** By the plans of subqueries, whose expressions may be lowered more than once. */
-  private final IdentityHashMap<RelNode, @Nullable Members> members = new IdentityHashMap<>();
+  private final IdentityHashMap<RelNode, @Nullable Members> members;
+
+  /** The plans whose columns, side by side, the expressions read; none when that is not known. */
+  private final List<PhysicalPlan> inputs;
 
   RexLowering(PlanContext context, PlanLowering plans) {
     this.context = context;
     this.plans = plans;
+    this.members = new IdentityHashMap<>();
+    this.inputs = List.of();
+  }
+
+  private RexLowering(RexLowering other, List<PhysicalPlan> inputs) {
+    this.context = other.context;
+    this.plans = other.plans;
+    this.members = other.members;
+    this.inputs = inputs;
+  }
+
+  /** For expressions that are computed for rows of these plans alone, side by side. */
+  RexLowering over(List<PhysicalPlan> sides) {
+    return new RexLowering(this, sides);
   }
 
   /** Lowers an expression; {@code columns} maps its input columns to those of the lowered input. */
@@ -206,6 +223,11 @@ final class RexLowering {
       plan = deciding(plan, subquery.operators().getFirst());
     }
     List<Expr> captures = operands.subList(subquery.firstCaptured(), operands.size());
+    if (plan instanceof PhysicalPlan.KeyedRows keyed) {
+      plan =
+          new AskedKeys(context.estimates(), subquery.correlation(), captures)
+              .narrowed(keyed, inputs);
+    }
     return new Expr.Subquery(
         subquery.kind(),
         isOneValue(subquery, plan) ? new PhysicalPlan.Spool(context.nextCorrelation(), plan) : plan,

@@ -131,6 +131,9 @@ final class RowEstimates {
 
   /** The share of all pairs of rows in which some columns are equal to some others. */
   double equalShare(List<ColumnSource> left, List<ColumnSource> right) {
+    if (left.isEmpty()) {
+      return 1;
+    }
     boolean isLeftKey = isKey(left);
     if (isLeftKey != isKey(right)) {
       return 1 / values(isLeftKey ? left : right);
@@ -139,6 +142,11 @@ final class RowEstimates {
     return left.size() > 1 && !isLeftKey
         ? 1 / Math.min(values(left), values(right))
         : 1 / Math.max(values(left), values(right));
+  }
+
+  /** How many rows are in at least one of some pairs, if the pairs choose their rows by chance. */
+  private static double matched(double rows, double pairs) {
+    return rows == 0 ? 0 : -rows * Math.expm1(-pairs / rows);
   }
 
   private double rowsOfJoin(PhysicalPlan.HashJoin join) {
@@ -154,10 +162,10 @@ final class RowEstimates {
       case LEFT -> Math.max(left, pairs);
       case RIGHT -> Math.max(right, pairs);
       case FULL -> Math.max(Math.max(left, right), pairs);
-      case SEMI -> Math.min(left, pairs);
-      case RIGHT_SEMI -> Math.min(right, pairs);
-      case ANTI -> Math.max(left * UNMATCHED_SHARE_MIN, left - pairs);
-      case RIGHT_ANTI -> Math.max(right * UNMATCHED_SHARE_MIN, right - pairs);
+      case SEMI -> matched(left, pairs);
+      case RIGHT_SEMI -> matched(right, pairs);
+      case ANTI -> Math.max(left * UNMATCHED_SHARE_MIN, left - matched(left, pairs));
+      case RIGHT_ANTI -> Math.max(right * UNMATCHED_SHARE_MIN, right - matched(right, pairs));
     };
   }
 

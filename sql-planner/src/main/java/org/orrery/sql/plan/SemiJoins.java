@@ -63,7 +63,7 @@ final class SemiJoins {
     for (RexNode conjunct : withSubqueries) {
       Lowered joined = join(conjunct, filtered);
       if (joined == null) {
-        last.add(expressions.lower(conjunct, input::column));
+        last.add(expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column));
       } else {
         filtered = joined;
       }

@@ -25,6 +25,7 @@ final class HashJoinOperator implements Operator {
   private final List<JoinTable> tables;
   private final JoinTable.Finder[] finders;
   private final int[] foundCounts;
+  private final BandIndex.@Nullable Search band;
   private final JoinPairs pairs;
   private final @Nullable SinglePartners single;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
@@ -41,6 +42,11 @@ final class HashJoinOperator implements Operator {
   private int table;
   private int index;
   private int chain = JoinTable.NONE;
+
+  /** The candidates in the band that are left for the current left row. */
+  private int candidate;
+
+  private int candidatesEnd;
 
   /**
    * An operator that reads the left rows once, or once for each table.
@@ -74,6 +80,8 @@ final class HashJoinOperator implements Operator {
         tables.size() == 1 && (isOneEnough || tables.getFirst().isUnique())
             ? new SinglePartners(build, residual, read, pairs.rightMatched())
             : null;
+    BandIndex sorted = build.band();
+    this.band = sorted == null ? null : sorted.new Search(factory.expressions());
     build.beginProbe();
   }
 
@@ -128,12 +136,15 @@ final class HashJoinOperator implements Operator {
       for (int i = 0; i < firstTable + tablesAReading; i++) {
         foundCounts[i] = finders[i].find(batch);
       }
+      if (band != null) {
+        band.begin(batch, finders[0].positions(), foundCounts[0]);
+      }
       pairs.startLeft();
       table = firstTable;
       index = -1;
       chain = JoinTable.NONE;
     }
-    boolean isDone = collect(batch);
+    boolean isDone = band == null ? collect(batch) : collect(batch, band);
     Batch output = pairs.flush();
     if (output != null || !isDone) {
       return output;
@@ -164,6 +175,28 @@ final class HashJoinOperator implements Operator {
       index = -1;
     }
     return true;
+  }
+
+  /** The same for a join with a band, which has one table. */
+  private boolean collect(Batch batch, BandIndex.Search search) {
+    JoinTable.Finder finder = finders[0];
+    while (true) {
+      for (;
+          candidate < candidatesEnd && !pairs.isDecided(finder.positions()[index]);
+          candidate++) {
+        if (pairs.isFull()) {
+          return false;
+        }
+        pairs.add(batch, finder.positions()[index], build.rows(), search.row(candidate));
+      }
+      candidatesEnd = 0;
+      if (index + 1 == foundCounts[0]) {
+        return true;
+      }
+      index++;
+      candidate = search.from(finder.positions()[index], finder.key(index));
+      candidatesEnd = search.to(finder.positions()[index], finder.key(index));
+    }
   }
 
   /** Whether an earlier table has found a right row for the same left one. */

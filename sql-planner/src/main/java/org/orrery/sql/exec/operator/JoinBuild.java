@@ -27,6 +27,7 @@ final class JoinBuild implements AutoCloseable {
   private final List<JoinTable> tables = new ArrayList<>();
   private final List<PagedColumn> columns = new ArrayList<>();
   private RowStore rows;
+  private @Nullable BandIndex band;
 
   /** Guards all fields below. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -96,7 +97,10 @@ final class JoinBuild implements AutoCloseable {
       if (partitioned == null) {
         bytes += more;
         memory.set(bytes);
-        boolean maySpill = join.alternatives().size() == 1 && level < SpillPartitions.LEVELS_MAX;
+        boolean maySpill =
+            join.alternatives().size() == 1
+                && !join.alternatives().getFirst().right().isEmpty()
+                && level < SpillPartitions.LEVELS_MAX;
         if (!maySpill || !memory.isTight()) {
           return false;
         }
@@ -123,7 +127,11 @@ final class JoinBuild implements AutoCloseable {
       tables.add(new JoinTable(join, keys, rows, context::checkCancelled));
       bytes += tables.getLast().retainedBytes();
     }
-    memory.set(bytes);
+    band =
+        tables.size() > 1
+            ? null
+            : BandIndex.of(join, tables.getFirst(), rows, factory.expressions());
+    memory.set(bytes + (band == null ? 0 : band.retainedBytes()));
     for (int column = 0; column < rows.types().size(); column++) {
       columns.add(rows.paged(column));
     }
@@ -145,6 +153,11 @@ final class JoinBuild implements AutoCloseable {
   /** The columns of {@link #rows}. */
   List<PagedColumn> columns() {
     return columns;
+  }
+
+  /** The rows in the order that the join's condition compares them by; null when there is none. */
+  @Nullable BandIndex band() {
+    return band;
   }
 
   /** A table for each alternative of the join. */

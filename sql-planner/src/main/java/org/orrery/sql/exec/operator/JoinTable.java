@@ -59,7 +59,8 @@ final class JoinTable {
     this.columns = columns;
     this.rows = rows;
     this.nullsMatch = join.nullsMatch();
-    this.packing = nullsMatch ? null : PackedKeys.of(rows, columns.right());
+    this.packing =
+        (nullsMatch || columns.right().isEmpty()) ? null : PackedKeys.of(rows, columns.right());
     this.longs = packing == null ? null : packing.keys();
     this.others = packing == null ? keyTable(checkCancelled) : null;
     this.firstRow = ints(keyCount());
@@ -135,6 +136,11 @@ final class JoinTable {
   /** Whether no left row has more than one partner. */
   boolean isUnique() {
     return nextRow == null;
+  }
+
+  /** The first right row of a key, or {@link #NONE}. */
+  int first(int key) {
+    return firstRow[key] - 1;
   }
 
   /** The next right row with the same key, or {@link #NONE}. */
@@ -252,6 +258,11 @@ final class JoinTable {
     /** The ascending positions of the rows that were found. */
     int[] positions() {
       return positions;
+    }
+
+    /** The number of the key of the {@code index}th row that was found. */
+    int key(int index) {
+      return numbers[index];
     }
 
     /** The first partner of the {@code index}th row that was found. */

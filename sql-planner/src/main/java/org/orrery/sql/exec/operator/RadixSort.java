@@ -1,126 +1,92 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.data.Batch;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.LongVector;
-import org.orrery.data.Vector;
-import org.orrery.sql.exec.rows.RowStore;
-
 /**
- * Stable sorts of row numbers by keys that are numbers: least significant byte first, skipping
- * bytes that are the same everywhere, so times of one day cost five passes. Several keys are sorted
- * by from the last to the first.
+ * Stable sorts of ranges of row numbers by a long for each. The most significant bits in which the
+ * longs differ come first, so after a pass or two the rest of the work is in the processor's cache.
  */
 final class RadixSort {
 
-  private static final int BUCKETS = 256;
+  private static final int INSERTION_ROWS = 32;
 
-  private final RowStore rows;
-  private final int rowCount;
-  private int[] order;
-  private int[] spareOrder;
-  private long[] keys;
-  private long[] spareKeys;
+  /** A pass writes to at most 2 to this power places at a time, which the cache holds. */
+  private static final int BITS_MAX = 11;
 
-  RadixSort(RowStore rows) {
+  private final int[] rows;
+  private final long[] ranks;
+  private int[] spareRows = new int[0];
+  private long[] spareRanks = new long[0];
+
+  /** Sorts in these arrays, which have a row and its rank at the same index. */
+  RadixSort(int[] rows, long[] ranks) {
     this.rows = rows;
-    this.rowCount = rows.rowCount();
-    this.order = new int[rowCount];
-    this.spareOrder = new int[rowCount];
-    this.keys = new long[rowCount];
-    this.spareKeys = new long[rowCount];
-    for (int i = 0; i < rowCount; i++) {
-      order[i] = i;
-    }
+    this.ranks = ranks;
   }
 
-  /** Row numbers in the order sorted by so far. */
-  int[] order() {
-    return order;
-  }
-
-  /** Sorts by a column of kind LONG or DOUBLE; equal rows keep their order. */
-  void by(int column, boolean isDescending, boolean nullsFirst) {
-    int present = load(column, isDescending, nullsFirst);
-    int first = nullsFirst ? rowCount - present : 0;
-    if (isSorted(first, first + present)) {
+  /** Sorts {@code [from, to)} by ascending rank. */
+  void sort(int from, int to) {
+    if (to - from <= INSERTION_ROWS) {
+      insert(from, to);
       return;
     }
-    long varying = 0;
-    for (int i = first; i < first + present; i++) {
-      varying |= keys[i] ^ keys[first];
+    int unsorted = from + 1;
+    while (unsorted < to && ranks[unsorted - 1] <= ranks[unsorted]) {
+      unsorted++;
     }
-    for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-      if ((varying >>> shift & 0xff) != 0) {
-        pass(shift, first, first + present);
+    if (unsorted == to) {
+      return;
+    }
+    long min = Long.MAX_VALUE;
+    long max = Long.MIN_VALUE;
+    for (int i = from; i < to; i++) {
+      min = Math.min(min, ranks[i]);
+      max = Math.max(max, ranks[i]);
+    }
+    int bits = Math.min(BITS_MAX, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(to - from));
+    int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(max - min) - bits);
+    int[] ends = distribute(from, to, min, shift, (int) ((max - min) >>> shift) + 1);
+    for (int bucket = 0, start = 0; shift > 0 && start < to - from; start = ends[bucket++]) {
+      if (ends[bucket] - start > 1) {
+        sort(from + start, from + ends[bucket]);
       }
     }
   }
 
   /**
-   * Puts NULLs to their end and the others' keys in order to the rest; returns the others' count.
+   * Puts the rows in the order of their buckets; returns where each ends, counted from the first.
    */
-  private int load(int column, boolean isDescending, boolean nullsFirst) {
-    int nulls = 0;
-    for (int i = 0; i < rowCount; i++) {
-      int row = order[i];
-      if (rows.columnOf(row, column).isNull(RowStore.positionOf(row))) {
-        nulls++;
-      }
+  private int[] distribute(int from, int to, long min, int shift, int bucketCount) {
+    if (spareRows.length < to - from) {
+      spareRows = new int[to - from];
+      spareRanks = new long[to - from];
     }
-    int nextNull = nullsFirst ? 0 : rowCount - nulls;
-    int nextPresent = nullsFirst ? nulls : 0;
-    for (int i = 0; i < rowCount; i++) {
-      int row = order[i];
-      Vector values = rows.columnOf(row, column);
-      int position = row % Batch.ROWS_MAX;
-      if (nulls > 0 && values.isNull(position)) {
-        spareOrder[nextNull++] = row;
-      } else {
-        long key = unsigned(values, position);
-        keys[nextPresent] = isDescending ? ~key : key;
-        spareOrder[nextPresent++] = row;
-      }
+    var next = new int[bucketCount + 1];
+    for (int i = from; i < to; i++) {
+      next[(int) ((ranks[i] - min) >>> shift) + 1]++;
     }
-    int[] loaded = spareOrder;
-    spareOrder = order;
-    order = loaded;
-    return rowCount - nulls;
+    for (int bucket = 0; bucket < bucketCount; bucket++) {
+      next[bucket + 1] += next[bucket];
+    }
+    for (int i = from; i < to; i++) {
+      int at = next[(int) ((ranks[i] - min) >>> shift)]++;
+      spareRanks[at] = ranks[i];
+      spareRows[at] = rows[i];
+    }
+    System.arraycopy(spareRanks, 0, ranks, from, to - from);
+    System.arraycopy(spareRows, 0, rows, from, to - from);
+    return next;
   }
 
-  /** A long that orders, as unsigned, like the value: NaN greatest, one zero. */
-  private static long unsigned(Vector values, int position) {
-    if (values instanceof LongVector longs) {
-      return longs.getLong(position) ^ Long.MIN_VALUE;
-    }
-    long bits = Double.doubleToLongBits(((DoubleVector) values).getDouble(position) + 0.0);
-    return bits ^ (bits >> (Long.SIZE - 1) | Long.MIN_VALUE);
-  }
-
-  private boolean isSorted(int from, int to) {
+  private void insert(int from, int to) {
     for (int i = from + 1; i < to; i++) {
-      if (Long.compareUnsigned(keys[i - 1], keys[i]) > 0) {
-        return false;
+      long rank = ranks[i];
+      int row = rows[i];
+      int at = i;
+      for (; at > from && ranks[at - 1] > rank; at--) {
+        ranks[at] = ranks[at - 1];
+        rows[at] = rows[at - 1];
       }
+      ranks[at] = rank;
+      rows[at] = row;
     }
-    return true;
-  }
-
-  private void pass(int shift, int from, int to) {
-    var starts = new int[BUCKETS + 1];
-    for (int i = from; i < to; i++) {
-      starts[(int) (keys[i] >>> shift & 0xff) + 1]++;
-    }
-    starts[0] = from;
-    for (int bucket = 0; bucket < BUCKETS; bucket++) {
-      starts[bucket + 1] += starts[bucket];
-    }
-    for (int i = from; i < to; i++) {
-      int at = starts[(int) (keys[i] >>> shift & 0xff)]++;
-      spareKeys[at] = keys[i];
-      spareOrder[at] = order[i];
-    }
-    System.arraycopy(spareKeys, from, keys, from, to - from);
-    System.arraycopy(spareOrder, from, order, from, to - from);
   }
 }

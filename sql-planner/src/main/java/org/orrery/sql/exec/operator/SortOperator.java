@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.rows.MergeSort;
+import org.orrery.sql.exec.rows.PagedColumn;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillFile;
@@ -22,9 +23,6 @@ final class SortOperator implements Operator {
 
   /** Most rows that {@link TopOperator} is used for. */
   static final long TOP_ROWS_MAX = 100_000;
-
-  /** Below this, comparing beats passes over bytes. */
-  private static final int RADIX_ROWS_MIN = 256;
 
   /** A merge holds a batch of each run. */
   private static final int RUNS_MAX = 64;
@@ -37,10 +35,8 @@ final class SortOperator implements Operator {
   /** What a merge holds of a run for each byte of a batch: the batch as it is read, and decoded. */
   private static final int RUN_BATCH_COPIES = 3;
 
-  /** Memory that sorting takes for each row: twice its number, and its key if that is a number. */
-  private static final int SCRATCH_BYTES = 2 * Integer.BYTES;
-
-  private static final int NUMERIC_SCRATCH_BYTES = SCRATCH_BYTES + 2 * Long.BYTES;
+  /** Memory that sorting takes for each row: twice its number and its rank. */
+  private static final int SCRATCH_BYTES = 2 * (Integer.BYTES + Long.BYTES);
 
   private final Operator input;
   private final PhysicalPlan.Sort sort;
@@ -68,12 +64,11 @@ final class SortOperator implements Operator {
   }
 
   private void readAll() {
-    int scratchBytes = order.isNumeric() ? NUMERIC_SCRATCH_BYTES : SCRATCH_BYTES;
     var rows = new RowStore(sort.types());
     for (Batch batch = input.next(); batch != null; batch = input.next()) {
       context.checkCancelled();
       rows.append(batch);
-      memory.set(rows.retainedBytes() + (long) scratchBytes * rows.rowCount());
+      memory.set(rows.retainedBytes() + (long) SCRATCH_BYTES * rows.rowCount());
       if (memory.isTight()) {
         spill(rows);
         rows = new RowStore(sort.types());
@@ -134,12 +129,14 @@ final class SortOperator implements Operator {
     private final RowStore rows;
     private final int[] order;
     private final List<SqlType> types;
+    private final @Nullable PagedColumn[] paged;
     private int next;
 
     SortedRows(RowStore rows, int[] order) {
       this.rows = rows;
       this.order = order;
       this.types = rows.types();
+      this.paged = new @Nullable PagedColumn[types.size()];
     }
 
     /**
@@ -148,20 +145,8 @@ final class SortOperator implements Operator {
      * @throws org.orrery.base.error.OrreryException {@code 53200}
      */
     static SortedRows sort(RowStore rows, RowOrder order) {
-      HeapGuard.require((long) NUMERIC_SCRATCH_BYTES * rows.rowCount());
-      if (order.isNumeric() && rows.rowCount() >= RADIX_ROWS_MIN) {
-        return new SortedRows(rows, order.sortNumeric(rows));
-      }
-      var numbers = new int[rows.rowCount()];
-      for (int i = 0; i < numbers.length; i++) {
-        numbers[i] = i;
-      }
-      MergeSort.sort(
-          numbers,
-          (a, b) ->
-              order.compare(
-                  rows.pageOf(a), RowStore.positionOf(a), rows.pageOf(b), RowStore.positionOf(b)));
-      return new SortedRows(rows, numbers);
+      HeapGuard.require((long) SCRATCH_BYTES * rows.rowCount());
+      return new SortedRows(rows, RankSort.of(rows, order));
     }
 
     /** The numbers of all rows. */
@@ -180,8 +165,14 @@ final class SortOperator implements Operator {
         return null;
       }
       Vector[] columns = VectorCopy.allocate(types, count);
+      int[] numbers = Arrays.copyOfRange(order, next, next + count);
       for (int column = 0; column < columns.length; column++) {
-        rows.gather(column, order, next, count, columns[column]);
+        PagedColumn source = paged[column];
+        if (source == null) {
+          source = rows.paged(column);
+          paged[column] = source;
+        }
+        source.copy(numbers, null, count, columns[column]);
       }
       next += count;
       return new Batch(columns, count);

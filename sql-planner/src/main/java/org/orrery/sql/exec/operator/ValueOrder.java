@@ -6,15 +6,16 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.CharacterTypes;
 import org.orrery.data.type.FoldedText;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
+import org.orrery.sql.function.kernel.SmallNumerics;
 
 /** PostgreSQL's order of a type's values. Neither row is NULL. */
 @FunctionalInterface
@@ -32,7 +33,7 @@ interface ValueOrder {
               // PostgreSQL has one zero; NaN is greatest in both.
               Double.compare(
                   ((DoubleVector) a).getDouble(i) + 0.0, ((DoubleVector) b).getDouble(j) + 0.0);
-      case NUMERIC -> (a, i, b, j) -> compareNumeric((NumericVector) a, i, (NumericVector) b, j);
+      case NUMERIC -> SmallNumerics::compare;
       case INTERVAL ->
           (a, i, b, j) ->
               ((IntervalVector) a).getInterval(i).compareTo(((IntervalVector) b).getInterval(j));
@@ -44,10 +45,14 @@ interface ValueOrder {
     if (type == BuiltinTypes.CITEXT) {
       return (a, i, b, j) -> FoldedText.compare((BytesVector) a, i, (BytesVector) b, j);
     }
+    if (type == BuiltinTypes.BPCHAR) {
+      return (a, i, b, j) -> CharacterTypes.comparePadded((BytesVector) a, i, (BytesVector) b, j);
+    }
     return isBytewise(type) ? ValueOrder::compareBytes : byOperator(type, lessThan);
   }
 
-  private static boolean isBytewise(SqlType type) {
+  /** Whether a type's values are in the order of their bytes. */
+  static boolean isBytewise(SqlType type) {
     return type == BuiltinTypes.TEXT
         || type == BuiltinTypes.VARCHAR
         || type == BuiltinTypes.NAME
@@ -60,13 +65,6 @@ interface ValueOrder {
 
   private static int compareBytes(Vector a, int rowA, Vector b, int rowB) {
     return BytesVector.compare((BytesVector) a, rowA, (BytesVector) b, rowB);
-  }
-
-  private static int compareNumeric(NumericVector a, int rowA, NumericVector b, int rowB) {
-    if (!a.isBig(rowA) && !b.isBig(rowB) && a.scales()[rowA] == b.scales()[rowB]) {
-      return Long.compare(a.mantissas()[rowA], b.mantissas()[rowB]);
-    }
-    return a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
   }
 
   /** For types without a simple order, such as arrays: two calls of the operator's function. */

@@ -25,7 +25,10 @@ public final class BytesInterner {
   private int[] offsets = new int[17];
   private int count;
   private int last = -1;
-  private int[] slots = new int[32];
+
+  /** A string's hash in the upper half, its number counted from 1 in the lower; 0 when free. */
+  private long[] slots = new long[16];
+
   private final IdentityHashMap<Dictionary, int[]> idsByDictionary = new IdentityHashMap<>();
 
   /** An interner without strings. */
@@ -98,20 +101,19 @@ public final class BytesInterner {
 
   private int find(byte[] bytes, int offset, int length, boolean isAdding) {
     int mask = slots.length - 1;
-    int slot = hash(bytes, offset, length) & mask;
-    while (true) {
-      int id = slots[slot] - 1;
+    int hash = hash(bytes, offset, length);
+    for (int slot = hash & mask; ; slot = (slot + 1) & mask) {
+      int id = (int) slots[slot] - 1;
       if (id < 0) {
-        return isAdding ? add(bytes, offset, length, slot) : -1;
+        return isAdding ? add(bytes, offset, length, hash, slot) : -1;
       }
-      if (isAt(id, bytes, offset, length)) {
+      if ((int) (slots[slot] >>> Integer.SIZE) == hash && isAt(id, bytes, offset, length)) {
         return id;
       }
-      slot = (slot + 1) & mask;
     }
   }
 
-  private int add(byte[] bytes, int offset, int length, int slot) {
+  private int add(byte[] bytes, int offset, int length, int hash, int slot) {
     int start = offsets[count];
     if (data.length - start < length) {
       data = ByteArrays.grown(data, start, length);
@@ -122,7 +124,7 @@ public final class BytesInterner {
       offsets = HeapGuard.allocate(4L * longer, () -> Arrays.copyOf(offsets, longer));
     }
     offsets[count + 1] = start + length;
-    slots[slot] = ++count;
+    slots[slot] = ((long) hash << Integer.SIZE) | ++count;
     if (count * 2 > slots.length) {
       rehash();
     }
@@ -130,15 +132,17 @@ public final class BytesInterner {
   }
 
   private void rehash() {
-    int longer = slots.length * 2;
-    slots = HeapGuard.allocate(4L * longer, () -> new int[longer]);
+    long[] before = slots;
+    slots = HeapGuard.allocate(16L * before.length, () -> new long[2 * before.length]);
     int mask = slots.length - 1;
-    for (int id = 0; id < count; id++) {
-      int slot = hash(data, offsets[id], offsets[id + 1] - offsets[id]) & mask;
-      while (slots[slot] != 0) {
-        slot = (slot + 1) & mask;
+    for (long entry : before) {
+      if (entry != 0) {
+        int slot = (int) (entry >>> Integer.SIZE) & mask;
+        while (slots[slot] != 0) {
+          slot = (slot + 1) & mask;
+        }
+        slots[slot] = entry;
       }
-      slots[slot] = id + 1;
     }
   }
 
@@ -160,6 +164,6 @@ public final class BytesInterner {
 
   /** Bytes of heap held, roughly. */
   long retainedBytes() {
-    return data.length + 4L * offsets.length + 4L * slots.length;
+    return data.length + 4L * offsets.length + 8L * slots.length;
   }
 }

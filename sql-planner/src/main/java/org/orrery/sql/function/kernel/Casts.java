@@ -84,9 +84,7 @@ public final class Casts {
     to.scalar(Kernels.longToDouble(a -> (float) a), "float4(int2)", "float4(int4)", "float4(int8)");
     to.scalar(Kernels.identity(), "float8(float4)");
     to.scalar(Kernels.doubles(Casts::single), "float4(float8)");
-    to.scalar(
-        Kernels.toDouble((_, a, row) -> Numerics.toDouble(numericAt(a, 0, row))),
-        "float8(numeric)");
+    to.scalar(SmallNumerics.toDouble(), "float8(numeric)");
     to.scalar(
         Kernels.toDouble((_, a, row) -> single(Numerics.toDouble(numericAt(a, 0, row)))),
         "float4(numeric)");

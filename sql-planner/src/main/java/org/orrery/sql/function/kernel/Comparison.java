@@ -111,7 +111,7 @@ enum Comparison {
       long[] target = ((LongVector) result).values();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        int order = Integer.signum(SmallNumerics.compare(arguments[0], arguments[1], row));
+        int order = Integer.signum(SmallNumerics.compare(arguments[0], row, arguments[1], row));
         target[row] = truths >> (order + 1) & 1;
       }
     };

@@ -36,12 +36,7 @@ final class NumericArithmetic {
     to.scalar(unary(a -> Numerics.scaled(a, 0, RoundingMode.FLOOR)), "floor(numeric)");
     to.scalar(unary(a -> Numerics.round(a, 0)), "round(numeric)");
     to.scalar(unary(a -> Numerics.truncate(a, 0)), "trunc(numeric)");
-    to.scalar(
-        Kernels.toNumeric(
-            (_, arguments, row) ->
-                Numerics.round(
-                    Kernels.numericAt(arguments, 0, row), Kernels.intAt(arguments, 1, row))),
-        "round(numeric,int4)");
+    to.scalar(SmallNumerics.round(), "round(numeric,int4)");
     to.scalar(
         Kernels.toNumeric(
             (_, arguments, row) ->

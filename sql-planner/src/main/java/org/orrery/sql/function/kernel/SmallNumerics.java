@@ -1,6 +1,7 @@
 package org.orrery.sql.function.kernel;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
@@ -15,6 +16,9 @@ public final class SmallNumerics {
 
   /** What {@link #shifted} gives when the result needs more than a long. */
   public static final long TOO_LARGE = Long.MIN_VALUE;
+
+  /** Integers below this are doubles. */
+  private static final long EXACT_MAX = 1L << 53;
 
   private static final int DIGITS_MAX = 18;
   private static final long[] POWERS = powers();
@@ -115,18 +119,74 @@ public final class SmallNumerics {
     };
   }
 
-  /** The order of the values of two numeric vectors at a row. */
-  static int compare(Vector left, Vector right, int row) {
+  /** The order of the values at two rows of numeric vectors. */
+  public static int compare(Vector left, int rowA, Vector right, int rowB) {
     var a = (NumericVector) left;
     var b = (NumericVector) right;
-    if (!a.isBig(row) && !b.isBig(row)) {
-      int scale = Math.max(a.scales()[row], b.scales()[row]);
-      long x = shifted(a.mantissas()[row], scale - a.scales()[row]);
-      long y = shifted(b.mantissas()[row], scale - b.scales()[row]);
+    if (!a.isBig(rowA) && !b.isBig(rowB)) {
+      int scale = Math.max(a.scales()[rowA], b.scales()[rowB]);
+      long x = shifted(a.mantissas()[rowA], scale - a.scales()[rowA]);
+      long y = shifted(b.mantissas()[rowB], scale - b.scales()[rowB]);
       if (x != TOO_LARGE && y != TOO_LARGE) {
         return Comparison.order(x, y);
       }
     }
-    return a.getNumeric(row).compareTo(b.getNumeric(row));
+    return a.getNumeric(rowA).compareTo(b.getNumeric(rowB));
+  }
+
+  /** A numeric as the nearest double. */
+  static ScalarKernel toDouble() {
+    return (_, arguments, selection, count, result) -> {
+      var values = (NumericVector) arguments[0];
+      double[] target = ((DoubleVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        long mantissa = values.mantissas()[row];
+        int scale = values.scales()[row];
+        // Both operands are exact doubles, so the division rounds once.
+        boolean isExact =
+            !values.isBig(row)
+                && scale <= DIGITS_MAX
+                && mantissa < EXACT_MAX
+                && mantissa > -EXACT_MAX;
+        target[row] =
+            isExact
+                ? (double) mantissa / (double) POWERS[scale]
+                : Numerics.toDouble(values.getNumeric(row));
+      }
+    };
+  }
+
+  /** {@code round(a, scale)}: half away from zero. */
+  static ScalarKernel round() {
+    return (_, arguments, selection, count, result) -> {
+      var values = (NumericVector) arguments[0];
+      var target = (NumericVector) result;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        int scale = Kernels.intAt(arguments, 1, row);
+        boolean isSmall = !values.isBig(row) && scale >= 0 && scale <= DIGITS_MAX;
+        long mantissa =
+            isSmall ? rounded(values.mantissas()[row], values.scales()[row] - scale) : TOO_LARGE;
+        if (mantissa == TOO_LARGE) {
+          target.setNumeric(row, Numerics.round(values.getNumeric(row), scale));
+        } else {
+          target.setSmall(row, mantissa, scale);
+        }
+      }
+    };
+  }
+
+  /** A mantissa with fewer digits, or with more if {@code dropped} is negative. */
+  private static long rounded(long mantissa, int dropped) {
+    if (dropped <= 0) {
+      return shifted(mantissa, -dropped);
+    }
+    if (dropped > DIGITS_MAX) {
+      return TOO_LARGE;
+    }
+    long quotient = mantissa / POWERS[dropped];
+    long rest = Math.abs(mantissa - quotient * POWERS[dropped]);
+    return 2 * rest >= POWERS[dropped] ? quotient + Long.signum(mantissa) : quotient;
   }
 }

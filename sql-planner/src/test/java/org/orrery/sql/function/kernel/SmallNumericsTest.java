@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
@@ -46,8 +48,25 @@ class SmallNumericsTest {
   @Test
   void numbersOfDifferentScalesCompareByValue() {
     for (int row = 0; row < ROWS; row++) {
-      assertThat(Integer.signum(SmallNumerics.compare(a, b, row)))
+      assertThat(Integer.signum(SmallNumerics.compare(a, row, b, row)))
           .isEqualTo(Integer.signum(a.getNumeric(row).compareTo(b.getNumeric(row))));
+    }
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
+  void roundingAndConvertingGiveWhatBigDecimalsGive() {
+    var scales = new LongVector(random.longs(ROWS, -2, 22).toArray());
+    var rounded = new NumericVector(ROWS);
+    var doubles = new DoubleVector(ROWS);
+
+    SmallNumerics.round().evaluate(null, new Vector[] {a, scales}, null, ROWS, rounded);
+    SmallNumerics.toDouble().evaluate(null, new Vector[] {a}, null, ROWS, doubles);
+
+    for (int row = 0; row < ROWS; row++) {
+      assertThat(rounded.getNumeric(row))
+          .hasToString(Numerics.round(a.getNumeric(row), (int) scales.getLong(row)).toString());
+      assertThat(doubles.get(row)).isEqualTo(Numerics.toDouble(a.getNumeric(row)));
     }
   }
 
