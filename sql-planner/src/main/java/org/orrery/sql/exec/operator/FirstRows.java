@@ -127,7 +127,9 @@ final class FirstRows {
 
   /** The first rows, in no order. */
   RowStore rows() {
-    compact();
+    if (rows.rowCount() > table.count()) {
+      compact();
+    }
     return rows;
   }
 

@@ -29,6 +29,9 @@ final class NestedLoopOperator implements Operator {
   /** The right rows of all left ones, where they are found by keys. */
   private final @Nullable RowsByKey byKey;
 
+  /** The same where each left row has at most one, the first of its keys. */
+  private final @Nullable LateralFirstRows firstRows;
+
   private int @Nullable [] keys;
   private @Nullable RowStore right;
   private @Nullable Batch leftBatch;
@@ -56,6 +59,7 @@ final class NestedLoopOperator implements Operator {
         isCorrelated() && join.right() instanceof PhysicalPlan.KeyedRows keyed
             ? factory.keyed(keyed)
             : null;
+    this.firstRows = isCorrelated() ? LateralFirstRows.of(join, factory) : null;
     this.pairs =
         new JoinPairs(
             join.kind(),
@@ -88,7 +92,7 @@ final class NestedLoopOperator implements Operator {
       boolean isDone =
           (byKey != null && keys != null)
               ? collect(batch, byKey, keys)
-              : isCorrelated() ? collectRuns(batch) : collect(batch);
+              : isCorrelated() ? collectFirst(batch) || collectRuns(batch) : collect(batch);
       Batch output = pairs.flush();
       if (output != null) {
         return output;
@@ -125,6 +129,21 @@ final class NestedLoopOperator implements Operator {
       }
       leftIndex++;
       rightRow = 0;
+    }
+    return true;
+  }
+
+  /** Pairs a whole batch that was just begun with first rows; false when that is not possible. */
+  private boolean collectFirst(Batch batch) {
+    int[] found =
+        firstRows == null || leftIndex > 0 || runBatch != null ? null : firstRows.find(batch);
+    if (firstRows == null || found == null) {
+      return false;
+    }
+    for (; leftIndex < found.length; leftIndex++) {
+      if (found[leftIndex] != LateralFirstRows.NONE) {
+        pairs.add(batch, batch.position(leftIndex), firstRows.rows(), found[leftIndex]);
+      }
     }
     return true;
   }

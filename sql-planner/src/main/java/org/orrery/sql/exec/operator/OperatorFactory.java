@@ -264,12 +264,16 @@ public final class OperatorFactory implements Subplans {
 
   /** What a subquery that is run again and again has kept; null when a plain run is better. */
   private @Nullable Operator repeated(PhysicalPlan.Limit limit) {
-    if (context.isParallelSafe()) {
-      return null;
-    }
-    RepeatedOrder order = orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, this));
+    RepeatedOrder order = order(limit);
     Operator rows = order == null ? null : order.start();
     return rows == null ? null : overSort(limit.input(), _ -> rows);
+  }
+
+  /** What the starts of a limit share; null when they share nothing. */
+  @Nullable RepeatedOrder order(PhysicalPlan.Limit limit) {
+    return context.isParallelSafe()
+        ? null
+        : orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, this));
   }
 
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {

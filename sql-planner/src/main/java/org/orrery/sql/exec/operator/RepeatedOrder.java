@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -56,6 +57,8 @@ final class RepeatedOrder {
   private long starts;
   private long startsMin = -1;
   private boolean isHopeless;
+  private boolean hasAskedStorage;
+  private @Nullable Firsts firsts;
   private @Nullable Run current;
   private @Nullable Groups groups;
 
@@ -157,10 +160,7 @@ final class RepeatedOrder {
     if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
       return null;
     }
-    if (starts == STARTS_MIN_KNOWN) {
-      ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
-      groups = known == null ? null : read(known);
-    }
+    readKnown();
     if (startsMin < 0 && starts >= STARTS_MIN) {
       long rows = 0;
       for (Split split : TableScanOperator.splits(alone(), factory).all()) {
@@ -180,10 +180,53 @@ final class RepeatedOrder {
     return current;
   }
 
+  /** Reads the first rows of the keys, once, if they are enough and storage knows them. */
+  private void readKnown() {
+    if (!hasAskedStorage) {
+      hasAskedStorage = true;
+      ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
+      groups = known == null ? null : read(known);
+    }
+  }
+
+  /**
+   * The first row of each key.
+   *
+   * @param keys numbers the keys
+   * @param rows by these numbers
+   */
+  record Firsts(KeyTable keys, RowStore rows) {}
+
+  /**
+   * The first rows of all keys, for a caller that knows {@link #isFirstEnough}; null when plain
+   * runs are better.
+   *
+   * @param startCount how many starts the caller is spared
+   * @param columns the scan's columns that are wanted, the same at each call
+   */
+  @Nullable Firsts firsts(int startCount, int[] columns, List<SqlType> types) {
+    if (firsts == null && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
+      readKnown();
+      firsts = groups == null ? null : groups.firsts(columns, types);
+    }
+    return firsts;
+  }
+
+  /** The bounds that say which values of the row around the keys must have. */
+  List<Bound> keyBounds() {
+    return keyBounds;
+  }
+
+  /** The scan's conditions that read the row around. */
+  List<Expr> conditionsOnAround() {
+    return conditions().stream().filter(RepeatedOrder::readsAround).toList();
+  }
+
   /** Whether the first row of a group is all that anybody wants of it. */
-  private boolean isFirstEnough() {
-    return edges.isEmpty()
-        && conditions().stream().filter(RepeatedOrder::readsAround).count() == keyColumns.size()
+  boolean isFirstEnough() {
+    return !isHopeless
+        && edges.isEmpty()
+        && conditionsOnAround().size() == keyColumns.size()
         && !(sort.input() instanceof PhysicalPlan.Filter)
         && LimitOperator.rowsNeeded(limit, factory.expressions()) == 1;
   }
@@ -302,6 +345,21 @@ final class RepeatedOrder {
         row += page.size();
       }
       return numbers;
+    }
+
+    Firsts firsts(int[] columns, List<SqlType> types) {
+      var first = new int[keys.count()];
+      Arrays.setAll(first, group -> order[starts[group]]);
+      var chosen = new RowStore(types);
+      for (int from = 0; from < first.length; from += Batch.ROWS_MAX) {
+        int count = Math.min(Batch.ROWS_MAX, first.length - from);
+        Vector[] values = VectorCopy.allocate(types, count);
+        for (int i = 0; i < columns.length; i++) {
+          rows.gather(columns[i], first, from, count, values[i]);
+        }
+        chosen.append(new Batch(values, count));
+      }
+      return new Firsts(keys, chosen);
     }
 
     /** Turns to the rows for the row around that is bound now. */
