@@ -38,6 +38,7 @@ import org.orrery.cluster.txn.TransactionRecovery;
 import org.orrery.cluster.txn.WriteMemory;
 import org.orrery.cluster.txn.WriterPool;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.Workshops;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.OpenSegments;
 import org.orrery.storage.chunk.OrphanSweeper;
@@ -117,7 +118,18 @@ public final class LocalNode implements AutoCloseable {
       Clock clock,
       NodeOptions options,
       Consumer<OrreryException> fatal) {
-    return new Opening(files, scheduler, clock, options, fatal).run();
+    return open(files, scheduler, clock, options, Workshops.NONE, fatal);
+  }
+
+  /** The same for a node that others may seal and merge for. */
+  public static LocalNode open(
+      FileStore files,
+      Scheduler scheduler,
+      Clock clock,
+      NodeOptions options,
+      Workshops workshops,
+      Consumer<OrreryException> fatal) {
+    return new Opening(files, scheduler, clock, options, workshops, fatal).run();
   }
 
   /** The steps of {@link #open}. */
@@ -126,6 +138,7 @@ public final class LocalNode implements AutoCloseable {
     private final Scheduler scheduler;
     private final Clock clock;
     private final NodeOptions options;
+    private final Workshops workshops;
     private final TimestampOracle oracle;
     private final HotMemory memory;
     private final OpenSegments openSegments;
@@ -145,7 +158,9 @@ public final class LocalNode implements AutoCloseable {
         Scheduler scheduler,
         Clock clock,
         NodeOptions options,
+        Workshops workshops,
         Consumer<OrreryException> fatal) {
+      this.workshops = workshops;
       this.files = files;
       this.scheduler = scheduler;
       this.clock = clock;
@@ -329,9 +344,11 @@ public final class LocalNode implements AutoCloseable {
               clock,
               memory,
               scheduler,
-              options.limits()));
+              options.limits(),
+              workshops));
       compactors.put(
-          number, new ShardCompactor(shard, manifest, oracle, clock, options.compaction()));
+          number,
+          new ShardCompactor(shard, manifest, oracle, clock, options.compaction(), workshops));
       OrphanSweeper.sweep(files, segments, manifest.chunks());
       for (ChunkState state : manifest.chunks()) {
         shard.addRecovered(Chunk.recover(state, oracle.horizon(), manifest.segments()), state);

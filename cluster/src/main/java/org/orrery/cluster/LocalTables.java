@@ -303,7 +303,16 @@ final class LocalTables implements TableAccess {
     if (!sealing.isEmpty()) {
       // A segment that is being written, as after a load, was begun without the index.
       boolean _ = maintenance.exclusively(() -> true);
+      sealing.forEach(this::finishSealing);
       sealing.forEach(chunk -> chunk.buildIndexes(schema));
+    }
+  }
+
+  /** A segment that another node writes outlasts a round of housekeeping. */
+  private void finishSealing(Chunk chunk) {
+    ChunkPlace place = context.meta().place(chunk.info().chunkId());
+    if (place != null && SegmentIndexes.isSealing(chunk)) {
+      boolean _ = maintenance.seal(place.shard() - 1, chunk.info().chunkId());
     }
   }
 

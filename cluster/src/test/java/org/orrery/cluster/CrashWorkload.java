@@ -17,6 +17,7 @@ import org.orrery.cluster.Contents.Catalog;
 import org.orrery.cluster.log.LocalLogOptions;
 import org.orrery.cluster.owner.KeyFormatter;
 import org.orrery.cluster.shard.SealLimits;
+import org.orrery.storage.api.Workshops;
 import org.orrery.storage.chunk.CompactionLimits;
 
 /**
@@ -47,6 +48,9 @@ final class CrashWorkload {
   /** Errors after which a writer goes on. */
   private Predicate<OrreryException> isBearable = _ -> false;
 
+  private NodeOptions options = SMALL;
+  private Workshops workshops = Workshops.NONE;
+
   CrashWorkload(Scheduler scheduler, Clock clock, long seed) {
     this(scheduler, clock, seed, List.of(Writer.nothing(), Writer.nothing()));
   }
@@ -69,8 +73,14 @@ final class CrashWorkload {
     return writers.stream().map(Writer::promise).toList();
   }
 
+  /** Lets other nodes seal and merge. */
+  void use(Workshops others, NodeOptions sizes) {
+    options = sizes;
+    workshops = others;
+  }
+
   private LocalNode open(FileStore store) {
-    return LocalNode.open(store, scheduler, clock, SMALL, _ -> {});
+    return LocalNode.open(store, scheduler, clock, options, workshops, _ -> {});
   }
 
   /** Runs until done or until the store stops it; what stopped it, null when done. */

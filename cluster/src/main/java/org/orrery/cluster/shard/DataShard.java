@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.chunk.BatchEntryCodec;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.LogBodies;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.SchemaCodec;
 import org.orrery.storage.mvcc.StagedRows;
@@ -53,6 +55,9 @@ public final class DataShard implements LogStateMachine {
   private final LongPredicate isPlaced;
 
   private volatile boolean isReplayed;
+
+  /** Whether other nodes seal, who get the rows as the log had them. */
+  volatile boolean keepsBodies;
 
   @GuardedBy("lock")
   private final Map<Long, Set<ShardChunk>> intents = new HashMap<>();
@@ -343,17 +348,25 @@ public final class DataShard implements LogStateMachine {
     if (chunk.chunk.hotRows() == 0) {
       chunk.hotSinceNanos = clock.nanos();
     }
-    openRows(chunk, entry);
-    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-      chunk.chunk.applyAppend(index, csn, batch);
-    }
-    chunk.count();
+    applyRows(chunk, entry, 0, batch -> chunk.chunk.applyAppend(index, csn, batch));
   }
 
+  /** Applies an entry's rows, which a transaction stages; with 0 they are committed. */
   @GuardedBy("lock")
-  private void openRows(ShardChunk chunk, EntryReader entry) {
+  private void applyRows(
+      ShardChunk chunk, EntryReader entry, long transactionId, Consumer<Batch> apply) {
     int from = entry.content().position();
     rows.open(entry.bytes(), from, entry.end() - from, chunk.chunk.schema());
+    int rowCount = 0;
+    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+      apply.accept(batch);
+      rowCount += batch.size();
+    }
+    if (keepsBodies && rowCount >= LogBodies.ROWS_MIN) {
+      byte[] body = Arrays.copyOfRange(entry.bytes(), from, entry.end());
+      LogBodies.keep(chunk.chunk, transactionId, rowCount, body);
+    }
+    chunk.count();
   }
 
   @GuardedBy("lock")
@@ -367,11 +380,11 @@ public final class DataShard implements LogStateMachine {
     if (chunk.chunk.isSealed(index, transactionId)) {
       return;
     }
-    openRows(chunk, entry);
-    for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-      chunk.chunk.applyStage(index, transactionId, sub, batch);
-    }
-    chunk.count();
+    applyRows(
+        chunk,
+        entry,
+        transactionId,
+        batch -> chunk.chunk.applyStage(index, transactionId, sub, batch));
   }
 
   @GuardedBy("lock")

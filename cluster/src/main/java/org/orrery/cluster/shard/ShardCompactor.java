@@ -7,10 +7,12 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.cluster.tso.TimestampOracle;
+import org.orrery.storage.api.Workshops;
 import org.orrery.storage.chunk.CompactionLimits;
 import org.orrery.storage.chunk.Compactor;
 import org.orrery.storage.chunk.MergeInput;
 import org.orrery.storage.chunk.MergedSegments;
+import org.orrery.storage.chunk.OrderedSegment;
 import org.orrery.storage.chunk.SealedRows;
 import org.orrery.storage.manifest.ChunkState;
 import org.slf4j.Logger;
@@ -35,19 +37,22 @@ public final class ShardCompactor {
   private final TimestampOracle oracle;
   private final Clock clock;
   private final CompactionLimits limits;
+  private final Workshops workshops;
 
   public ShardCompactor(
       DataShard shard,
       ShardManifest manifest,
       TimestampOracle oracle,
       Clock clock,
-      CompactionLimits limits) {
+      CompactionLimits limits,
+      Workshops workshops) {
     this.shard = shard;
     this.manifest = manifest;
     this.compactor = new Compactor(manifest.segments(), limits.bytesMax());
     this.oracle = oracle;
     this.clock = clock;
     this.limits = limits;
+    this.workshops = workshops;
     this.attention = new Attention(limits.quietNanos() / WALKS, shard.entries());
     shard.tell(attention);
   }
@@ -166,7 +171,7 @@ public final class ShardCompactor {
   }
 
   /**
-   * Does the work.
+   * Has another node do the work, or does it here.
    *
    * @param isStopped asked now and then whether to give up
    * @return null when it was stopped, the chunk was dropped, memory was short, after which fewer of
@@ -175,8 +180,12 @@ public final class ShardCompactor {
    * @throws OrreryException {@code 53100}, {@code 58030}
    */
   public @Nullable MergedSegments merge(Merge merge, BooleanSupplier isStopped) {
+    BooleanSupplier isOver = () -> isStopped.getAsBoolean() || isGone(merge.entry);
     try {
-      return compactor.merge(merge.input, () -> isStopped.getAsBoolean() || isGone(merge.entry));
+      OrderedSegment<MergedSegments> order =
+          OrderedSegment.of(merge.input, manifest.segments(), workshops);
+      MergedSegments taken = order == null ? null : order.take(isOver);
+      return taken != null ? taken : compactor.merge(merge.input, isOver);
     } catch (OrreryException e) {
       if (isGone(merge.entry)) {
         return null;

@@ -3,9 +3,11 @@ package org.orrery.cluster.shard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,14 +18,15 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
+import org.orrery.cluster.shard.SealingOrders.SegmentKey;
 import org.orrery.cluster.tso.TimestampOracle;
+import org.orrery.storage.api.Workshops;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.FrozenHot;
 import org.orrery.storage.chunk.FrozenStaged;
 import org.orrery.storage.chunk.SealedHot;
 import org.orrery.storage.chunk.SealedRows;
 import org.orrery.storage.chunk.SealedStaged;
-import org.orrery.storage.chunk.Sealer;
 import org.orrery.storage.chunk.ToSeal;
 import org.orrery.storage.manifest.ChunkState;
 
@@ -51,7 +54,7 @@ public final class ShardSealer {
   private final DataShard shard;
   private final HotMemory memory;
   private final ShardManifest manifest;
-  private final Sealer sealer;
+  private final SealingOrders orders;
   private final FileStore files;
   private final Path checkpoints;
   private final String checkpointName;
@@ -79,12 +82,13 @@ public final class ShardSealer {
       Clock clock,
       HotMemory memory,
       Scheduler scheduler,
-      SealLimits limits) {
+      SealLimits limits,
+      Workshops workshops) {
     this.shard = shard;
     this.scheduler = scheduler;
     this.memory = memory;
     this.manifest = manifest;
-    this.sealer = new Sealer(manifest.segments(), oracle.horizon());
+    this.orders = new SealingOrders(workshops, manifest.segments(), oracle.horizon());
     this.files = files;
     this.checkpoints = checkpoints;
     this.checkpointName = checkpointName(shard.group().value());
@@ -103,13 +107,18 @@ public final class ShardSealer {
 
   /** Seals the chunks whose hot tables are large or old; returns whether there were any. */
   public boolean sealFull() {
-    boolean isAny = false;
     List<ShardChunk> entries =
         memory.isTight()
             ? List.copyOf(shard.entries())
             : attention.next(shard.entries(), clock.nanos());
+    Map<ShardChunk, Frozen> ordered = order(entries);
+    ordered.forEach(this::publishFinished);
+    boolean isAny = !ordered.isEmpty();
     List<ShardChunk> full = new ArrayList<>();
     for (ShardChunk entry : entries) {
+      if (ordered.containsKey(entry)) {
+        continue;
+      }
       isAny |= sealStaged(entry, this::isFull);
       if (isFull(entry)) {
         full.add(entry);
@@ -124,10 +133,95 @@ public final class ShardSealer {
     return isAny;
   }
 
-  private boolean isFull(int stagedRows, long bytes) {
-    return stagedRows >= limits.hotRowsMax()
+  /** The rows of a chunk that wait to be sealed, oldest first. */
+  private record Frozen(List<FrozenHot> hot, List<FrozenStaged> staged) {
+    static final Frozen NONE = new Frozen(List.of(), List.of());
+
+    boolean has(SegmentKey key) {
+      return hot.stream().anyMatch(each -> SegmentKey.of(each).equals(key))
+          || staged.stream().anyMatch(each -> SegmentKey.of(each).equals(key));
+    }
+  }
+
+  private Frozen frozen(long chunkId) {
+    shard.lock.lock();
+    try {
+      ShardChunk entry = shard.entry(chunkId);
+      return entry == null
+          ? Frozen.NONE
+          : new Frozen(
+              entry.frozen.stream().map(ShardChunk.Frozen::table).toList(),
+              entry.chunk.frozenStaged());
+    } finally {
+      shard.lock.unlock();
+    }
+  }
+
+  /** Freezes what is full in large chunks and offers it to other nodes; all that waits there. */
+  private Map<ShardChunk, Frozen> order(List<ShardChunk> entries) {
+    long bytesMin = orders.bytesMin();
+    shard.keepsBodies = bytesMin < Long.MAX_VALUE;
+    orders.retain(key -> frozen(key.chunkId()).has(key));
+    Set<Long> begun = orders.chunkIds();
+    Map<ShardChunk, Frozen> ordered = new LinkedHashMap<>();
+    for (ShardChunk entry : entries) {
+      long chunkId = entry.chunk.info().chunkId();
+      if (begun.contains(chunkId)
+          || (shard.keepsBodies
+              && entry.chunk.hotBytes() + entry.chunk.stagedBytes() >= bytesMin)) {
+        freezeFull(entry);
+        Frozen rows = frozen(chunkId);
+        rows.hot().forEach(orders::order);
+        rows.staged().forEach(orders::order);
+        if (!rows.hot().isEmpty() || !rows.staged().isEmpty()) {
+          ordered.put(entry, rows);
+        }
+      }
+    }
+    return ordered;
+  }
+
+  private void freezeFull(ShardChunk entry) {
+    shard.lock.lock();
+    try {
+      if (shard.isPresent(entry)) {
+        entry.chunk.freezeStaged(shard.appliedIndex(), this::isFull);
+        if (hasFullTable(entry)) {
+          entry.rotate(shard.appliedIndex());
+        }
+      }
+    } finally {
+      shard.lock.unlock();
+    }
+  }
+
+  /** Publishes rows in their order, up to those that another node is still sealing. */
+  private void publishFinished(ShardChunk entry, Frozen rows) {
+    for (FrozenHot table : rows.hot()) {
+      if (isLeftRunning(SegmentKey.of(table))) {
+        break;
+      }
+      publish(Map.of(entry, orders.seal(table)));
+    }
+    Set<Long> waiting = new HashSet<>();
+    for (FrozenStaged part : rows.staged()) {
+      if (waiting.contains(part.transactionId()) || isLeftRunning(SegmentKey.of(part))) {
+        waiting.add(part.transactionId());
+      } else {
+        sealStaged(entry, part);
+      }
+    }
+  }
+
+  /** While writers wait for memory, the housekeeper waits for the other node. */
+  private boolean isLeftRunning(SegmentKey key) {
+    return orders.isRunning(key) && !memory.isFull();
+  }
+
+  private boolean isFull(int rows, long bytes) {
+    return rows >= limits.hotRowsMax()
         || bytes >= limits.hotBytesMax()
-        || (stagedRows >= TIGHT_ROWS_MIN && memory.isTight());
+        || (rows >= TIGHT_ROWS_MIN && memory.isTight());
   }
 
   private boolean isFull(ShardChunk entry) {
@@ -135,15 +229,16 @@ public final class ShardSealer {
     try {
       // Reads make indexes of hot rows, which nobody else counts.
       entry.count();
-      int rows = entry.chunk.hotRows();
-      return !entry.frozen.isEmpty()
-          || rows >= limits.hotRowsMax()
-          || entry.chunk.hotBytes() >= limits.hotBytesMax()
-          || (rows >= TIGHT_ROWS_MIN && memory.isTight())
-          || (rows > 0 && clock.nanos() - entry.hotSinceNanos >= limits.hotNanosMax());
+      return !entry.frozen.isEmpty() || hasFullTable(entry);
     } finally {
       shard.lock.unlock();
     }
+  }
+
+  private boolean hasFullTable(ShardChunk entry) {
+    int rows = entry.chunk.hotRows();
+    return isFull(rows, entry.chunk.hotBytes())
+        || (rows > 0 && clock.nanos() - entry.hotSinceNanos >= limits.hotNanosMax());
   }
 
   /** Seals all rows and writes down all deletes, so that the log up to now is not needed. */
@@ -201,26 +296,36 @@ public final class ShardSealer {
 
   /** Seals rows of open transactions; returns whether there were any. */
   private boolean sealStaged(ShardChunk entry, ToSeal wanted) {
-    boolean isAny = false;
-    for (FrozenStaged next = nextStaged(entry, wanted); next != null; ) {
-      isAny = true;
-      publish(entry, sealer.sealStaged(next));
-      next = nextStaged(entry, (_, _) -> false);
-    }
-    return isAny;
-  }
-
-  private @Nullable FrozenStaged nextStaged(ShardChunk entry, ToSeal wanted) {
+    List<FrozenStaged> parts;
     shard.lock.lock();
     try {
       if (!shard.isPresent(entry)) {
-        return null;
+        return false;
       }
       entry.chunk.freezeStaged(shard.appliedIndex(), wanted);
-      return entry.chunk.nextStaged();
+      parts = entry.chunk.frozenStaged();
     } finally {
       shard.lock.unlock();
     }
+    parts.forEach(part -> sealStaged(entry, part));
+    return !parts.isEmpty();
+  }
+
+  /**
+   * Seals a part unless its transaction has ended; again if it turns out that it needs its order.
+   */
+  private void sealStaged(ShardChunk entry, FrozenStaged part) {
+    for (FrozenStaged now = present(part); now != null; now = present(part)) {
+      publish(entry, orders.seal(now));
+    }
+  }
+
+  /** How a part is to be sealed now; null when it waits no more. */
+  private @Nullable FrozenStaged present(FrozenStaged part) {
+    return frozen(part.chunkId()).staged().stream()
+        .filter(each -> each.part().equals(part.part()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Holds the lock while it writes the manifest: see {@link Chunk#prepareStaged}. */
@@ -304,7 +409,7 @@ public final class ShardSealer {
     Runnable writer =
         () -> {
           for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-            sealed.put(next.getKey(), sealer.seal(next.getValue()));
+            sealed.put(next.getKey(), orders.seal(next.getValue()));
           }
         };
     List<CompletableFuture<Void>> others = new ArrayList<>();

@@ -4,7 +4,6 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
@@ -85,7 +84,7 @@ public final class RowPacker implements CopyPacker {
     @Override
     public byte @Nullable [] next() {
       if (bytes > BATCH_BYTES_MAX) {
-        throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "rows are too long to be packed");
+        throw OrreryException.notSupported("such long rows are not packed");
       }
       byte[] piece = data.next();
       bytes += piece == null ? 0 : piece.length;

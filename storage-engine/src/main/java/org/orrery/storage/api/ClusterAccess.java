@@ -19,6 +19,11 @@ public interface ClusterAccess {
     return new EverywherePlacement(() -> nodes().stream().map(NodeStatus::name).toList());
   }
 
+  /** The nodes that seal and merge for this one. */
+  default Workshops workshops() {
+    return Workshops.NONE;
+  }
+
   /**
    * Copies all data to nodes that were started with empty directories, and makes them members.
    *

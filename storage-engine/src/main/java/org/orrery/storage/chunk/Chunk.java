@@ -446,7 +446,7 @@ public final class Chunk implements AutoCloseable {
   // ---------------------------------------------------------------- sealing of staged rows
 
   /**
-   * Takes rows out that open transactions have staged, for {@link #nextStaged}.
+   * Takes rows out that open transactions have staged, for {@link #frozenStaged}.
    *
    * @param index the log index applied last
    */
@@ -454,11 +454,9 @@ public final class Chunk implements AutoCloseable {
     version = PendingRows.freeze(version, index, toSeal);
   }
 
-  /** The next staged rows to seal; null when there are none. Others follow once it is published. */
-  public @Nullable FrozenStaged nextStaged() {
-    FrozenStaged next = PendingRows.next(version, info.chunkId(), nextContainer);
-    nextContainer += next == null ? 0 : 1;
-    return next;
+  /** The staged rows to seal. Those of one transaction are published in this order. */
+  public List<FrozenStaged> frozenStaged() {
+    return pending.frozen(version, info.chunkId(), () -> nextContainer++);
   }
 
   /**

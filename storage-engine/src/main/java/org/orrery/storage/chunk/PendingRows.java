@@ -1,8 +1,10 @@
 package org.orrery.storage.chunk;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.function.IntSupplier;
 import org.orrery.base.error.Invariant;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.mvcc.StagedRows;
@@ -18,8 +20,16 @@ final class PendingRows {
   private final List<ChunkState.Intents> ended = new ArrayList<>();
   private volatile List<SealedRows> dropped = List.of();
 
+  /** The numbers of the segments that frozen parts become; they last from round to round. */
+  private final Map<Plan, Integer> planned = new HashMap<>(0);
+
+  private record Plan(long transactionId, int firstRow, boolean isSorted) {}
+
   /** A transaction has ended. */
   void ended(StagedRows staged, long index) {
+    if (!planned.isEmpty()) {
+      planned.keySet().removeIf(each -> each.transactionId() == staged.transactionId());
+    }
     ended.removeIf(each -> each.transactionId() == staged.transactionId());
     if (staged.sealedRows() > 0) {
       ended.add(ChunkState.Intents.ended(staged, index));
@@ -75,17 +85,23 @@ final class PendingRows {
     return version.withStaged(staged);
   }
 
-  /** The next rows to seal, as segment {@code container}; null when there are none. */
-  static @Nullable FrozenStaged next(ChunkVersion version, long chunkId, int container) {
+  /** The rows that wait to be sealed, each transaction's oldest first. */
+  List<FrozenStaged> frozen(ChunkVersion version, long chunkId, IntSupplier containers) {
+    var all = new ArrayList<FrozenStaged>();
     for (StagedRows staged : version.staged()) {
-      StagedRows.Part part = staged.oldestFrozen();
-      if (part != null) {
-        boolean isSorted = !part.schema().sortColumnIds().isEmpty() && staged.isSortable(part);
-        return new FrozenStaged(
-            chunkId, container, staged.transactionId(), part, isSorted ? staged.numbers() : null);
+      for (StagedRows.Part part : staged.parts()) {
+        if (part.isFrozen()) {
+          long id = staged.transactionId();
+          boolean isSorted = !part.schema().sortColumnIds().isEmpty() && staged.isSortable(part);
+          int container =
+              planned.computeIfAbsent(
+                  new Plan(id, part.first(), isSorted), _ -> containers.getAsInt());
+          all.add(
+              new FrozenStaged(chunkId, container, id, part, isSorted ? staged.numbers() : null));
+        }
       }
     }
-    return null;
+    return all;
   }
 
   /** The version with rows of {@code staged} in a segment. */

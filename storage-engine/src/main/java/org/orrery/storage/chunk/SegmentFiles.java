@@ -360,12 +360,16 @@ public final class SegmentFiles implements SegmentOpener {
               meta.csnMax());
     }
     AtomicFiles.rename(files, temporary, path(name));
-    List<Translation> former = names.get();
-    if (!former.isEmpty() && !NameMap.isInline(meta.level(), former)) {
-      AtomicFiles.replace(files, path(mapNameOf(name)), NameMap.encode(former));
+    complete(file, names.get());
+    return file;
+  }
+
+  /** Writes the map of a new segment if there is to be a file, and makes the names durable. */
+  void complete(SegmentFile file, List<Translation> former) {
+    if (!former.isEmpty() && !NameMap.isInline(file.level(), former)) {
+      AtomicFiles.replace(files, path(mapNameOf(file.fileName())), NameMap.encode(former));
     }
     syncNames();
-    return file;
   }
 
   /**

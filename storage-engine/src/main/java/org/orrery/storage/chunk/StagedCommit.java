@@ -71,9 +71,22 @@ final class StagedCommit {
     if (parts.length == 1 && parts[0].count() <= SINGLY_MAX && isWhole(staged, parts[0], schema)) {
       active.rows().append(parts[0].rows(), parts[0].count());
     } else if (parts.length > 0) {
+      int before = active.rows().rowCount();
       copy(staged, schema, active.rows());
+      if (active.rows().rowCount() - before == staged.rowsInMemory() && areOf(parts, schema)) {
+        LogBodies.copy(parts, active.rows(), before);
+      }
     }
     return active;
+  }
+
+  private static boolean areOf(StagedRows.Part[] parts, TableSchema schema) {
+    for (StagedRows.Part part : parts) {
+      if (part.schema().version() != schema.version()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether all rows of a part, and there are some, are in the table as soon as they commit. */

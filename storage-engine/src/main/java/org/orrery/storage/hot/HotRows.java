@@ -1,5 +1,7 @@
 package org.orrery.storage.hot;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -24,6 +26,14 @@ public final class HotRows {
   /** What readers have made of the rows so far. */
   private volatile @Nullable Object companion;
 
+  /** Ascending by row; most tables have none. */
+  private List<Body> bodies = List.of();
+
+  private long bodyBytes;
+
+  /** Some of the rows as the log had them. Another node gets them without a second encoding. */
+  public record Body(int firstRow, int rowCount, byte[] bytes) {}
+
   public HotRows(TableSchema schema) {
     this.schema = schema;
   }
@@ -31,6 +41,8 @@ public final class HotRows {
   /** Takes batches of another schema from now on; rows so far get new columns' missing values. */
   public synchronized void setSchema(TableSchema newSchema) {
     schema = newSchema;
+    bodies = List.of();
+    bodyBytes = 0;
     if (columns != null) {
       columns = columnsOf(newSchema);
     }
@@ -130,6 +142,20 @@ public final class HotRows {
     rowCount += count;
   }
 
+  /** Keeps the body of rows that were appended after those of all earlier bodies. */
+  public synchronized void keep(Body body) {
+    if (bodies.isEmpty()) {
+      bodies = new ArrayList<>();
+    }
+    bodies.add(body);
+    bodyBytes += body.bytes().length;
+  }
+
+  /** The bodies that were kept. Any thread. */
+  public synchronized List<Body> bodies() {
+    return List.copyOf(bodies);
+  }
+
   /** Rows appended; only the writer may ask. */
   public int rowCount() {
     return rowCount;
@@ -137,7 +163,7 @@ public final class HotRows {
 
   /** Heap taken. */
   public long bytes() {
-    long total = 0;
+    long total = bodyBytes;
     HotColumn[] all = columns;
     if (all == null) {
       return 0;

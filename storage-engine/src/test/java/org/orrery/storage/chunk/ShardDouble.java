@@ -98,8 +98,8 @@ final class ShardDouble {
   /** Takes rows of open transactions out and seals those that wait longest; null for none. */
   @Nullable SealedStaged sealStaged(ToSeal wanted) {
     chunk.freezeStaged(index, wanted);
-    FrozenStaged frozen = chunk.nextStaged();
-    return frozen == null ? null : sealer.sealStaged(frozen);
+    List<FrozenStaged> frozen = chunk.frozenStaged();
+    return frozen.isEmpty() ? null : sealer.sealStaged(frozen.getFirst());
   }
 
   /** False when the transaction has ended, or has looked at rows that were sorted. */
