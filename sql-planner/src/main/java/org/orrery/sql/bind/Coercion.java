@@ -93,6 +93,7 @@ final class Coercion {
   private static boolean isPlain(SqlType type) {
     return type.variety() != SqlType.Variety.PSEUDO
         || type == BuiltinTypes.RECORD
+        || type == BuiltinTypes.RECORD_ARRAY
         || type == BuiltinTypes.CSTRING
         || type == BuiltinTypes.VOID;
   }

@@ -144,7 +144,8 @@ final class ExplicitExpressions {
     if (own == null || type == null || own == type || Polymorphism.isPolymorphic(type)) {
       return operand;
     }
-    if (type == BuiltinTypes.ANY || type == BuiltinTypes.RECORD) {
+    if (type == BuiltinTypes.ANY
+        || (type == BuiltinTypes.RECORD && !(operand instanceof Expression.NullLiteral))) {
       return untyped(operand);
     }
     if (operand instanceof Expression.Row row && type.variety() == SqlType.Variety.COMPOSITE) {

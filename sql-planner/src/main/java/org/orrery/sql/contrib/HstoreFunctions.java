@@ -20,15 +20,12 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.data.json.JsonWriter;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.Hstore;
 import org.orrery.data.type.SqlType;
@@ -47,9 +44,6 @@ import org.orrery.sql.pgcatalog.RowsOf;
  * operator.tsv} and {@code cast.tsv} name them by OID.
  */
 final class HstoreFunctions {
-
-  private static final Pattern NUMBER =
-      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
   private HstoreFunctions() {}
 
@@ -251,34 +245,10 @@ final class HstoreFunctions {
         type,
         Kernels.rows(
             (context, a, row, to) -> {
-              byte[] text = json(at(a, row), isLoose).getBytes(StandardCharsets.UTF_8);
+              byte[] text = at(a, row).toJson(isLoose).getBytes(StandardCharsets.UTF_8);
               type.codec().parseText(text, 0, text.length, Typmods.NONE, context.format(), to, row);
             }),
         HSTORE);
-  }
-
-  private static String json(Hstore value, boolean isLoose) {
-    var sink = new ByteSink(64);
-    sink.writeByte('{');
-    String separator = "";
-    for (Map.Entry<String, @Nullable String> pair : value.pairs().entrySet()) {
-      sink.writeString(separator);
-      JsonWriter.writeString(pair.getKey(), sink);
-      sink.writeString(": ");
-      String text = pair.getValue();
-      if (text == null) {
-        sink.writeString("null");
-      } else if (isLoose && (text.equals("t") || text.equals("f"))) {
-        sink.writeString(text.equals("t") ? "true" : "false");
-      } else if (isLoose && NUMBER.matcher(text).matches()) {
-        sink.writeString(text);
-      } else {
-        JsonWriter.writeString(text, sink);
-      }
-      separator = ", ";
-    }
-    sink.writeByte('}');
-    return sink.toString();
   }
 
   private static Hstore ofPairs(List<@Nullable String> texts) {

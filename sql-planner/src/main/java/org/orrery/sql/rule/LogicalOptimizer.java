@@ -80,7 +80,12 @@ public final class LogicalOptimizer {
                         filter
                             .operand(Filter.class)
                             .predicate(each -> isRepeatable(each.getCondition()))
-                            .oneInput(aggregate -> aggregate.operand(Aggregate.class).anyInputs()))
+                            .oneInput(
+                                aggregate ->
+                                    aggregate
+                                        .operand(Aggregate.class)
+                                        .predicate(LogicalOptimizer::needsRows)
+                                        .anyInputs()))
                 .withRelBuilderFactory(BUILDER)
                 .toRule(),
             FilterSetOpTransposeRule.Config.DEFAULT
@@ -126,6 +131,14 @@ public final class LogicalOptimizer {
 
   static boolean isRepeatable(RexNode expression) {
     return RexUtil.isDeterministic(expression) && !SubqueryFinder.hasSubquery(expression);
+  }
+
+  /**
+   * Whether every group needs a row of the input. The total of a ROLLUP is there without any, so a
+   * condition on no column, such as one on a parameter, would not remove it from below.
+   */
+  private static boolean needsRows(Aggregate aggregate) {
+    return aggregate.getGroupSets().stream().noneMatch(set -> set.isEmpty());
   }
 
   /** Rewrites a plan; the row type stays the same. */

@@ -6,10 +6,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
+import org.orrery.data.json.JsonWriter;
 
 /**
  * A value of {@code hstore}: texts by keys, some of them NULL. In memory and on the wire: int32
@@ -20,6 +22,9 @@ import org.orrery.data.ByteSink;
  * @see <a href="https://www.postgresql.org/docs/15/hstore.html">PostgreSQL, F.18</a>
  */
 public record Hstore(TreeMap<String, @Nullable String> pairs) {
+
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
   private static final Comparator<String> ORDER =
       (a, b) -> {
@@ -197,5 +202,34 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) {
               text.substring(at, at + 1),
               at);
     }
+  }
+
+  /**
+   * The pairs as a JSON object.
+   *
+   * @param isLoose whether texts that look like numbers or booleans become such
+   */
+  public String toJson(boolean isLoose) {
+    var sink = new ByteSink(64);
+    sink.writeByte('{');
+    String separator = "";
+    for (Map.Entry<String, @Nullable String> pair : pairs.entrySet()) {
+      sink.writeString(separator);
+      JsonWriter.writeString(pair.getKey(), sink);
+      sink.writeString(": ");
+      String text = pair.getValue();
+      if (text == null) {
+        sink.writeString("null");
+      } else if (isLoose && (text.equals("t") || text.equals("f"))) {
+        sink.writeString(text.equals("t") ? "true" : "false");
+      } else if (isLoose && NUMBER.matcher(text).matches()) {
+        sink.writeString(text);
+      } else {
+        JsonWriter.writeString(text, sink);
+      }
+      separator = ", ";
+    }
+    sink.writeByte('}');
+    return sink.toString();
   }
 }
