@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -72,12 +73,12 @@ final class Fetcher {
     for (String node : reads.sources(stub.file())) {
       Path part = files.partOf(stub.file());
       long begin = clock.nanos();
+      var arrived = new AtomicLong();
       boolean isKept = false;
       try {
-        download(stub, node, part);
+        download(stub, node, part, arrived);
         isKept = stub.print().isOfSound(files.disk(), part);
         if (isKept) {
-          fetchedBytes.addAndGet(stub.print().bytes());
           return part;
         }
         reasons.put(node, "its copy is damaged");
@@ -89,6 +90,7 @@ final class Fetcher {
         reasons.put(node, e.getMessage());
       } finally {
         if (!isKept) {
+          fetchedBytes.addAndGet(-arrived.get());
           boolean _ = files.disk().delete(part);
         }
       }
@@ -102,12 +104,13 @@ final class Fetcher {
     throw reads.unreachable(stub.file(), reasons);
   }
 
-  /** The bytes of all sound copies that were fetched. */
+  /** The bytes of all sound copies that were fetched, and of those under way. */
   long fetchedBytes() {
     return fetchedBytes.get();
   }
 
-  private void download(Stub stub, String node, Path part) throws IOException, Refused {
+  private void download(Stub stub, String node, Path part, AtomicLong arrived)
+      throws IOException, Refused {
     long length = stub.print().bytes();
     Deque<Span> spans = new ArrayDeque<>();
     Deque<CompletableFuture<byte[]>> answers = new ArrayDeque<>();
@@ -121,6 +124,8 @@ final class Fetcher {
         }
         Span span = spans.removeFirst();
         file.write(span.offset(), ByteBuffer.wrap(take(span, answers.removeFirst())));
+        arrived.addAndGet(span.bytes());
+        fetchedBytes.addAndGet(span.bytes());
         if (span.offset() % UNSYNCED_BYTES_MAX == 0 && span.offset() > 0) {
           file.sync();
         }
@@ -152,22 +157,37 @@ final class Fetcher {
 
   /** The damage may be in the bytes of the own fingerprint, so another node has to say it. */
   private Fingerprint soundPrint(Path path) throws IOException {
-    var question = new Question(nodes.horizonIndex(), Scrutiny.THOROUGH, List.of(path));
     Map<String, String> reasons = new TreeMap<>();
+    Fingerprint print = printElsewhere(path, reasons);
+    if (print == null) {
+      throw reads.unreachable(path, reasons);
+    }
+    return print;
+  }
+
+  /**
+   * The fingerprint of what another node has under a name. This node is then as far as the other
+   * was, so it is this node's file too unless the name has changed here since the call.
+   *
+   * @param reasons gets why nodes have named none
+   */
+  @Nullable Fingerprint printElsewhere(Path path, Map<String, String> reasons) {
+    var question = new Question(nodes.horizonIndex(), Scrutiny.THOROUGH, List.of(path));
     for (String node : reads.sources(path)) {
+      long begin = clock.nanos();
       try {
         Report report = Report.await(question.send(nodes, node));
         Finding finding = report.findings().getFirst();
-        // Once this node is as far, a later file of that name has replaced the damaged one.
         if ((finding.holding() == Holding.COPY || finding.holding() == Holding.STUB)
             && nodes.awaitApplied(report.horizonIndex())) {
           return finding.print();
         }
         reasons.put(node, "it has no sound copy");
       } catch (IOException e) {
+        reads.failed(node, begin);
         reasons.put(node, e.getMessage());
       }
     }
-    throw reads.unreachable(path, reasons);
+    return null;
   }
 }

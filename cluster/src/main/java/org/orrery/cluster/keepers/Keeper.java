@@ -2,23 +2,20 @@ package org.orrery.cluster.keepers;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.Rng;
-import org.orrery.cluster.keepers.KeeperMessages.Scrutiny;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,34 +32,30 @@ final class Keeper implements Runnable {
   /** The pause after a round that has left work: a keeper may be down for long. */
   private static final long RETRY_NANOS = 1_000_000_000L;
 
+  /** Fetching and giving up take turns of this length, so that neither holds up the other. */
+  private static final long TURN_NANOS = 5_000_000_000L;
+
   /** A pause is so many times as long as the look at all files before it. */
   private static final int LOOK_SHARE = 100;
 
-  /** So many bytes are fetched, or verified by the keepers, in one step. */
-  private static final long STEP_BYTES = 128 << 20;
-
-  /** A round ends after so many fetches in a row have failed. */
+  /** A turn of fetching ends after so many failures in a row. */
   private static final int FAILURES_MAX = 16;
 
-  /** About a megabyte a second, as the engine reads on the leader. */
-  private static final long SCRUB_NANOS = 60_000_000_000L;
-
-  private static final long SCRUB_BYTES = 64L << 20;
-
-  /** What a file counts for at least when it is scrubbed. */
-  private static final long FILE_BYTES_MIN = 64 << 10;
+  /** Between two rounds of scrubbing, and two lines of the log about copies. */
+  private static final long MINUTE_NANOS = 60_000_000_000L;
 
   private final KeptFiles files;
   private final PlacementFile placement;
   private final KeeperDesk desk;
   private final Fetcher fetcher;
+  private final Shedding shedding;
+  private final Scrubber scrubber;
   private final KeeperNodes nodes;
   private final Keeping.Options options;
   private final Clock clock;
   private final Rng rng;
 
-  private final Deque<KeptFile> unscrubbed = new ArrayDeque<>();
-  private long scrubNanos;
+  private long minuteNanos;
   private long roundNanos;
 
   /** The sum of all counts of changes when a round found nothing to do; -1 while work is left. */
@@ -71,6 +64,10 @@ final class Keeper implements Runnable {
   /** Whether the last round found that this node lacks nothing. */
   private volatile boolean isComplete;
 
+  /** Since the last line of the log. */
+  private long fetchedBytes;
+
+  private long givenUpBytes;
   private @Nullable String complaint;
 
   Keeper(
@@ -86,13 +83,15 @@ final class Keeper implements Runnable {
     this.placement = placement;
     this.desk = desk;
     this.fetcher = fetcher;
+    this.shedding = new Shedding(files, placement, desk, nodes, clock);
+    this.scrubber = new Scrubber(files, desk, nodes, rng);
     this.nodes = nodes;
     this.options = options;
     this.clock = clock;
     this.rng = rng;
     this.isComplete = !files.hasStubs();
     this.roundNanos = clock.nanos();
-    this.scrubNanos = clock.nanos() + SCRUB_NANOS;
+    this.minuteNanos = clock.nanos() + MINUTE_NANOS;
   }
 
   /** Whether this node may lack files of chunks that it should keep. Any thread. */
@@ -119,22 +118,40 @@ final class Keeper implements Runnable {
     }
   }
 
-  private void attemptRound() {
+  /** One round, whose failure waits for the next. */
+  void attemptRound() {
     try {
+      if (clock.nanos() - minuteNanos >= 0) {
+        minuteNanos = clock.nanos() + MINUTE_NANOS;
+        tell();
+        scrubber.round();
+      }
       placement.refresh();
       long changes = files.changes() + placement.changes() + desk.damageCount();
       if (changes != settledChanges || !isComplete) {
         settledChanges = round() ? changes : -1;
-      }
-      if (clock.nanos() - scrubNanos >= 0) {
-        scrubNanos = clock.nanos() + SCRUB_NANOS;
-        scrub();
       }
     } catch (IOException | OrreryException e) {
       complain(e);
       settledChanges = -1;
       roundNanos = clock.nanos() + RETRY_NANOS;
     }
+  }
+
+  private void tell() {
+    if (fetchedBytes + givenUpBytes > 0) {
+      LOG.info("cluster.copies fetched_bytes={} given_up_bytes={}", fetchedBytes, givenUpBytes);
+      fetchedBytes = 0;
+      givenUpBytes = 0;
+    }
+  }
+
+  /** Files in their order from a random one on, so that none always comes last. */
+  static List<KeptFile> fromAnywhere(Collection<KeptFile> some, Rng rng) {
+    List<KeptFile> all = new ArrayList<>(some);
+    all.sort(Comparator.comparing(KeptFile::path));
+    Collections.rotate(all, all.isEmpty() ? 0 : rng.nextInt(all.size()));
+    return all;
   }
 
   private boolean keeps(KeptFile file) {
@@ -144,6 +161,7 @@ final class Keeper implements Runnable {
 
   /** Does what can be done now; true when there was nothing to do. */
   private boolean round() throws IOException {
+    findMissed();
     long begin = clock.nanos();
     List<KeptFile> damaged = new ArrayList<>();
     List<KeptFile> lacking = new ArrayList<>();
@@ -157,22 +175,37 @@ final class Keeper implements Runnable {
     }
     long pauseNanos = LOOK_SHARE * (clock.nanos() - begin);
     isComplete = lacking.isEmpty();
-    boolean isIdle = damaged.isEmpty() && lacking.isEmpty() && spare.isEmpty();
-    if (isIdle) {
+    if (damaged.isEmpty() && lacking.isEmpty() && spare.isEmpty()) {
       complaint = null;
-    } else {
-      repair(damaged);
-      giveUp(spare);
-      fetch(lacking);
+      roundNanos = clock.nanos() + pauseNanos;
+      return true;
     }
-    roundNanos = clock.nanos() + Math.max(pauseNanos, isIdle ? 0 : RETRY_NANOS);
-    return isIdle;
+    repair(damaged);
+    long shedNanos = clock.nanos();
+    shed(spare);
+    pauseNanos = Math.max(pauseNanos, Math.max(RETRY_NANOS, clock.nanos() - shedNanos));
+    boolean hasFetched = fetch(lacking);
+    roundNanos = clock.nanos() + (hasFetched ? 0 : pauseNanos);
+    return false;
+  }
+
+  /** Gives stubs to the names that other nodes have asked for and that should be here. */
+  private void findMissed() throws IOException {
+    long endNanos = clock.nanos() + TURN_NANOS;
+    for (KeptFile missed : files.missed()) {
+      boolean isLate = nodes.isStopped() || clock.nanos() - endNanos > 0;
+      Fingerprint print = isLate ? null : fetcher.printElsewhere(missed.path(), new HashMap<>());
+      if (files.settleMissed(missed, print)) {
+        LOG.warn("cluster.copy_missing file={}", missed.path());
+      }
+    }
   }
 
   private void repair(List<KeptFile> damaged) {
-    for (KeptFile file : damaged) {
+    long endNanos = clock.nanos() + TURN_NANOS;
+    for (KeptFile file : fromAnywhere(damaged, rng)) {
       try {
-        if (files.isCurrent(file) && !nodes.isStopped()) {
+        if (files.isCurrent(file) && !nodes.isStopped() && clock.nanos() - endNanos < 0) {
           fetcher.replace(file);
         }
       } catch (IOException | OrreryException e) {
@@ -181,33 +214,41 @@ final class Keeper implements Runnable {
     }
   }
 
-  private void fetch(List<KeptFile> lacking) throws IOException {
-    // From anywhere, so that files which nobody gives do not hold up the same others each round.
-    lacking.sort(Comparator.comparing(KeptFile::path));
-    Collections.rotate(lacking, lacking.isEmpty() ? 0 : rng.nextInt(lacking.size()));
+  /** Young copies stay while there is room: the leader merges them and looks up keys in them. */
+  private void shed(List<KeptFile> spare) throws IOException {
+    if (!NodeRoom.isShort(files.freeBytes(), files.volumeBytes())) {
+      long oldNanos = clock.nanos() - options.spareNanos().getAsLong();
+      spare.removeIf(file -> file.sinceNanos() - oldNanos > 0);
+    }
+    givenUpBytes += shedding.shed(fromAnywhere(spare, rng), clock.nanos() + TURN_NANOS);
+  }
+
+  /** Takes a turn at fetching; false when nothing has come. */
+  private boolean fetch(List<KeptFile> lacking) throws IOException {
+    long endNanos = clock.nanos() + TURN_NANOS;
+    long before = fetchedBytes;
     Map<KeptFile, Path> fetched = new LinkedHashMap<>();
-    long bytes = 0;
     int failures = 0;
     try {
-      for (KeptFile file : lacking) {
-        if (failures >= FAILURES_MAX || nodes.isStopped() || nodes.appliedIndex() < 0) {
+      for (KeptFile file : fromAnywhere(lacking, rng)) {
+        if (failures >= FAILURES_MAX
+            || fetched.size() >= KeeperMessages.FILES_MAX
+            || clock.nanos() - endNanos > 0
+            || nodes.isStopped()
+            || nodes.appliedIndex() < 0) {
           break;
         }
-        Path part = files.isCurrent(file) && keeps(file) ? tryToFetch(file) : null;
+        Path part = files.isCurrent(file) ? tryToFetch(file) : null;
         if (part != null) {
           fetched.put(file, part);
-          bytes += Objects.requireNonNull(file.away()).bytes();
+          fetchedBytes += Objects.requireNonNull(file.away()).bytes();
         }
         failures = part != null ? 0 : failures + 1;
-        if (bytes >= STEP_BYTES || fetched.size() >= KeeperMessages.FILES_MAX) {
-          install(fetched, bytes);
-          bytes = 0;
-          placement.refresh();
-        }
       }
     } finally {
-      install(fetched, bytes);
+      files.install(fetched);
     }
+    return fetchedBytes > before;
   }
 
   private @Nullable Path tryToFetch(KeptFile file) throws IOException {
@@ -221,108 +262,11 @@ final class Keeper implements Runnable {
       if (e instanceof IOException && !DiskErrors.isUnreachable(e)) {
         throw e;
       }
-      complain(e);
+      // The others may have removed the file a moment before this node does.
+      if (files.isCurrent(file)) {
+        complain(e);
+      }
       return null;
-    }
-  }
-
-  private void install(Map<KeptFile, Path> fetched, long bytes) throws IOException {
-    if (!fetched.isEmpty()) {
-      Map<KeptFile, Path> step = new LinkedHashMap<>(fetched);
-      fetched.clear();
-      files.install(step);
-      LOG.info("cluster.fetched files={} bytes={}", step.size(), bytes);
-    }
-  }
-
-  /** Young copies stay while there is room: the leader merges them and looks up keys in them. */
-  private void giveUp(List<KeptFile> spare) throws IOException {
-    boolean isShort = NodeRoom.isShort(files.freeBytes(), files.volumeBytes());
-    long oldNanos = clock.nanos() - (isShort ? 0 : options.spareNanos().getAsLong());
-    spare.sort(Comparator.comparing(KeptFile::path));
-    Set<String> silent = new HashSet<>();
-    Map<KeptFile, Fingerprint> step = new LinkedHashMap<>();
-    long bytes = 0;
-    for (KeptFile file : spare) {
-      KeeperSet assignment = placement.of(file.chunkId());
-      if (assignment != null
-          && file.sinceNanos() - oldNanos <= 0
-          && Collections.disjoint(assignment.keepers(), silent)
-          && files.isCurrent(file)) {
-        Fingerprint print = desk.printOf(file);
-        step.put(file, print);
-        bytes += print.bytes();
-      }
-      if (bytes >= STEP_BYTES || step.size() >= KeeperMessages.FILES_MAX) {
-        silent.addAll(giveUp(step));
-        step.clear();
-        bytes = 0;
-      }
-    }
-    var _ = giveUp(step);
-  }
-
-  /**
-   * Gives up those copies that all keepers confirm.
-   *
-   * @return the keepers that did not answer
-   */
-  private Set<String> giveUp(Map<KeptFile, Fingerprint> copies) throws IOException {
-    if (copies.isEmpty() || nodes.isStopped()) {
-      return Set.of();
-    }
-    files.setLeaving(copies.keySet());
-    try {
-      Map<Path, KeeperSet> asked = new LinkedHashMap<>();
-      for (KeptFile file : copies.keySet()) {
-        KeeperSet assignment = placement.of(file.chunkId());
-        if (assignment != null && !assignment.keepers().contains(nodes.self())) {
-          asked.put(file.path(), assignment);
-        }
-      }
-      Confirmations said =
-          new Confirmations(nodes, asked, nodes.horizonIndex(), Scrutiny.THOROUGH).await();
-      Map<KeptFile, Fingerprint> confirmed = new LinkedHashMap<>();
-      for (KeptFile file : copies.keySet()) {
-        Fingerprint agreed = asked.containsKey(file.path()) ? said.agreed(file.path()) : null;
-        if (agreed != null && agreed.equals(copies.get(file))) {
-          confirmed.put(file, agreed);
-        } else if (agreed != null) {
-          desk.verify(file);
-        }
-      }
-      placement.refresh();
-      confirmed
-          .keySet()
-          .removeIf(file -> !Objects.equals(asked.get(file.path()), placement.of(file.chunkId())));
-      long bytes = files.giveUp(confirmed);
-      if (bytes > 0) {
-        LOG.info("cluster.given_up files={} bytes={}", confirmed.size(), bytes);
-      }
-      return said.failures().keySet();
-    } finally {
-      files.setLeaving(List.of());
-    }
-  }
-
-  /** Reads the next few copies. On the leader the engine does that. */
-  private void scrub() throws IOException {
-    if (nodes.leads()) {
-      unscrubbed.clear();
-      return;
-    }
-    if (unscrubbed.isEmpty()) {
-      // From anywhere, so that a node which is restarted often gets to all files.
-      List<KeptFile> all = new ArrayList<>(files.all());
-      Collections.rotate(all, all.isEmpty() ? 0 : rng.nextInt(all.size()));
-      unscrubbed.addAll(all);
-    }
-    for (long bytes = 0; bytes < SCRUB_BYTES && !unscrubbed.isEmpty() && !nodes.isStopped(); ) {
-      KeptFile file = unscrubbed.removeFirst();
-      if (files.stays(file)) {
-        desk.verify(file);
-        bytes += Math.max(FILE_BYTES_MIN, desk.printOf(file).bytes());
-      }
     }
   }
 

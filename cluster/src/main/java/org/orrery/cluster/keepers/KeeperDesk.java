@@ -82,6 +82,10 @@ final class KeeperDesk {
     while (true) {
       KeptFile file = files.find(path);
       if (file == null) {
+        // Who asks lightly has the file. Thorough questions are how a node looks for one.
+        if (scrutiny == Scrutiny.LIGHT) {
+          files.miss(path);
+        }
         return Finding.NOTHING;
       }
       Finding finding = inspect(file, scrutiny);

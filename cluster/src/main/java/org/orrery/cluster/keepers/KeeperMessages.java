@@ -25,7 +25,15 @@ final class KeeperMessages {
   /** A read asks for so many bytes at most. */
   static final int READ_BYTES_MAX = 1 << 20;
 
+  /** A question gets no further file once the answer takes reading so many bytes. */
+  private static final long VERIFIED_BYTES_MAX = 128 << 20;
+
   private KeeperMessages() {}
+
+  /** Whether a question about so many files with so many bytes is long enough. */
+  static boolean isFull(int files, long bytes) {
+    return files >= FILES_MAX || bytes >= VERIFIED_BYTES_MAX;
+  }
 
   private static void writePath(Path path, ByteSink sink) {
     Wire.writeText(path.toString(), sink);

@@ -37,6 +37,7 @@ public final class KeptFiles implements FileStore {
   private static final String PART = ".part";
 
   private final FileStore disk;
+  private final List<Path> directories;
   private final Clock clock;
   private final KeptHandle.Elsewhere elsewhere;
 
@@ -58,6 +59,9 @@ public final class KeptFiles implements FileStore {
   @GuardedBy("lock")
   private final Set<KeptFile> leaving = new HashSet<>();
 
+  /** Names without a file that other nodes have asked for; any change of a name takes it out. */
+  private final Map<Path, KeptFile> missed = new ConcurrentHashMap<>();
+
   @GuardedBy("lock")
   private boolean isCopying;
 
@@ -76,6 +80,7 @@ public final class KeptFiles implements FileStore {
       Runnable distrust)
       throws IOException {
     this.disk = disk;
+    this.directories = directories;
     this.clock = clock;
     this.elsewhere = elsewhere;
     this.distrust = distrust;
@@ -114,13 +119,13 @@ public final class KeptFiles implements FileStore {
 
   /** Removes what crashes have left. Before any other change. */
   void tidy() throws IOException {
-    Set<Path> directories = parents(leftovers);
+    Set<Path> untidy = parents(leftovers);
     // A killed process may have left a fetched file's name unsynced beside its stub.
-    syncAll(directories);
+    syncAll(untidy);
     for (Path path : leftovers) {
       boolean _ = disk.delete(path);
     }
-    syncAll(directories);
+    syncAll(untidy);
     leftovers.clear();
   }
 
@@ -128,9 +133,9 @@ public final class KeptFiles implements FileStore {
     return paths.stream().map(Path::getParent).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  void syncAll(Set<Path> directories) throws IOException {
+  void syncAll(Set<Path> changed) throws IOException {
     try {
-      for (Path directory : directories) {
+      for (Path directory : changed) {
         disk.syncDirectory(directory);
       }
     } catch (IOException e) {
@@ -152,6 +157,7 @@ public final class KeptFiles implements FileStore {
   private KeptFile note(Path path, @Nullable Fingerprint away) {
     var file = new KeptFile(path, clock.nanos(), away);
     known.put(path, file);
+    missed.remove(path);
     changes.incrementAndGet();
     return file;
   }
@@ -316,6 +322,7 @@ public final class KeptFiles implements FileStore {
   private void forget(Path path) throws IOException {
     removeStub(path);
     known.remove(path);
+    missed.remove(path);
     handles.remove(path);
     changes.incrementAndGet();
   }
@@ -343,6 +350,7 @@ public final class KeptFiles implements FileStore {
     lock.lock();
     try {
       isCopying = isUnderWay;
+      missed.clear();
       leaving.clear();
     } finally {
       lock.unlock();
@@ -356,6 +364,48 @@ public final class KeptFiles implements FileStore {
       boolean _ = delete(stub.file());
       createStub(stub);
       note(stub.file(), stub.print());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Notes a name that another node has and this one has not: it may have lost the file. */
+  void miss(Path path) {
+    lock.lock();
+    try {
+      if (!known.containsKey(path)
+          && missed.size() < KeeperMessages.FILES_MAX
+          && directories.contains(path.getParent())
+          && isSegment(path)) {
+        missed.putIfAbsent(path, new KeptFile(path, clock.nanos(), null));
+        changes.incrementAndGet();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  List<KeptFile> missed() {
+    return List.copyOf(missed.values());
+  }
+
+  /**
+   * Gives a missed name a stub, unless the name has changed since it was missed.
+   *
+   * @param print null when no other node has the file either
+   * @return whether the name has got a stub
+   */
+  boolean settleMissed(KeptFile file, @Nullable Fingerprint print) throws IOException {
+    lock.lock();
+    try {
+      if (!missed.remove(file.path(), file) || print == null || isCopying) {
+        return false;
+      }
+      createStub(new Stub(file.path(), print));
+      note(file.path(), print);
+      turnHandles(file.path());
+      syncAll(parents(List.of(file.path())));
+      return true;
     } finally {
       lock.unlock();
     }

@@ -3,6 +3,7 @@ package org.orrery.cluster.keepers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +29,6 @@ final class Moves {
 
   /** The wait ends when no keeper has confirmed or fetched anything in this time. */
   private static final long STALLED_NANOS_MAX = 60_000_000_000L;
-
-  /** Keepers verify so many bytes for one question. */
-  private static final long STEP_BYTES = 128 << 20;
 
   private final KeptFiles files;
   private final PlacementFile placement;
@@ -102,7 +100,7 @@ final class Moves {
   void await(List<Path> paths, Set<String> excused) {
     List<Path> open = paths;
     long movedNanos = clock.nanos();
-    long fetchedBytes = -1;
+    Map<String, Long> fetchedBytes = new HashMap<>();
     while (true) {
       // Asking lightly first spares the keepers that have their copies from reading them often.
       List<Path> lacking = unconfirmed(open, excused, Scrutiny.LIGHT);
@@ -113,7 +111,7 @@ final class Moves {
         return;
       }
       long fetched = fetchedBytes(culprit);
-      if (lacking.size() < open.size() || fetched != fetchedBytes) {
+      if (lacking.size() < open.size() || fetched > fetchedBytes.getOrDefault(culprit, -1L)) {
         movedNanos = clock.nanos();
       } else if (clock.nanos() - movedNanos > STALLED_NANOS_MAX) {
         throw OrreryException.of(
@@ -124,7 +122,7 @@ final class Moves {
             .withHint("The node's log says why. A node that is down must come back or be removed.");
       }
       open = lacking;
-      fetchedBytes = fetched;
+      fetchedBytes.merge(culprit, fetched, Math::max);
       pause(ROUND_NANOS);
     }
   }
@@ -156,7 +154,7 @@ final class Moves {
         step.put(path, new KeeperSet(assignment.version(), asked, false));
         bytes += scrutiny == Scrutiny.THOROUGH ? bytesOf(path) : 0;
       }
-      if (bytes >= STEP_BYTES || step.size() >= KeeperMessages.FILES_MAX) {
+      if (KeeperMessages.isFull(step.size(), bytes)) {
         lacking.addAll(ask(step, scrutiny));
         step.clear();
         bytes = 0;
@@ -170,7 +168,8 @@ final class Moves {
     try (StoredFile file = files.open(path, FileStore.Mode.READ)) {
       return file.length();
     } catch (IOException _) {
-      return STEP_BYTES;
+      // The file is gone, or its keepers will say what is wrong.
+      return 0;
     }
   }
 

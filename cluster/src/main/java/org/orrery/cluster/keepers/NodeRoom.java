@@ -26,11 +26,11 @@ record NodeRoom(String name, double weight, Standing standing) {
 
   /** Whether a volume should get no more chunks, and keep no spare copies. */
   static boolean isShort(long freeBytes, long volumeBytes) {
-    return freeBytes < Math.min(volumeBytes / 100 * 15, 20 * GIB);
+    return freeBytes < Math.min(volumeBytes / 10, 10 * GIB);
   }
 
   /** Whether a volume needs all its room for the journal and new segments. */
   static boolean isNearlyFull(long freeBytes, long volumeBytes) {
-    return freeBytes < Math.min(volumeBytes / 10, 10 * GIB);
+    return freeBytes < Math.min(volumeBytes / 100 * 7, 6 * GIB);
   }
 }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
@@ -22,6 +24,10 @@ public final class SwitchedFiles implements FileStore {
   private final StampedLock switching = new StampedLock();
 
   private final Set<Writer> writers = ConcurrentHashMap.newKeySet();
+
+  /** Open files that still have their names. */
+  private final Map<Path, List<Reader>> readers = new ConcurrentHashMap<>();
+
   private final FileStore local;
   private volatile FileStore current;
 
@@ -56,6 +62,12 @@ public final class SwitchedFiles implements FileStore {
           writer.file = current.open(path, Mode.WRITE);
         }
       }
+      for (List<Reader> all : readers.values()) {
+        for (Reader reader : all) {
+          reader.reopen();
+        }
+      }
+      readers.clear();
     } finally {
       switching.unlockWrite(stamp);
     }
@@ -73,9 +85,7 @@ public final class SwitchedFiles implements FileStore {
   @Override
   public StoredFile open(Path file, Mode mode) throws IOException {
     if (mode == Mode.READ) {
-      FileStore store = current;
-      StoredFile opened = store.open(file, mode);
-      return store.equals(local) ? new Reader(file, opened) : opened;
+      return current.equals(local) ? between(() -> openReader(file)) : current.open(file, mode);
     }
     return between(
         () -> {
@@ -83,6 +93,18 @@ public final class SwitchedFiles implements FileStore {
           writers.add(writer);
           return writer;
         });
+  }
+
+  private StoredFile openReader(Path file) throws IOException {
+    var reader = new Reader(file, current.open(file, Mode.READ));
+    readers.compute(
+        file,
+        (_, all) -> {
+          List<Reader> more = all == null ? new ArrayList<>(1) : all;
+          more.add(reader);
+          return more;
+        });
+    return reader;
   }
 
   @Override
@@ -113,6 +135,7 @@ public final class SwitchedFiles implements FileStore {
   }
 
   private void moved(Path from, @Nullable Path to) {
+    readers.remove(from);
     for (Writer writer : writers) {
       if (from.equals(writer.path)) {
         writer.path = to;
@@ -166,39 +189,46 @@ public final class SwitchedFiles implements FileStore {
   }
 
   /**
-   * A file that was opened for reading before the switch. An interrupt makes the machine's handle
-   * open its file again, and the node may have given its copy up by then.
+   * A file that was opened for reading before the switch. It is opened again then, or the machine's
+   * handle would hold the space of a copy that the node gives up.
    */
   private final class Reader implements StoredFile {
     private final Path path;
-    private final StoredFile file;
+    private volatile StoredFile file;
 
     Reader(Path path, StoredFile file) {
       this.path = path;
       this.file = file;
     }
 
+    void reopen() throws IOException {
+      StoredFile before = file;
+      try {
+        file = current.open(path, Mode.READ);
+      } catch (NoSuchFileException _) {
+        // Somebody has removed the file from outside; the handle still has its bytes.
+        return;
+      }
+      before.close();
+    }
+
     @Override
     public int read(long offset, ByteBuffer target) throws IOException {
+      StoredFile used = file;
       int start = target.position();
       try {
-        return file.read(offset, target);
-      } catch (NoSuchFileException _) {
-        try (StoredFile present = current.open(path, Mode.READ)) {
-          return present.read(offset, target.position(start));
+        return used.read(offset, target);
+      } catch (IOException e) {
+        if (used.equals(file)) {
+          throw e;
         }
+        return file.read(offset, target.position(start));
       }
     }
 
     @Override
     public long length() throws IOException {
-      try {
-        return file.length();
-      } catch (NoSuchFileException _) {
-        try (StoredFile present = current.open(path, Mode.READ)) {
-          return present.length();
-        }
-      }
+      return between(() -> file.length());
     }
 
     @Override
@@ -218,7 +248,14 @@ public final class SwitchedFiles implements FileStore {
 
     @Override
     public void close() throws IOException {
-      file.close();
+      boolean _ =
+          between(
+              () -> {
+                readers.computeIfPresent(
+                    path, (_, all) -> all.remove(this) && all.isEmpty() ? null : all);
+                file.close();
+                return true;
+              });
     }
   }
 

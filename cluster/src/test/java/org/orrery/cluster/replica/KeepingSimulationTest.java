@@ -198,7 +198,7 @@ class KeepingSimulationTest {
   }
 
   @Test
-  void damageOnAFollowerIsFoundAndRepaired() {
+  void damagedAndMissingCopiesOfFollowersAreFoundAndReplaced() {
     simulate(
         SEED,
         Shelves::new,
@@ -207,9 +207,10 @@ class KeepingSimulationTest {
           settle(shelves);
           SimCluster cluster = shelves.cluster();
           cluster.rest();
-          cluster.nodes().stream()
-              .filter(node -> !node.view().isLeading())
-              .forEach(shelves::damage);
+          List<Node> followers =
+              cluster.nodes().stream().filter(node -> !node.view().isLeading()).toList();
+          shelves.damage(followers.getFirst());
+          shelves.mislay(followers.getLast());
           assertThat(shelves.isSettled()).isFalse();
           time.sleep(30_000 * MILLI);
           settle(shelves);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -68,6 +69,7 @@ class Shelves implements SimCluster.World, PlacedTables {
   /** The files that were acknowledged, and that no engine has begun to remove. */
   private final NavigableMap<Path, Shelved> live = new TreeMap<>();
 
+  private final Set<Path> returned = new HashSet<>();
   private final Map<Long, Rule> rules = new HashMap<>();
   private final List<String> breaches = new ArrayList<>();
   private @Nullable SimCluster cluster;
@@ -164,7 +166,8 @@ class Shelves implements SimCluster.World, PlacedTables {
 
   private void removed(Path path) {
     Shelved file = live.get(path);
-    if (file == null) {
+    // A node that lags removes an earlier file of a name that has returned.
+    if (file == null || returned.contains(path)) {
       return;
     }
     givenUp++;
@@ -206,6 +209,13 @@ class Shelves implements SimCluster.World, PlacedTables {
       file.lost++;
       node.disk().flipBit(path, rng.nextInt(Byte.SIZE * file.content.length));
     }
+  }
+
+  /** Removes one copy while its node is down. */
+  void mislay(Node node) {
+    node.cutPower(true);
+    assertThat(node.disk().delete(live.lastKey())).isTrue();
+    node.start();
   }
 
   /** Whether the keepers and no other nodes have each file; faults are forgotten if so. */
@@ -277,6 +287,10 @@ class Shelves implements SimCluster.World, PlacedTables {
     if (rng.nextInt(3) == 0) {
       live.remove(path);
       boolean _ = files.delete(path);
+      if (rng.nextInt(3) == 0) {
+        returned.add(path);
+        write(files, path);
+      }
     } else if (file.lost == 0) {
       byte[] read = readOrNull(files, path);
       files.requireOwned();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.manifest.AtomicFiles;
 
 /** A lone server's files become replicated ones while they are open. */
 class SwitchedFilesTest {
@@ -92,5 +93,24 @@ class SwitchedFilesTest {
     }
 
     assertThat(proposed).containsExactly(new Change.Delete(SECOND));
+  }
+
+  @Test
+  void aFileThatIsOpenForReadingIsReadThroughTheNextView() throws IOException {
+    var next = new SimFileStore();
+    for (Path path : List.of(FIRST, SECOND)) {
+      AtomicFiles.replace(files, path, text("old"));
+      AtomicFiles.replace(next, path, text("new"));
+    }
+    ByteBuffer read = ByteBuffer.allocate(6);
+    try (StoredFile named = files.open(FIRST, Mode.READ);
+        StoredFile removed = files.open(SECOND, Mode.READ)) {
+      boolean _ = files.delete(SECOND);
+
+      files.switchTo(SHARED, () -> next);
+
+      assertThat(named.read(0, read) + removed.read(0, read)).isEqualTo(6);
+    }
+    assertThat(read.flip()).isEqualTo(text("newold"));
   }
 }

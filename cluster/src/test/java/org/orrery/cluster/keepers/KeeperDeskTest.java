@@ -1,0 +1,297 @@
+package org.orrery.cluster.keepers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.DiskErrors;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
+import org.orrery.base.seam.sim.SimClock;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.storage.manifest.AtomicFiles;
+import org.orrery.storage.segment.SegmentReader;
+
+/** Four nodes with one file of many pages, taking their steps in a chosen order. */
+class KeeperDeskTest {
+
+  private static final Path DIRECTORY = Path.of("segments");
+  private static final Path FILE = DIRECTORY.resolve("1-1.oseg");
+  private static final byte[] CONTENT = SampleSegments.of(1, 100_000);
+  private static final List<String> NAMES = List.of("a", "b", "x", "y");
+
+  private final SimClock clock = new SimClock();
+  private final SimRng rng = new SimRng(1);
+  private final Map<String, Machine> machines = new TreeMap<>();
+
+  /** Runs once, after node y has answered. */
+  private Runnable afterY = () -> {};
+
+  private final class Machine implements KeeperNodes {
+    private final String name;
+    private final SimFileStore disk = new SimFileStore();
+    private final Keeping keeping;
+    private long appliedIndex = 5;
+    private @Nullable IOException failure;
+
+    Machine(String name) throws IOException {
+      this.name = name;
+      disk.createDirectories(DIRECTORY);
+      disk.createDirectories(Keeping.PLACEMENT.resolveSibling(""));
+      AtomicFiles.replace(disk, FILE, ByteBuffer.wrap(CONTENT));
+      keeping =
+          new Keeping(
+              disk, List.of(DIRECTORY), this, new Keeping.Options(() -> 0, () -> 0), clock, rng);
+    }
+
+    void place(long version, String... keepers) {
+      try {
+        new PlacementFile(disk, Keeping.PLACEMENT)
+            .write(disk, Map.of(1L, new KeeperSet(version, List.of(keepers), false)), rng);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    void work() {
+      ((Keeper) keeping.keeper()).attemptRound();
+    }
+
+    @Override
+    public String self() {
+      return name;
+    }
+
+    @Override
+    public List<String> members() {
+      return NAMES;
+    }
+
+    @Override
+    public boolean leads() {
+      return false;
+    }
+
+    @Override
+    public boolean isStopped() {
+      return false;
+    }
+
+    @Override
+    public long appliedIndex() {
+      return appliedIndex;
+    }
+
+    @Override
+    public long horizonIndex() {
+      return appliedIndex;
+    }
+
+    @Override
+    public boolean awaitApplied(long index) {
+      return appliedIndex >= index;
+    }
+
+    @Override
+    public void distrustFiles() {}
+
+    @Override
+    public CompletableFuture<byte[]> ask(String node, Call call, byte[] request) {
+      try {
+        if (at(node).failure != null) {
+          throw at(node).failure;
+        }
+        byte[] answer = at(node).keeping.answer(call, request);
+        if (node.equals("y")) {
+          Runnable next = afterY;
+          afterY = () -> {};
+          next.run();
+        }
+        return CompletableFuture.completedFuture(answer);
+      } catch (IOException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+  }
+
+  KeeperDeskTest() throws IOException {
+    for (String name : NAMES) {
+      machines.put(name, new Machine(name));
+    }
+    placeAll(1, "a", "b", "y");
+  }
+
+  private Machine at(String name) {
+    return Objects.requireNonNull(machines.get(name));
+  }
+
+  private void placeAll(long version, String... keepers) {
+    machines.values().forEach(each -> each.place(version, keepers));
+  }
+
+  private List<String> holders() {
+    return NAMES.stream()
+        .filter(name -> Arrays.equals(at(name).disk.content(FILE), CONTENT))
+        .toList();
+  }
+
+  private void assertXKeepsItsCopy() {
+    at("x").work();
+    assertThat(holders()).contains("x");
+  }
+
+  @Test
+  void twoNodesDoNotGiveUpOnEachOthersWord() {
+    // The first answer of y is to the light question, before x has begun to leave.
+    Runnable crossing =
+        () -> {
+          placeAll(2, "a", "b", "x");
+          at("y").work();
+          // The worst case: x sees no other version than the one under which it has asked.
+          at("x").place(1, "a", "b", "y");
+        };
+    afterY = () -> afterY = crossing;
+
+    at("x").work();
+
+    assertThat(holders()).containsExactly("a", "b", "y");
+  }
+
+  @Test
+  void aChangeOfThePlacementVoidsConfirmations() {
+    afterY = () -> afterY = () -> at("x").place(2, "a", "b", "x");
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void aKeeperUnderAnotherVersionDoesNotCount() {
+    at("b").place(2, "a", "b", "y");
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void aKeeperThatLagsDoesNotCount() {
+    at("b").appliedIndex = 4;
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void aKeeperOfAnOlderVersionDoesNotCount() {
+    at("b").failure = new KeeperNodes.TooOld(new IOException("unknown call"));
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void twoKeepersAreTooFew() {
+    placeAll(2, "a", "b", "a");
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void anotherFileOfTheSameNameDoesNotCount() {
+    AtomicFiles.replace(
+        at("b").keeping.files(), FILE, ByteBuffer.wrap(SampleSegments.of(2, 100_000)));
+    assertXKeepsItsCopy();
+  }
+
+  @Test
+  void aDamagedCopyIsRepairedBeforeItCounts() {
+    at("b").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+    assertXKeepsItsCopy();
+
+    at("b").work();
+    at("x").work();
+
+    assertThat(holders()).containsExactly("a", "b", "y");
+  }
+
+  @Test
+  void aKeeperThatHasLostAFileWithoutATraceGetsItBack() throws IOException {
+    boolean _ = at("b").keeping.files().delete(FILE);
+    assertXKeepsItsCopy();
+
+    at("b").work();
+    at("x").work();
+
+    assertThat(holders()).containsExactly("a", "b", "y");
+  }
+
+  @Test
+  void aFileThatIsRemovedWhileItIsMissedDoesNotComeBack() throws IOException {
+    placeAll(2, "y", "a", "b");
+    FileStore files = at("b").keeping.files();
+    boolean _ = files.delete(FILE);
+    assertXKeepsItsCopy();
+    afterY = () -> AtomicFiles.delete(files, FILE);
+
+    at("b").work();
+
+    assertThat(files.list(DIRECTORY)).isEmpty();
+  }
+
+  @Test
+  void anOpenFileIsReadFromAKeeperOnceItIsAway() throws IOException {
+    var random = new SplittableRandom(1);
+    try (StoredFile file = at("x").keeping.readOnlyFiles().open(FILE, FileStore.Mode.READ)) {
+      at("x").work();
+      at("a").failure = new IOException("no answer");
+      for (int read = 0; read < 200; read++) {
+        int from = random.nextInt(CONTENT.length);
+        var bytes = new byte[1 + random.nextInt(1 << random.nextInt(22))];
+        int count = Math.min(bytes.length, CONTENT.length - from);
+        assertThat(file.read(from, ByteBuffer.wrap(bytes))).isEqualTo(count);
+        assertThat(Arrays.mismatch(bytes, 0, count, CONTENT, from, from + count)).isEqualTo(-1);
+      }
+      assertThat(file.read(CONTENT.length, ByteBuffer.allocate(1))).isEqualTo(-1);
+      assertThat(holders()).doesNotContain("x");
+    }
+  }
+
+  @Test
+  void silentKeepersAreNoDamage() {
+    at("x").work();
+    machines.values().forEach(each -> each.failure = new IOException("no answer"));
+    FileStore files = at("x").keeping.readOnlyFiles();
+
+    assertThatThrownBy(() -> SegmentReader.open(files, FILE).close())
+        .isInstanceOfSatisfying(
+            OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.IO_ERROR))
+        .hasMessageContaining("no node that keeps segment file 1-1.oseg answers");
+    assertThatThrownBy(() -> files.restore(FILE, CONTENT.length, 0))
+        .matches(DiskErrors::isUnreachable);
+  }
+
+  @Test
+  void aReaderThatMeetsDamageGetsASoundCopyAndTellsTheKeeper() {
+    at("x").work();
+    at("a").disk.flipBit(FILE, 8L * CONTENT.length / 2);
+
+    assertThat(at("x").keeping.repair(FILE)).isTrue();
+    at("a").work();
+
+    assertThat(holders()).isEqualTo(NAMES);
+  }
+
+  @Test
+  void aFileWhoseCopiesAreAllDamagedIsLost() {
+    at("x").work();
+    List.of("a", "b", "y").forEach(name -> at(name).disk.flipBit(FILE, 8L * CONTENT.length / 2));
+
+    assertThat(at("x").keeping.repair(FILE)).isFalse();
+  }
+}
