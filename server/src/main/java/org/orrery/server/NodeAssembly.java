@@ -80,6 +80,8 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
             config.settings(),
             engines.tls::forNodes,
             NodeDescription.Version.current(config.build().version()),
+            config.build().describe(),
+            SqlEngine::builtins,
             clock,
             scheduler,
             rng);

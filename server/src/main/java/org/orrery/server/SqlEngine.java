@@ -187,14 +187,8 @@ final class SqlEngine implements Engine {
     }
   }
 
-  private static SqlNode sqlNode(
-      ServerSettings settings,
-      TableAccess tables,
-      ClusterAccess cluster,
-      Clock clock,
-      Rng rng,
-      SystemScheduler scheduler,
-      MemoryPool memory) {
+  /** The functions that no user has made. */
+  static BuiltinFunctions builtins() {
     List<FunctionContribution> contributions = new ArrayList<>(CatalogFunctions.all());
     contributions.addAll(HypertableFunctions.all());
     contributions.addAll(InternalFunctions.all());
@@ -204,7 +198,18 @@ final class SqlEngine implements Engine {
     contributions.addAll(ContribFunctions.all());
     contributions.addAll(TablesAsXml.all());
     contributions.addAll(FormerNames.of(contributions));
-    BuiltinFunctions functions = BuiltinFunctions.with(contributions);
+    return BuiltinFunctions.with(contributions);
+  }
+
+  private static SqlNode sqlNode(
+      ServerSettings settings,
+      TableAccess tables,
+      ClusterAccess cluster,
+      Clock clock,
+      Rng rng,
+      SystemScheduler scheduler,
+      MemoryPool memory) {
+    BuiltinFunctions functions = builtins();
     SharedCatalog catalog =
         SharedCatalog.open(tables, functions, RoutineRegistry::new, SystemRelations::create);
     return new SqlNode(

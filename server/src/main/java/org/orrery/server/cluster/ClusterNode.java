@@ -60,6 +60,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   private volatile List<Peer> named = List.of();
   private volatile @Nullable ClusterMember member;
   private volatile @Nullable Leading leading;
+  private volatile @Nullable ScanService scans;
   private volatile boolean isClosing;
 
   /** What the log has said last. Under Raft's lock. */
@@ -246,8 +247,28 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
                 () -> SECONDS.toNanos(setup.settings().number("orrery.dead_node_time"))));
     ClusterMember started = ClusterMember.start(outside, network, options, this);
     member = started;
+    var service = new ScanService(started, network, setup);
+    scans = service;
+    network.serve(NodeCalls.Service.RUN_FRAGMENT, service);
+    threads.add(setup.scheduler().spawn("scan-files", () -> closeIdleFiles(service)));
     network.deliverTo(started.raft());
     return started;
+  }
+
+  /** Grows with each change and each fragment that this node gets. */
+  long workDone() {
+    return raft().lastIndex() + Objects.requireNonNull(scans).answered();
+  }
+
+  private void closeIdleFiles(ScanService service) {
+    while (pause(ScanService.IDLE_NANOS)) {
+      service.closeIdle();
+    }
+  }
+
+  /** Null until this node has joined. */
+  @Nullable ScanService scans() {
+    return scans;
   }
 
   /** Runs an engine whenever this node leads; at first the given one, if any. */

@@ -19,6 +19,7 @@ import org.orrery.storage.api.ChunkPlacement;
 import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.EverywherePlacement;
 import org.orrery.storage.api.NodeStatus;
+import org.orrery.storage.api.ScanNodes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +35,7 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   /** What {@code orrery.cluster} calls a lone server without {@code orrery.node}. */
   private static final String UNNAMED = "local";
 
-  /** A follower that gets no change for this long is idle. */
+  /** A follower that gets no change and no fragment for this long is idle. */
   private static final long IDLE_NANOS = 2_000_000_000L;
 
   private final NodeSetup setup;
@@ -149,18 +150,18 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
       engines.rehearse(this);
     }
     // An idle follower allocates nothing, so no collection would give back what it needed before.
-    long seenIndex = -1;
+    long seenWork = -1;
     long collectedBytes = 0;
     while (node.pause(IDLE_NANOS)) {
-      long index = node.raft().lastIndex();
+      long work = node.workDone();
       Runtime runtime = Runtime.getRuntime();
-      if (index == seenIndex
+      if (work == seenWork
           && !node.view().isElected()
           && runtime.totalMemory() > collectedBytes + collectedBytes / 2) {
         runtime.gc();
         collectedBytes = runtime.totalMemory();
       }
-      seenIndex = index;
+      seenWork = work;
     }
   }
 
@@ -246,6 +247,12 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
     } catch (IOException e) {
       throw OrreryException.of(SqlState.IO_ERROR, "could not ask for free disk space").causedBy(e);
     }
+  }
+
+  @Override
+  public @Nullable ScanNodes scanNodes() {
+    ClusterNode node = cluster;
+    return node == null ? null : node.scans();
   }
 
   @Override

@@ -11,6 +11,7 @@ import org.orrery.cluster.replica.ClusterDirectory;
 import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.cluster.replica.SharedFiles;
 import org.orrery.cluster.rpc.NodeTls;
+import org.orrery.sql.function.FunctionRegistry;
 
 /**
  * What a node is made with.
@@ -18,6 +19,8 @@ import org.orrery.cluster.rpc.NodeTls;
  * @param files its data directory
  * @param shared which of them all nodes have
  * @param certificates reads those for other nodes; gives null when the directory has none
+ * @param build tells programs apart that may compute differently
+ * @param builtins makes the functions that no user has made
  */
 public record NodeSetup(
     FileStore files,
@@ -25,6 +28,8 @@ public record NodeSetup(
     ServerSettings settings,
     Supplier<@Nullable NodeTls> certificates,
     Version version,
+    String build,
+    Supplier<FunctionRegistry> builtins,
     Clock clock,
     Scheduler scheduler,
     Rng rng) {

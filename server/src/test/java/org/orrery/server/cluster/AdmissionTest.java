@@ -28,6 +28,7 @@ import org.orrery.cluster.replica.NodeDescription.Standing;
 import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.cluster.replica.SharedFiles;
 import org.orrery.server.cluster.Survey.Answer;
+import org.orrery.sql.builtin.BuiltinFunctions;
 
 /** Which nodes may start beside which others, seen from node {@code a}. */
 class AdmissionTest {
@@ -54,6 +55,8 @@ class AdmissionTest {
               SettingsRegistry.standard(new ServerFacts("2", "UTC", ""), List.of()), Map.of()),
           () -> null,
           OWN,
+          "a build",
+          () -> BuiltinFunctions.with(List.of()),
           clock,
           new SimScheduler(new SimRng(SEED), clock),
           new SimRng(SEED));

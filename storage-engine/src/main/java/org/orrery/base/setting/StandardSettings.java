@@ -60,6 +60,16 @@ final class StandardSettings {
             "Lets only encrypted connections in."));
     builder.declare(
         Setting.integer(
+            "orrery.min_remote_scan_blocks",
+            null,
+            SettingContext.USER,
+            -1,
+            Integer.MAX_VALUE,
+            2048,
+            "Replication",
+            "Blocks of columns that a scan reads before other nodes help; -1 lets none help."));
+    builder.declare(
+        Setting.integer(
             "orrery.http_port",
             null,
             SettingContext.POSTMASTER,

@@ -34,11 +34,19 @@ public final class PieceFiles implements PieceReader {
     this.files = new SegmentFiles(store, Path.of(""), open, new Quarantine(() -> 0));
   }
 
+  private static SegmentFile fileOf(SealedPiece piece) {
+    return new SegmentFile(
+        piece.container(), piece.path(), piece.rowCount(), piece.bytes(), piece.crc(), 0, 0);
+  }
+
+  /** Whether the piece's file was read lately. */
+  public boolean knows(SealedPiece piece) {
+    return known.containsKey(fileOf(piece));
+  }
+
   @Override
   public ScanCursor open(ScanRequest request, SealedPiece piece) {
-    var file =
-        new SegmentFile(
-            piece.container(), piece.path(), piece.rowCount(), piece.bytes(), piece.crc(), 0, 0);
+    SegmentFile file = fileOf(piece);
     DeletedRows hidden = hidden(piece);
     while (true) {
       used.add(file);
@@ -69,10 +77,8 @@ public final class PieceFiles implements PieceReader {
   /**
    * Closes the files that nobody has opened since the last call, so that a removed file frees its
    * space. A damaged file gets another try, for it may have been repaired.
-   *
-   * @return whether any file is left open
    */
-  public boolean closeIdle() {
+  public void closeIdle() {
     known.forEach(
         (file, rows) -> {
           if (!used.remove(file) || rows.isDamaged()) {
@@ -82,6 +88,5 @@ public final class PieceFiles implements PieceReader {
           }
         });
     open.refresh();
-    return !known.isEmpty();
   }
 }

@@ -135,8 +135,9 @@ class HeldScanTest {
     held.close();
     assertThat(shard.files.exists(Path.of(first.path()))).isFalse();
 
-    assertThat(elsewhere.closeIdle()).isTrue();
-    assertThat(elsewhere.closeIdle()).isFalse();
+    elsewhere.closeIdle();
+    elsewhere.closeIdle();
+    assertThat(elsewhere.knows(first)).isFalse();
     assertThatThrownBy(() -> elsewhere.open(request, first)).isInstanceOf(OrreryException.class);
   }
 }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -38,6 +39,10 @@ final class LeftRowsFirst implements Operator {
           case INNER, LEFT, SEMI, ANTI, RIGHT_SEMI -> true;
           case RIGHT, FULL, RIGHT_ANTI -> false;
         };
+    // A work table has no scan to narrow, and a fragment no tables to ask.
+    if (join.right() instanceof PhysicalPlan.WorkTable) {
+      return false;
+    }
     var few = new FewRows(factory.context().access(), List.of());
     return dropsRight
         && !join.nullsMatch()

@@ -1,0 +1,197 @@
+package org.orrery.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.it.harness.OrreryCluster.eventually;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.OrreryCluster;
+import org.orrery.it.harness.Outcome;
+import org.orrery.it.harness.RowSet;
+import org.orrery.it.harness.SqlFile;
+
+/**
+ * Scans that several nodes read answer as those that the leader reads alone, whatever the nodes do.
+ */
+@Timeout(900)
+class SpreadScansIT {
+  private static final int ALONE = -1;
+  private static final int AT_ONCE = 0;
+
+  /** Some way into the first segment. */
+  private static final int MIDWAY = 40;
+
+  private static final String SUMS =
+      "SELECT device, count(*), sum(value) FROM readings GROUP BY 1 ORDER BY 1";
+
+  private static final OrreryCluster CLUSTER = new OrreryCluster("512m");
+
+  @BeforeAll
+  static void load() throws SQLException {
+    CLUSTER.startAll(name -> CLUSTER.join(name, OrreryCluster.NAMES));
+    for (SqlFile.Question statement : SqlFile.read("cluster/spread_tables.sql")) {
+      var _ = CLUSTER.ask("a", statement.sql());
+    }
+  }
+
+  @AfterAll
+  static void end() {
+    CLUSTER.close();
+  }
+
+  private static Connection connect() throws SQLException {
+    Connection session = CLUSTER.connect(CLUSTER.leader());
+    execute(session, "SET TimeZone = 'America/St_Johns'");
+    return session;
+  }
+
+  private static void execute(Connection session, String sql) throws SQLException {
+    try (Statement statement = session.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static Outcome answer(Connection session, int blocksMin, String query)
+      throws SQLException {
+    execute(session, "SET orrery.min_remote_scan_blocks = " + blocksMin);
+    return Outcome.of(session, query);
+  }
+
+  private static void assertSameAnswers(Connection session, String query) throws SQLException {
+    Outcome alone = answer(session, ALONE, query);
+    assertThat(answer(session, AT_ONCE, query)).as(query).isEqualTo(alone);
+    assertThat(answer(session, MIDWAY, query)).as(query).isEqualTo(alone);
+  }
+
+  /** The lines of EXPLAIN ANALYZE that tell of other nodes. */
+  private static List<String> nodeLines(Connection session, String query) throws SQLException {
+    execute(session, "SET orrery.min_remote_scan_blocks = 0");
+    return RowSet.of(session, "EXPLAIN (ANALYZE) " + query).rows().stream()
+        .map(row -> String.valueOf(row.getFirst()).strip())
+        .filter(line -> line.startsWith("Node: ") || line.startsWith("Read by Leader: "))
+        .toList();
+  }
+
+  /** A node whose code is cold may be late; then the leader reads in its place. */
+  private static void awaitHelp(Connection session, String query) {
+    eventually(
+        "both followers answer " + query,
+        () -> {
+          List<String> lines = nodeLines(session, query);
+          assertThat(lines)
+              .as(query)
+              .noneMatch(
+                  line -> line.contains("Read by Leader") && !line.endsWith("no answer in time"));
+          return lines.stream().filter(line -> line.contains("Bytes Sent")).count() == 2;
+        });
+  }
+
+  @Test
+  void othersReadTheirShare() throws SQLException {
+    CLUSTER.awaitWhole();
+    try (Connection session = connect()) {
+      for (SqlFile.Question query : SqlFile.read("cluster/spread_queries.sql")) {
+        awaitHelp(session, query.sql());
+        assertSameAnswers(session, query.sql());
+      }
+    }
+  }
+
+  @Test
+  void leaderReadsWhatOthersCannot() throws SQLException {
+    try (Connection session = connect()) {
+      for (SqlFile.Question query : SqlFile.read("cluster/unspread_queries.sql")) {
+        assertSameAnswers(session, query.sql());
+      }
+      assertThat(nodeLines(session, "SELECT state, count(*) FROM readings GROUP BY 1"))
+          .containsExactly("Read by Leader: type mood is not built in");
+    }
+  }
+
+  @Test
+  void parametersTravel() throws SQLException {
+    try (Connection session = connect();
+        PreparedStatement count =
+            session.prepareStatement("SELECT count(*) FROM readings WHERE id % ? = 1 AND id < ?")) {
+      execute(session, "SET orrery.min_remote_scan_blocks = 0");
+      for (int divisor = 2; divisor < 10; divisor++) {
+        int by = divisor;
+        count.setInt(1, by);
+        count.setLong(2, 250_000);
+        try (ResultSet rows = count.executeQuery()) {
+          assertThat(rows.next()).isTrue();
+          assertThat(rows.getLong(1))
+              .isEqualTo(
+                  IntStream.range(0, 250_000).filter(id -> id % by == 1 && id % 101 != 0).count());
+        }
+      }
+    }
+  }
+
+  @Test
+  void snapshotAndOwnChangesCountOnEveryNode() throws SQLException {
+    CLUSTER.awaitWhole();
+    try (Connection old = connect();
+        Connection writer = connect()) {
+      execute(old, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+      Outcome before = answer(old, ALONE, SUMS);
+      execute(writer, "UPDATE readings SET value = value + 1 WHERE id % 4 = 1 AND id < 200000");
+      execute(writer, "CHECKPOINT");
+      awaitHelp(old, SUMS);
+      assertThat(answer(old, AT_ONCE, SUMS)).isEqualTo(before);
+      assertThat(answer(writer, AT_ONCE, SUMS)).isNotEqualTo(before);
+      assertSameAnswers(writer, SUMS);
+
+      execute(old, "DELETE FROM readings WHERE id % 4 = 2 AND id < 150000");
+      assertThat(answer(old, MIDWAY, SUMS)).isNotEqualTo(before);
+      assertSameAnswers(old, SUMS);
+      execute(old, "ROLLBACK");
+    }
+  }
+
+  @Test
+  void lostNodeCostsOnlyTime() throws SQLException {
+    CLUSTER.awaitWhole();
+    List<String> followers = CLUSTER.others(CLUSTER.leader());
+    try (Connection session = connect()) {
+      Outcome right = answer(session, ALONE, SUMS);
+      awaitHelp(session, SUMS);
+      CLUSTER.node(followers.getFirst()).freeze();
+      try {
+        assertThat(answer(session, AT_ONCE, SUMS)).isEqualTo(right);
+      } finally {
+        CLUSTER.node(followers.getFirst()).thaw();
+      }
+      CLUSTER.awaitWhole();
+      CLUSTER.node(followers.getLast()).kill();
+      assertThat(answer(session, AT_ONCE, SUMS)).isEqualTo(right);
+      CLUSTER.join(followers.getLast(), OrreryCluster.NAMES);
+      CLUSTER.awaitWhole();
+      awaitHelp(session, SUMS);
+      assertSameAnswers(session, SUMS);
+    }
+  }
+
+  @Test
+  void timeoutEndsTheQuery() throws SQLException {
+    try (Connection session = connect()) {
+      execute(session, "SET orrery.min_remote_scan_blocks = 0; SET statement_timeout = 300");
+      assertThatThrownBy(
+              () -> execute(session, "SELECT max(md5(repeat(name || id, 5000))) FROM readings"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
+      execute(session, "RESET statement_timeout");
+      assertSameAnswers(session, SUMS);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+-- Queries of which other nodes read a part.
+
+-- Every sort of state.
+SELECT count(*), count(value), sum(value), avg(value), sum(small), sum(id), avg(device), sum(added) FROM readings;
+SELECT device, sum(price), avg(price), sum(took), avg(took), var_pop(id), stddev(price) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT name, min(id), max(value), min(name), max(price), min(took), max(time), max(tags) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT device, bool_and(is_on), bool_or(is_on), bit_xor(id), count(*) FILTER (WHERE value > 50) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT round(stddev(value)::numeric, 6), round(corr(value, small)::numeric, 6), regr_count(value, small) FROM readings;
+SELECT device, first(name, time), last(value, time), last(price, id), first(took, id) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT device % 3, histogram(value, 0, 100, 4) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT distinct_count(hyperloglog(1024, id)), approx_percentile(0.5, percentile_agg(value)), num_vals(stats_agg(value)) FROM readings;
+SELECT count(*), sum(value) FROM readings WHERE value < 0 OR id + device < 0;
+
+-- Keys and grouping sets.
+SELECT time_bucket('1 hour', time), device, avg(value) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT time_bucket('1 day', time, 'Europe/Berlin'), date_trunc('day', time), time::date, count(*) FROM readings GROUP BY 1, 2, 3 ORDER BY 1, 2, 3;
+SELECT to_char(time, 'Dy HH24'), extract(hour FROM time), count(*) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT is_on, small, grouping(is_on, small), sum(id) FROM readings GROUP BY CUBE (is_on, small) ORDER BY 1, 2, 3;
+SELECT price, took, count(*) FROM readings WHERE device = 3 GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT DISTINCT name FROM readings ORDER BY 1;
+SELECT time_bucket_gapfill('6 hours', time), locf(avg(value)) FROM readings WHERE time >= '2024-03-29' AND time < '2024-04-03' GROUP BY 1 ORDER BY 1;
+
+-- Expressions and bounds.
+SELECT sum(value) FROM readings WHERE time >= '2024-03-30 11:00' AND time < date '2024-04-01' AND time < now() - interval '1 day';
+SELECT sum(value) FROM readings WHERE device IN (1, 2, 30) AND name = ANY (ARRAY['Name 1', 'Name 22']);
+SELECT sum(CASE WHEN name LIKE '%1' THEN 1 WHEN name ~ '2$' THEN 2 ELSE coalesce(device, 0) END) FROM readings;
+SELECT upper(name) || device::text, sum(round(price * 1.19, 1)), max(greatest(value, small)) FROM readings WHERE device < 2 GROUP BY 1 ORDER BY 1;
+SELECT doc ->> 'kind', sum((doc -> 'kind')::int), sum(tags[2]) FROM readings WHERE doc @> '{}' AND 1 = ANY (tags) GROUP BY 1 ORDER BY 1;
+SELECT doc['kind'], count(nullif(device, 3)) FROM readings WHERE (device, small) > (3, 4) AND device IS DISTINCT FROM 9 GROUP BY 1 ORDER BY 1;
+
+-- The first rows.
+SELECT id, name, price, doc FROM readings ORDER BY value DESC NULLS LAST, id LIMIT 30;
+SELECT id, time FROM readings WHERE value > 99 ORDER BY price, id DESC LIMIT 5 OFFSET 3;
+SELECT id FROM readings ORDER BY device, id DESC LIMIT 3000;
+SELECT DISTINCT ON (name) name, id, value FROM readings ORDER BY name, value, id;
+
+-- Small tables travel.
+SELECT site, sum(value), sum(price * factor) FROM readings JOIN devices ON devices.id = device GROUP BY 1 ORDER BY 1;
+SELECT site, count(*) FROM readings LEFT JOIN devices ON devices.id = device AND factor < price GROUP BY 1 ORDER BY 1;
+SELECT avg(value) FROM readings WHERE device IN (SELECT id FROM devices WHERE site = 'site 2');
+SELECT count(*) FROM readings WHERE NOT EXISTS (SELECT FROM devices WHERE devices.id = device);
+SELECT readings.id, site FROM readings JOIN devices ON devices.id = device ORDER BY price * factor DESC, 1 LIMIT 10;

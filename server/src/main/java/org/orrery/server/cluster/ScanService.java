@@ -1,0 +1,144 @@
+package org.orrery.server.cluster;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
+import org.orrery.cluster.raft.Member;
+import org.orrery.cluster.replica.ClusterMember;
+import org.orrery.cluster.replica.NodeCalls;
+import org.orrery.sql.exec.operator.FragmentRunner;
+import org.orrery.sql.exec.rows.MemoryPool;
+import org.orrery.sql.exec.rows.SpillFiles;
+import org.orrery.storage.api.NodeStatus;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanNodes;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
+import org.orrery.storage.chunk.OpenSegments;
+import org.orrery.storage.chunk.PieceFiles;
+
+/**
+ * Both ends of a scan over several nodes: the leader's calls, and the answers of the others. A
+ * request begins with the cluster, the build, and the index of the journal that brought its files
+ * at the latest. Safe for all threads.
+ */
+final class ScanService implements ScanNodes, NodeCalls.Handler {
+  /** A file that no fragment has read for one to two such times is closed. */
+  static final long IDLE_NANOS = 60_000_000_000L;
+
+  /** How long a fragment waits for the journal to bring a file. */
+  private static final long FILES_NANOS_MAX = 1_000_000_000L;
+
+  /** The engine's share of the file handles stays free, for this node may lead next. */
+  private static final int OPEN_SEGMENTS_MAX = 256;
+
+  private static final int HEAP_DIVISOR = 8;
+
+  private final ClusterMember member;
+  private final NodeCalls calls;
+  private final NodeSetup setup;
+  private final PieceFiles files;
+  private final byte[] build;
+  private final AtomicLong answered = new AtomicLong();
+  private @Nullable FragmentRunner runner;
+
+  ScanService(ClusterMember member, NodeCalls calls, NodeSetup setup) {
+    this.member = member;
+    this.calls = calls;
+    this.setup = setup;
+    this.files =
+        new PieceFiles(
+            member.keeping().readOnlyFiles(),
+            new OpenSegments(OPEN_SEGMENTS_MAX, HeapGuard.divisibleBytes() / HEAP_DIVISOR));
+    this.build = setup.build().getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public String self() {
+    return member.identity().self().name();
+  }
+
+  @Override
+  public List<String> keepers(long chunkId) {
+    return member.keeping().keepers(chunkId);
+  }
+
+  @Override
+  public Set<String> others() {
+    return member.raft().statuses().stream()
+        .filter(
+            node ->
+                node.role() == NodeStatus.Role.FOLLOWER
+                    && node.state() == NodeStatus.State.STREAMING)
+        .map(NodeStatus::name)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public CompletableFuture<byte[]> run(String node, byte[] fragment) {
+    Member other = member.raft().view().members().find(node);
+    if (other == null) {
+      return CompletableFuture.failedFuture(new IOException("the node was removed"));
+    }
+    ByteBuffer request =
+        ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + build.length + fragment.length)
+            .putLong(member.identity().cluster())
+            .putInt(build.length)
+            .put(build)
+            .putLong(member.appliedIndex())
+            .put(fragment);
+    return calls.call(other.peer(), NodeCalls.Service.RUN_FRAGMENT, request.array());
+  }
+
+  @Override
+  public byte[] answer(byte[] bytes, BooleanSupplier isAbandoned) throws IOException {
+    ByteBuffer request = ByteBuffer.wrap(bytes);
+    int head = Long.BYTES + Integer.BYTES + build.length;
+    if (bytes.length < head + Long.BYTES
+        || request.getLong() != member.identity().cluster()
+        || request.getInt() != build.length
+        || !Arrays.equals(bytes, request.position(), head, build, 0, build.length)) {
+      throw new IOException("the node runs another build");
+    }
+    long index = request.position(head).getLong();
+    answered.incrementAndGet();
+    return runner().run(request, (scan, piece) -> open(scan, piece, index), isAbandoned);
+  }
+
+  private ScanCursor open(ScanRequest scan, SealedPiece piece, long index) {
+    // Before that index a file of the piece's name may be missing, or one of an earlier term.
+    if (!files.knows(piece) && (index < 0 || !member.awaitApplied(index, FILES_NANOS_MAX))) {
+      throw OrreryException.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the node lags behind");
+    }
+    return files.open(scan, piece);
+  }
+
+  private synchronized FragmentRunner runner() {
+    if (runner == null) {
+      MemoryPool memory = MemoryPool.ofHeap(SpillFiles.none(member.keeping().readOnlyFiles()));
+      runner = new FragmentRunner(setup.builtins().get(), memory, setup.scheduler(), setup.clock());
+    }
+    return runner;
+  }
+
+  /** How many fragments this node has begun. */
+  long answered() {
+    return answered.get();
+  }
+
+  /** See {@link PieceFiles#closeIdle}. */
+  void closeIdle() {
+    files.closeIdle();
+  }
+}
