@@ -151,11 +151,12 @@ final class Rehearsal implements ServerCommand.FirstTask {
   }
 
   /** Runs a statement, prepared as drivers do or at once as {@code psql} does. */
-  private interface Statements {
+  interface Statements {
     void execute(String sql, boolean isPrepared);
   }
 
   private static void ask(Statements statements) {
+    ApplicationRehearsal.run(statements);
     for (int round = 0; round < SHORT_ROUNDS; round++) {
       Instant from = BEGIN.plusSeconds((long) round * STEP_SECONDS);
       for (String query : SHORT) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   private final RowTypes rowTypes;
   private final boolean hasTimescaledb;
   private final FunctionRegistry functions;
+
+  /** The schemas that were asked for, by the OIDs of their tables. */
+  private final Map<Integer, TableSchema> storageSchemas = new ConcurrentHashMap<>();
 
   /** The graph that was asked for last, of this value or of one that it shares entries with. */
   private final AtomicReference<Dependencies> lastGraph;
@@ -669,7 +673,20 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // A command may ask about an entry that it has changed.
   public TableSchema storageSchema(TableEntry table) {
+    if (relations.get(table.oid()) != table) {
+      return newStorageSchema(table);
+    }
+    TableSchema known = storageSchemas.get(table.oid());
+    if (known == null) {
+      known = newStorageSchema(table);
+      storageSchemas.put(table.oid(), known);
+    }
+    return known;
+  }
+
+  private TableSchema newStorageSchema(TableEntry table) {
     SchemaEntry schema = schema(table.schemaOid());
     if (schema == null) {
       throw Invariant.broken("table without schema: " + table.name());

@@ -275,8 +275,15 @@ final class SegmentIndex {
       // Runs begin with a block, so that each is sorted by the first column.
       BlockPruner byFirst = wanted.pruners().getFirst();
       int end = byFirst.end(keys[0], reader.blockRows(block));
-      for (int row = byFirst.first(keys[0], end); row < end; row++) {
-        if (!wanted.wants(keys, row)) {
+      int first = byFirst.first(keys[0], end);
+      boolean areAllWanted =
+          first < end
+              && keys.length == 1
+              && wanted.ranges().getFirst().anyOf() == null
+              && wanted.wants(keys, first)
+              && wanted.wants(keys, end - 1);
+      for (int row = first; row < end; row++) {
+        if (!areAllWanted && !wanted.wants(keys, row)) {
           continue;
         }
         if (ordinals == null) {

@@ -19,6 +19,11 @@ final class TermLookup {
   /** When one row in this many is a candidate, scanning all rows is faster. */
   private static final int PART = 3;
 
+  private static final int RARE_ROWS_MAX = 1_024;
+
+  /** So many entries are read in the time of fetching and testing one candidate. */
+  private static final int ENTRIES_A_CANDIDATE = 1_000;
+
   private final TermQuery query;
   private final List<Integer> index;
 
@@ -73,6 +78,9 @@ final class TermLookup {
   private static @Nullable RoaringBitmap find(TermQuery query, Entries entries, int limit) {
     return switch (query) {
       case TermQuery.Entry entry -> entries.of(entry, limit);
+      case TermQuery.Some(int least, List<TermQuery> queries)
+          when least == queries.size() && least > 1 ->
+          inAll(queries, entries, limit);
       case TermQuery.Some(int least, List<TermQuery> queries) -> {
         var found = new ArrayList<RoaringBitmap>();
         int unknown = 0;
@@ -87,6 +95,32 @@ final class TermLookup {
         yield least <= unknown ? null : inAtLeast(least - unknown, found);
       }
     };
+  }
+
+  /** Finds the rare terms first; a common one is not read when few candidates are left. */
+  private static @Nullable RoaringBitmap inAll(
+      List<TermQuery> queries, Entries entries, int limit) {
+    RoaringBitmap found = null;
+    var common = new ArrayList<TermQuery>();
+    for (TermQuery each : queries) {
+      RoaringBitmap rows = find(each, entries, Math.min(limit, RARE_ROWS_MAX));
+      if (rows == null && limit > RARE_ROWS_MAX) {
+        common.add(each);
+      }
+      found = both(found, rows);
+    }
+    for (TermQuery each : common) {
+      long worth = found == null ? limit : found.getLongCardinality() * ENTRIES_A_CANDIDATE;
+      if (worth > RARE_ROWS_MAX) {
+        found = both(found, find(each, entries, (int) Math.min(limit, worth)));
+      }
+    }
+    return found;
+  }
+
+  private static @Nullable RoaringBitmap both(
+      @Nullable RoaringBitmap a, @Nullable RoaringBitmap b) {
+    return a == null ? b : b == null ? a : RoaringBitmap.and(a, b);
   }
 
   /** The rows that are in at least {@code least} of some sets. */
