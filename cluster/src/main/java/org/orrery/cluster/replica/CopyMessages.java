@@ -98,23 +98,41 @@ final class CopyMessages {
    * @param bytes empty when the copier has them; sent as their number, and those before the zeros
    *     at their end, which most of a log's files are
    */
-  record Piece(long length, long reachedIndex, byte[] bytes) {
+  record Piece(long length, long reachedIndex, ByteBuffer bytes) {
 
-    byte[] encode() {
-      int sent = bytes.length;
-      while (sent > 0 && bytes[sent - 1] == 0) {
-        sent--;
-      }
-      ByteBuffer target = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES + sent);
-      target.putLong(length).putLong(reachedIndex).putInt(bytes.length);
-      return target.putInt(sent).put(bytes, 0, sent).array();
+    private static final int HEAD_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
+
+    /** So many zeros are cheaper to send than the rest is to copy. */
+    private static final int ZEROS_MAX = 256;
+
+    /** Room for a piece's bytes within its message, which spares {@link #encode} a copy. */
+    static ByteBuffer room(int count) {
+      return ByteBuffer.allocate(HEAD_BYTES + count).position(HEAD_BYTES);
     }
 
-    private static byte[] padded(int count, byte[] sent) {
-      if (count < sent.length || count > PIECE_BYTES) {
+    /** The message of a piece whose bytes are in a {@link #room}. */
+    @SuppressWarnings("ByteBufferBackingArray") // the whole array is the message
+    byte[] encode() {
+      byte[] message = bytes.array();
+      int end = message.length;
+      while (end > HEAD_BYTES && message[end - 1] == 0) {
+        end--;
+      }
+      if (message.length - end > ZEROS_MAX) {
+        message = Arrays.copyOf(message, end);
+      }
+      ByteBuffer head = ByteBuffer.wrap(message).putLong(length).putLong(reachedIndex);
+      head.putInt(bytes.remaining()).putInt(message.length - HEAD_BYTES);
+      return message;
+    }
+
+    private static ByteBuffer padded(int count, int sent, ByteBuffer source) {
+      if (sent < 0 || sent > source.remaining() || count < sent || count > PIECE_BYTES) {
         throw new IllegalArgumentException("piece of " + count + " bytes");
       }
-      return count == sent.length ? sent : Arrays.copyOf(sent, count);
+      return count == sent
+          ? source.slice(source.position(), sent)
+          : ByteBuffer.allocate(count).put(0, source, source.position(), sent);
     }
 
     static Piece decode(byte[] bytes) {
@@ -125,14 +143,16 @@ final class CopyMessages {
               new Piece(
                   source.getLong(),
                   source.getLong(),
-                  padded(source.getInt(), Wire.readBytes(source))));
+                  padded(source.getInt(), source.getInt(), source)));
     }
   }
 
   /** Not a CRC: files that end in their own CRC all have the same one. */
-  static byte[] digest(byte[] bytes) {
+  static byte[] digest(ByteBuffer bytes) {
     try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(bytes.duplicate());
+      return digest.digest();
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }

@@ -192,8 +192,8 @@ final class FileCopy {
   private record Target(long copy, Path path, StoredFile file, long ownLength) {}
 
   private static void write(StoredFile file, long offset, Piece piece) throws IOException {
-    if (piece.bytes().length > 0) {
-      file.write(offset, ByteBuffer.wrap(piece.bytes()));
+    if (piece.bytes().hasRemaining()) {
+      file.write(offset, piece.bytes());
     }
     if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
       file.sync();
@@ -211,8 +211,8 @@ final class FileCopy {
   /** What cannot be read is written anew, which is how a disk replaces a bad sector. */
   private static byte[] ownDigest(Target target, long offset) {
     try {
-      byte[] own = FileSource.piece(target.file(), offset, target.ownLength());
-      return own.length == 0 ? NOTHING : CopyMessages.digest(own);
+      ByteBuffer own = FileSource.piece(target.file(), offset, target.ownLength());
+      return !own.hasRemaining() ? NOTHING : CopyMessages.digest(own);
     } catch (IOException e) {
       LOG.warn("cluster.piece_unreadable file={} offset={}", target.path(), offset, e);
       return NOTHING;
@@ -232,7 +232,7 @@ final class FileCopy {
   private Piece take(CompletableFuture<byte[]> answer) throws IOException {
     Piece piece = Piece.decode(NodeCalls.await(answer));
     reachedIndex = Math.max(reachedIndex, piece.reachedIndex());
-    sentBytes += piece.bytes().length;
+    sentBytes += piece.bytes().remaining();
     return piece;
   }
 }

@@ -159,19 +159,19 @@ final class FileSource {
 
   private Piece read(@Nullable StoredFile file, Wanted wanted) throws IOException {
     if (file == null) {
-      return new Piece(-1, reachedIndex, new byte[0]);
+      return new Piece(-1, reachedIndex, Piece.room(0));
     }
     long length = file.length();
-    byte[] bytes = piece(file, wanted.offset(), length);
+    ByteBuffer bytes = piece(file, wanted.offset(), length);
     boolean isKnown =
         wanted.digest().length > 0 && Arrays.equals(wanted.digest(), CopyMessages.digest(bytes));
-    return new Piece(length, reachedIndex, isKnown ? new byte[0] : bytes);
+    return new Piece(length, reachedIndex, isKnown ? Piece.room(0) : bytes);
   }
 
   /** The piece at an offset of a file of that length. */
-  static byte[] piece(StoredFile file, long offset, long length) throws IOException {
-    var bytes = new byte[Math.clamp(length - offset, 0, CopyMessages.PIECE_BYTES)];
-    if (bytes.length > 0 && file.read(offset, ByteBuffer.wrap(bytes)) < bytes.length) {
+  static ByteBuffer piece(StoredFile file, long offset, long length) throws IOException {
+    ByteBuffer bytes = Piece.room(Math.clamp(length - offset, 0, CopyMessages.PIECE_BYTES));
+    if (bytes.hasRemaining() && file.read(offset, bytes.duplicate()) < bytes.remaining()) {
       throw new IOException("a file has become shorter");
     }
     return bytes;

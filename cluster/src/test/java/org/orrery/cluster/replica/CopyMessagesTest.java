@@ -2,6 +2,7 @@ package org.orrery.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +27,10 @@ class CopyMessagesTest {
 
   private static <T> void check(T message, byte[] encoded, Function<byte[], T> decoder) {
     assertThat(decoder.apply(encoded)).usingRecursiveComparison().isEqualTo(message);
+    checkDamaged(encoded, decoder);
+  }
+
+  private static void checkDamaged(byte[] encoded, Function<byte[], ?> decoder) {
     var random = new SplittableRandom(SEED);
     for (int round = 0; round < 3_000; round++) {
       byte[] bytes = encoded.clone();
@@ -57,10 +62,15 @@ class CopyMessagesTest {
 
   @Test
   void aPieceThatEndsInZeros() {
-    var piece = new Piece(1, 2, Arrays.copyOf(new byte[] {0, 3}, 1_000));
+    for (int count : new int[] {10, 1_000}) {
+      ByteBuffer bytes = Piece.room(count);
+      bytes.put(bytes.position() + 1, (byte) 3);
+      byte[] encoded = new Piece(1, 2, bytes).encode();
 
-    assertThat(piece.encode()).hasSizeLessThan(100);
-    check(piece, piece.encode(), Piece::decode);
+      assertThat(encoded).hasSizeLessThan(100);
+      assertThat(Piece.decode(encoded)).isEqualTo(new Piece(1, 2, bytes));
+      checkDamaged(encoded, Piece::decode);
+    }
   }
 
   @Test
