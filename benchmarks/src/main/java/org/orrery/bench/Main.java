@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
       RestartCommand.class,
       ChunksCommand.class,
       AggregatesCommand.class,
+      ShortCommand.class,
       SharingCommand.class,
       SurvivalCommand.class
     })

@@ -42,6 +42,9 @@ public final class OrreryServer implements AutoCloseable {
           "-XX:+UseCompactObjectHeaders",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow",
+          "-XX:InlineSmallCode=1000",
+          "-XX:MaxInlineLevel=6",
+          "-XX:FreqInlineSize=150",
           "-XX:+ExitOnOutOfMemoryError",
           "-Dfile.encoding=UTF-8");
 

@@ -57,6 +57,21 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
+  /**
+   * A client program of PostgreSQL, such as {@code pgbench}.
+   *
+   * @throws CommandFailed when it is not installed
+   */
+  public static Path clientProgram(String name) {
+    Path programs = findPrograms();
+    Path beside = programs == null ? null : programs.resolve(name);
+    Path found = beside != null && Files.isExecutable(beside) ? beside : Commands.pathOf(name);
+    if (found == null) {
+      throw new CommandFailed(name + " is not installed");
+    }
+    return found;
+  }
+
   /** Makes and starts a standby of this server, which knows it by {@code name}. */
   public PostgresServer startStandby(String name) {
     try {

@@ -1,0 +1,97 @@
+package org.orrery.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.orrery.sql.node.NoRows;
+import org.orrery.sql.node.SilentClient;
+import org.orrery.sql.node.SqlSession;
+import org.orrery.storage.api.ClusterAccess;
+import org.orrery.storage.api.NodeStatus;
+
+/**
+ * A prepared statement about one row allocates no more than its budget, from Bind to the end of its
+ * commit, even before the JVM has compiled it. One vector of 1,024 rows would take 8 kB.
+ */
+class AllocationBudgetTest {
+  private static final int RUNS = 101;
+  private static final int ROWS = 5_000;
+  private static final short[] TEXT = {};
+
+  private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          10000 | SELECT value FROM readings WHERE id = $1
+          17000 | INSERT INTO readings VALUES (-$1::int, now(), 1.5)
+          25000 | UPDATE readings SET value = value + 1 WHERE id = $1
+          26000 | INSERT INTO readings VALUES ($1, now(), 1) ON CONFLICT (id) DO UPDATE SET value = 2
+          """)
+  void aStatementStaysWithinItsBytes(int bytesMax, String sql, @TempDir Path directory)
+      throws IOException {
+    try (var engine = new TestEngine(directory, new NoCluster());
+        SqlSession session = engine.sql().open(Map.of("user", "postgres"), new SilentClient())) {
+      session.simpleQuery(
+          "CREATE TABLE readings (id int PRIMARY KEY, time timestamptz, value float8);"
+              + " INSERT INTO readings SELECT g, now(), g FROM generate_series(1, "
+              + ROWS
+              + ") g",
+          new NoRows());
+      session.simpleQuery("CHECKPOINT", new NoRows());
+      session.parse("kept", sql, new int[0]);
+      session.sync();
+
+      var bytes = new long[RUNS];
+      for (int run = 0; run < RUNS; run++) {
+        bytes[run] = allocated(session, 1 + run * (ROWS / RUNS));
+      }
+
+      // The median leaves out the runs that load classes, decode a block or let an array grow.
+      Arrays.sort(bytes);
+      assertThat(bytes[RUNS / 2]).isLessThan(bytesMax);
+    }
+  }
+
+  private long allocated(SqlSession session, int key) {
+    byte[] value = Integer.toString(key).getBytes(UTF_8);
+    var rows = new NoRows();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    session.bind("", "kept", TEXT, Collections.singletonList(value), TEXT);
+    session.execute("", 0, rows);
+    session.sync();
+    return threads.getCurrentThreadAllocatedBytes() - before;
+  }
+
+  /** The statements ask for no node. */
+  private static final class NoCluster implements ClusterAccess {
+    @Override
+    public List<NodeStatus> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public void addNodes(List<String> peers, Runnable checkCancel) {}
+
+    @Override
+    public void removeNode(String name, Runnable checkCancel) {}
+
+    @Override
+    public boolean drain(String name) {
+      return false;
+    }
+  }
+}
