@@ -179,6 +179,16 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
   }
 
   @Override
+  public long parsedRows() {
+    return service.parsedRows();
+  }
+
+  @Override
+  public long writtenSegments() {
+    return service.writtenSegments();
+  }
+
+  @Override
   public Optional<EngineFigures> engine() {
     return service.engine() instanceof SqlEngine own
         ? Optional.of(own.figures())

@@ -128,7 +128,13 @@ final class SqlEngine implements Engine {
     // The log may hold compressed text.
     NativeCompression.load(Path.of(config.dataDirectory()).resolve(TEMPORARY));
     LocalNode storage =
-        LocalNode.open(tables, scheduler, clock, nodeOptions(config, keys), failure::complete);
+        LocalNode.open(
+            tables,
+            scheduler,
+            clock,
+            nodeOptions(config, keys),
+            cluster.workshops(),
+            failure::complete);
     parts.add(storage);
     MemoryPool memory = MemoryPool.ofHeap(spillFiles);
     SqlNode sql =

@@ -16,6 +16,8 @@ public interface NodeCalls {
     DESCRIBE("orrery.Nodes/Describe", 2_000),
     /** To read some pieces of a scan. The caller looks after a node that is late or lost. */
     RUN_FRAGMENT("orrery.Scans/Run", 86_400_000),
+    /** To seal or merge for the leader, step by step. */
+    WRITE_SEGMENT("orrery.Work/Segment", 4_000),
     /** To begin a copy of its files. */
     LIST_FILES("orrery.Files/List", 15_000),
     /** Which of some segment files it has; it may read them all. */

@@ -4,18 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.it.harness.OrreryCluster.NAMES;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.it.harness.OrreryCluster;
@@ -23,8 +17,6 @@ import org.orrery.it.harness.OrreryCluster;
 /** The life of a cluster as an operator sees it: one server becomes three, and nodes change. */
 @Timeout(1800)
 class GrowthIT {
-
-  private static final Pattern HTTP_PORT = Pattern.compile("http.listening port=(\\d+)");
 
   private static void assertRefused(OrreryCluster cluster, String sql, String state, String text) {
     assertThatThrownBy(() -> cluster.ask(cluster.names().getFirst(), sql))
@@ -78,20 +70,10 @@ class GrowthIT {
         .containsExactly("b", "c");
     assertThat(cluster.ask("b", "SELECT inet_server_port()"))
         .containsExactly(String.valueOf(cluster.node("b").port()));
-    assertThat(get(cluster, "a", "/health/leader").statusCode()).isEqualTo(200);
-    assertThat(get(cluster, "b", "/health/leader").statusCode()).isEqualTo(503);
-    assertThat(get(cluster, "b", "/health/ready").statusCode()).isEqualTo(200);
-    assertThat(get(cluster, "a", "/metrics").body()).contains("orrery_cluster_");
-  }
-
-  private static HttpResponse<String> get(OrreryCluster cluster, String node, String path)
-      throws IOException, InterruptedException {
-    String port = HTTP_PORT.matcher(cluster.log(node)).results().toList().getLast().group(1);
-    try (var client = HttpClient.newHttpClient()) {
-      return client.send(
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
-          HttpResponse.BodyHandlers.ofString());
-    }
+    assertThat(cluster.get("a", "/health/leader").statusCode()).isEqualTo(200);
+    assertThat(cluster.get("b", "/health/leader").statusCode()).isEqualTo(503);
+    assertThat(cluster.get("b", "/health/ready").statusCode()).isEqualTo(200);
+    assertThat(cluster.get("a", "/metrics").body()).contains("orrery_cluster_");
   }
 
   /** What was set on one leader counts on the next, and a job that has run does not run again. */

@@ -6,6 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
@@ -34,6 +39,7 @@ public final class OrreryCluster implements AutoCloseable {
   /** The nodes that a cluster begins with. The first one founds it, and so leads at first. */
   public static final List<String> NAMES = List.of("a", "b", "c");
 
+  private static final Pattern HTTP_PORT = Pattern.compile("http.listening port=(\\d+)");
   private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
   /** Below the ports that the system hands out, which one may take while a node is away. */
@@ -204,6 +210,18 @@ public final class OrreryCluster implements AutoCloseable {
         "SELECT node FROM orrery.cluster WHERE state = 'streaming' AND role <> 'learner' ORDER BY"
             + " 1";
     eventually("all nodes keep up", () -> ask(anyAlive(), query).equals(names()));
+  }
+
+  /** Asks a node's HTTP port. */
+  public HttpResponse<String> get(String name, String path) {
+    String port = HTTP_PORT.matcher(log(name)).results().toList().getLast().group(1);
+    try (var client = HttpClient.newHttpClient()) {
+      return client
+          .sendAsync(
+              HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
+              HttpResponse.BodyHandlers.ofString())
+          .join();
+    }
   }
 
   /** What a node has logged. */

@@ -27,7 +27,10 @@ import org.orrery.cluster.replica.NodeDescription;
 import org.orrery.cluster.replica.NodeDescription.Standing;
 import org.orrery.cluster.rpc.NodeNetwork;
 import org.orrery.cluster.rpc.NodeTls;
+import org.orrery.cluster.work.NodeWorkshops;
+import org.orrery.cluster.work.Workshop;
 import org.orrery.storage.api.NodeStatus;
+import org.orrery.storage.api.Workshops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +54,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   private final NodeNetwork network;
   private final Signal signal = new Signal();
   private final Relay relay;
+  private final Workshop workshop;
+  private final Workshops followers;
   private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
 
   /** False when the node has failed; true when it was removed from its cluster. */
@@ -73,6 +78,16 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.tls = setup.certificates().get();
     this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
     this.relay = new Relay(network, this::view, this::serving, signal, setup);
+    this.workshop =
+        new Workshop(setup.files(), setup.files(), setup.clock(), setup.scheduler(), setup.rng());
+    network.serve(NodeCalls.Service.WRITE_SEGMENT, workshop);
+    this.followers =
+        new NodeWorkshops(
+            (peer, request) -> network.call(peer, NodeCalls.Service.WRITE_SEGMENT, request),
+            this::statuses,
+            chunkId -> Objects.requireNonNull(member).keeping().keepers(chunkId),
+            setup.clock(),
+            setup.scheduler());
   }
 
   /** Checks that this node may talk to some others. */
@@ -349,6 +364,16 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
 
   Peer self() {
     return self;
+  }
+
+  /** What this node does for leaders. */
+  Workshop workshop() {
+    return workshop;
+  }
+
+  /** What others do for this node while it leads. */
+  Workshops followers() {
+    return followers;
   }
 
   Relay relay() {

@@ -15,11 +15,13 @@ import org.orrery.cluster.replica.ClusterMember;
 import org.orrery.cluster.replica.SwitchedFiles;
 import org.orrery.pgwire.port.ClientPort;
 import org.orrery.pgwire.spi.Arrival;
+import org.orrery.sql.job.Job;
 import org.orrery.storage.api.ChunkPlacement;
 import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.EverywherePlacement;
 import org.orrery.storage.api.NodeStatus;
 import org.orrery.storage.api.ScanNodes;
+import org.orrery.storage.api.Workshops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -253,6 +255,39 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   public @Nullable ScanNodes scanNodes() {
     ClusterNode node = cluster;
     return node == null ? null : node.scans();
+  }
+
+  /** An engine that starts alone keeps running when its server becomes a cluster. */
+  @Override
+  public Workshops workshops() {
+    return new Workshops() {
+      @Override
+      public long bytesMin() {
+        return followers().bytesMin();
+      }
+
+      @Override
+      public @Nullable Job start(Order order) {
+        return followers().start(order);
+      }
+    };
+  }
+
+  private Workshops followers() {
+    ClusterNode node = cluster;
+    return node == null ? Workshops.NONE : node.followers();
+  }
+
+  /** Rows of COPY that this node has parsed for leaders. */
+  public long parsedRows() {
+    ClusterNode node = cluster;
+    return node == null ? 0 : node.relay().packedRows();
+  }
+
+  /** Segments that this node has sealed or merged for leaders. */
+  public long writtenSegments() {
+    ClusterNode node = cluster;
+    return node == null ? 0 : node.workshop().writtenSegments();
   }
 
   @Override

@@ -22,6 +22,16 @@ public interface NodeProbe {
   /** All nodes as this node knows them, itself included. */
   List<NodeStatus> nodes();
 
+  /** Rows of COPY that this node has parsed for leaders. */
+  default long parsedRows() {
+    return 0;
+  }
+
+  /** Segments that this node has sealed or merged for leaders. */
+  default long writtenSegments() {
+    return 0;
+  }
+
   /** The figures of the engine that runs in this process now; empty when none does. */
   Optional<EngineFigures> engine();
 }

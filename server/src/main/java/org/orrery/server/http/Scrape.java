@@ -63,6 +63,11 @@ final class Scrape {
     flag("server_ready", "Whether queries are answered", probe.isReady());
     flag("cluster_leader", "Whether this node leads or is alone", probe.leads());
     gauge("cluster_term", "Grows with each election", self.progress().term());
+    counter("cluster_parsed_rows_total", "Rows of COPY parsed for leaders", probe.parsedRows());
+    counter(
+        "cluster_written_segments_total",
+        "Segments sealed or merged for leaders",
+        probe.writtenSegments());
     gauge("storage_disk_free_bytes", "Free on the data's volume", self.freeBytes());
     gauge("storage_disk_size_bytes", "Size of the data's volume", self.volumeBytes());
   }

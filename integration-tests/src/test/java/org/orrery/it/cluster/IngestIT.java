@@ -1,0 +1,181 @@
+package org.orrery.it.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.orrery.it.harness.OrreryCluster;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
+import org.postgresql.util.PSQLException;
+
+/** Followers parse COPY, seal and merge, and clients see no difference. */
+@Timeout(1800)
+class IngestIT {
+  private static final String COPY = "COPY readings FROM STDIN";
+  private static final String COUNT = "SELECT count(*) FROM readings";
+  private static final String PACKED = "orrery_cluster_parsed_rows_total";
+  private static final String WRITTEN = "orrery_cluster_written_segments_total";
+
+  private static final Pattern LATE = Pattern.compile("work.failed .*(too slow|in time)");
+
+  @Test
+  void copyThroughFollowersEndsAsAtTheLeaderAndSurvivesEitherNode() throws SQLException {
+    try (OrreryCluster cluster = OrreryCluster.start("512m")) {
+      String leader = cluster.leader();
+      String follower = cluster.others(leader).getFirst();
+      var _ =
+          cluster.ask(
+              leader,
+              "CREATE TABLE readings (time timestamptz NOT NULL, n int CHECK (n >= 0), note text);"
+                  + " SELECT create_hypertable('readings', 'time')");
+
+      errorsAreTheLeaders(cluster, leader, follower);
+      interruptedCopiesLeaveNothing(cluster, follower);
+      triggersAndSettingsCount(cluster, follower);
+      followersSealAndMerge(cluster, leader, follower);
+      aKilledNodeEndsOnlyTheOpenCopy(cluster, leader, follower);
+    }
+  }
+
+  private static String rows(int count) {
+    var text = new StringBuilder();
+    for (int n = 0; n < count; n++) {
+      text.append("2024-01-02 03:04:05\t").append(n).append("\tnote ").append(n % 97).append('\n');
+    }
+    return text.toString();
+  }
+
+  private static CopyIn begin(Connection session, String text) throws SQLException {
+    CopyIn copy = session.unwrap(PGConnection.class).getCopyAPI().copyIn(COPY);
+    byte[] bytes = text.getBytes(UTF_8);
+    for (int at = 0; at < bytes.length; at += 50_001) {
+      copy.writeToCopy(bytes, at, Math.min(50_001, bytes.length - at));
+    }
+    copy.flushCopy();
+    return copy;
+  }
+
+  private static double metric(OrreryCluster cluster, String node, String name) {
+    return cluster
+        .get(node, "/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .sum();
+  }
+
+  private static void errorsAreTheLeaders(OrreryCluster cluster, String leader, String follower)
+      throws SQLException {
+    try (Connection direct = cluster.connect(leader);
+        Connection relayed = cluster.connect(follower)) {
+      for (String bad : List.of("now\tx\ty", "now\t-1\ty", "\\N\t1\ty", "now\t1", "now\t1\ta\r")) {
+        String text = rows(2_500) + bad + "\n" + rows(3_000);
+
+        PSQLException wanted =
+            catchThrowableOfType(PSQLException.class, () -> begin(direct, text).endCopy());
+        PSQLException met =
+            catchThrowableOfType(PSQLException.class, () -> begin(relayed, text).endCopy());
+
+        assertThat(met.getSQLState()).isEqualTo(wanted.getSQLState());
+        assertThat(shown(met)).isEqualTo(shown(wanted)).contains("line 2501");
+      }
+    }
+    assertThat(metric(cluster, follower, PACKED)).isGreaterThanOrEqualTo(5 * 2_048);
+    assertThat(cluster.ask(follower, COUNT)).containsExactly("0");
+  }
+
+  /** Without the present time, and without the number of a chunk that was rolled back. */
+  private static String shown(PSQLException error) {
+    return String.valueOf(error.getMessage()).replaceAll("_\\d+_chunk|contains \\([^,]*", "");
+  }
+
+  private static void interruptedCopiesLeaveNothing(OrreryCluster cluster, String follower)
+      throws SQLException {
+    try (Connection session = cluster.connect(follower)) {
+      begin(session, rows(2_500)).cancelCopy();
+
+      CopyIn copy = begin(session, rows(2_500));
+      String cancel =
+          "SELECT pg_cancel_backend(%d)"
+              .formatted(session.unwrap(PGConnection.class).getBackendPID());
+      assertThat(cluster.ask(follower, cancel)).containsExactly("t");
+      assertThatThrownBy(copy::endCopy)
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
+
+      assertThat(begin(session, rows(3)).endCopy()).isEqualTo(3);
+    }
+    assertThat(cluster.ask(follower, COUNT)).containsExactly("3");
+  }
+
+  private static void triggersAndSettingsCount(OrreryCluster cluster, String follower)
+      throws SQLException {
+    try (Connection session = cluster.connect(follower);
+        Statement statement = session.createStatement()) {
+      statement.execute(
+          "TRUNCATE readings; SET TIME ZONE 'Asia/Tokyo'; CREATE FUNCTION twice() RETURNS trigger"
+              + " LANGUAGE plpgsql AS 'BEGIN NEW.n := 2 * NEW.n; RETURN NEW; END'; CREATE TRIGGER"
+              + " twice BEFORE INSERT ON readings FOR EACH ROW EXECUTE FUNCTION twice()");
+
+      assertThat(begin(session, rows(2_000)).endCopy()).isEqualTo(2_000);
+
+      String sum = "SELECT sum(n) || ' ' || max(time AT TIME ZONE 'UTC') FROM readings";
+      assertThat(cluster.ask(follower, sum)).containsExactly("3998000 2024-01-01 18:04:05");
+      statement.execute("DROP TRIGGER twice ON readings; TRUNCATE readings");
+    }
+  }
+
+  /** On a machine that is busy enough, the leader gives an order up and does the work itself. */
+  private static void awaitWritten(OrreryCluster cluster, String leader, int count) {
+    OrreryCluster.eventually(
+        count + " segments of followers",
+        () ->
+            cluster.others(leader).stream()
+                        .mapToDouble(node -> metric(cluster, node, WRITTEN))
+                        .sum()
+                    >= count
+                || LATE.matcher(cluster.log(leader)).find());
+  }
+
+  private static void followersSealAndMerge(OrreryCluster cluster, String leader, String follower)
+      throws SQLException {
+    try (Connection session = cluster.connect(follower)) {
+      assertThat(begin(session, rows(1_000_000)).endCopy()).isEqualTo(1_000_000);
+      awaitWritten(cluster, leader, 1);
+      assertThat(begin(session, rows(1_000)).endCopy()).isEqualTo(1_000);
+    }
+
+    var _ = cluster.ask(leader, "ALTER TABLE readings SET (timescaledb.compress)");
+    var _ = cluster.ask(leader, "SELECT compress_chunk(c) FROM show_chunks('readings') c");
+    awaitWritten(cluster, leader, 2);
+
+    assertThat(cluster.ask(follower, "SELECT sum(n) || ' ' || count(DISTINCT note) FROM readings"))
+        .containsExactly("499999999500 97");
+  }
+
+  private static void aKilledNodeEndsOnlyTheOpenCopy(
+      OrreryCluster cluster, String leader, String follower) throws SQLException {
+    for (String killed : List.of(follower, leader)) {
+      Connection session = cluster.connect(follower);
+      CopyIn copy = begin(session, rows(50_000));
+
+      cluster.node(killed).kill();
+
+      assertThatThrownBy(copy::endCopy).isInstanceOf(SQLException.class);
+      session.abort(Runnable::run);
+      cluster.node(killed).start();
+      cluster.awaitWhole();
+      assertThat(cluster.answer(follower, COUNT)).containsExactly("1001000");
+    }
+  }
+}
