@@ -2,6 +2,7 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
@@ -10,6 +11,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgRelType;
@@ -17,10 +19,14 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.function.FunctionDef;
 
 /** Lowers grouping, GROUPING() included. */
 final class AggregateLowering {
+
+  /** Aggregates of one argument to which the order of the values means nothing. */
+  private static final Set<String> IN_ANY_ORDER = Set.of("count", "sum", "avg");
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -43,7 +49,40 @@ final class AggregateLowering {
       return Lowered.same(withGroupings(aggregate, lowered));
     }
     PhysicalPlan keyed = keyed(aggregate, lowered);
-    return Lowered.same(keyed == null ? lowered : keyed);
+    return Lowered.same(keyed == null ? distinctFirst(lowered) : keyed);
+  }
+
+  /**
+   * Aggregates of the distinct values of one column, as two groupings. Threads and nodes can share
+   * the first grouping, which finds the values of each group.
+   */
+  private static PhysicalPlan distinctFirst(PhysicalPlan.HashAggregate plan) {
+    int width = plan.keys().size();
+    var calls = new ArrayList<org.orrery.sql.exec.plan.AggregateCall>();
+    for (var call : plan.calls()) {
+      if (!call.isDistinct()
+          || call.filter() >= 0
+          || !call.order().isEmpty()
+          || !Oids.isBuiltIn(call.function().oid())
+          || !IN_ANY_ORDER.contains(call.function().name())
+          || !call.arguments().equals(plan.calls().getFirst().arguments())) {
+        return plan;
+      }
+      calls.add(
+          new org.orrery.sql.exec.plan.AggregateCall(
+              call.function(), List.of(width), -1, false, List.of(), call.type()));
+    }
+    if (calls.isEmpty() || width >= KeyTable.COLUMNS_MAX) {
+      return plan;
+    }
+    var keys = new ArrayList<>(plan.keys());
+    keys.add(plan.calls().getFirst().arguments().getFirst());
+    List<Integer> all = IntStream.rangeClosed(0, width).boxed().toList();
+    return new PhysicalPlan.HashAggregate(
+        new PhysicalPlan.HashAggregate(plan.input(), keys, List.of(all), List.of()),
+        all.subList(0, width),
+        plan.groupingSets(),
+        calls);
   }
 
   /** Groups for all rows around at once; null when they cannot be found by keys. */

@@ -453,6 +453,15 @@ final class ScanLowering {
 
   private void addBound(
       int column, SqlType type, Comparison comparison, Expr value, List<Bound> bounds) {
+    if (type == BuiltinTypes.DATE && value.type() == BuiltinTypes.TIMESTAMP) {
+      // A date compares as its midnight, so the timestamp's own day may be before the timestamp.
+      CastDef cast = Objects.requireNonNull(context.catalog().functions().cast(value.type(), type));
+      Expr day = new Expr.Call(Objects.requireNonNull(cast.function()), List.of(value), type);
+      bounds.add(
+          new Bound(
+              column, comparison == Comparison.LESS ? Comparison.LESS_OR_EQUAL : comparison, day));
+      return;
+    }
     Expr comparable = ScanOrder.isKept(type) ? comparable(type, comparison, value) : null;
     if (comparable != null) {
       bounds.add(new Bound(column, comparison, comparable));

@@ -54,7 +54,10 @@ final class SubqueryEvaluator implements Evaluator {
     this.context = context;
     this.operators = operators;
     this.subquery = subquery;
-    this.rowsARun = subquery.membership() == null ? 0 : Plans.rowsARun(subquery.plan());
+    this.rowsARun =
+        subquery.membership() == null
+            ? 0
+            : Plans.rowsARun(subquery.plan(), subquery.membership().rows());
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -19,6 +20,7 @@ final class ValueSet {
   private boolean hasNull;
   private final Vector[] key = new Vector[1];
   private int[] found = new int[0];
+  private @Nullable CodedCalls byCodes;
   private final Scratch scratch = new Scratch(PhysicalKind.LONG);
 
   ValueSet(SqlType type) {
@@ -79,6 +81,22 @@ final class ValueSet {
       }
       return result;
     }
+    if (operands instanceof BytesVector strings
+        && !strings.mayHaveNulls()
+        && CodedCalls.isWorth(strings, count)) {
+      byCodes = byCodes == null ? new CodedCalls() : byCodes;
+      int different = byCodes.choose(strings, selection, count);
+      lookUp(operands, byCodes.chosen(), different, ifFound, result);
+      byCodes.spread(strings, selection, count, result);
+    } else {
+      lookUp(operands, selection, count, ifFound, result);
+    }
+    return result;
+  }
+
+  private void lookUp(
+      Vector operands, int @Nullable [] selection, int count, long ifFound, LongVector result) {
+    long[] booleans = result.values();
     key[0] = operands;
     found = Scratch.positions(found, count);
     values.find(key, selection, count, found);
@@ -91,6 +109,5 @@ final class ValueSet {
         booleans[row] = found[i] < 0 ? 1 - ifFound : ifFound;
       }
     }
-    return result;
   }
 }

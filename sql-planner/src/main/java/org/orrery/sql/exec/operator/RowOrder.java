@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.SortKey;
@@ -43,6 +44,23 @@ final class RowOrder {
       }
     }
     return 0;
+  }
+
+  /** Marks each of a page's rows from the second on that differs from the row before. */
+  void markChanges(Vector[] page, int rowCount, boolean[] differs) {
+    for (int key = 0; key < columns.length; key++) {
+      Vector column = page[columns[key]];
+      if (column instanceof LongVector longs && !column.mayHaveNulls()) {
+        long[] values = longs.values();
+        for (int row = 1; row < rowCount; row++) {
+          differs[row] |= values[row] != values[row - 1];
+        }
+      } else {
+        for (int row = 1; row < rowCount; row++) {
+          differs[row] = differs[row] || compareKey(key, column, row - 1, column, row) != 0;
+        }
+      }
+    }
   }
 
   private int compareKey(int key, Vector a, int rowA, Vector b, int rowB) {

@@ -50,7 +50,7 @@ public final class RowsByKey implements Subplans.Keyed {
   RowsByKey(PhysicalPlan.KeyedRows plan, OperatorFactory factory) {
     this.plan = plan;
     this.factory = factory;
-    this.rowsARun = Plans.rowsARun(plan.each());
+    this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
     // Who watches what is read would take all rows as read.

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.rows.RowStore;
 
@@ -10,43 +12,57 @@ final class WindowRows {
 
   private final RowStore rows;
   private final int[] partitionStarts;
-  private final int[] peerStarts;
-  private final int[] peerEnds;
+  private final RowOrder order;
+
+  /** Empty until a call asks for peers; row numbers, LAG and frames of ROWS do not. */
+  private int[] peerStarts = {};
+
+  private int[] peerEnds = {};
 
   /** Cuts rows sorted by {@code partition}, then {@code order}. */
   WindowRows(RowStore rows, RowOrder partition, RowOrder order) {
     this.rows = rows;
+    this.order = order;
+    BitSet starts = changes(partition);
+    starts.set(rows.rowCount());
+    partitionStarts =
+        HeapGuard.allocate(
+            (long) Integer.BYTES * starts.cardinality(), () -> starts.stream().toArray());
+  }
+
+  /** The first row, and the rows that differ from the row before. */
+  private BitSet changes(RowOrder keys) {
+    var changes = new BitSet(rows.rowCount() + 1);
+    var differs = new boolean[Math.min(rows.rowCount(), Batch.ROWS_MAX)];
+    for (int first = 0; first < rows.rowCount(); first += Batch.ROWS_MAX) {
+      int count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
+      Vector[] page = rows.pageOf(first);
+      Arrays.fill(differs, false);
+      differs[0] =
+          first == 0 || keys.compare(rows.pageOf(first - 1), Batch.ROWS_MAX - 1, page, 0) != 0;
+      keys.markChanges(page, count, differs);
+      for (int row = 0; row < count; row++) {
+        if (differs[row]) {
+          changes.set(first + row);
+        }
+      }
+    }
+    return changes;
+  }
+
+  private void findPeers() {
     int count = rows.rowCount();
     peerStarts = HeapGuard.allocate((long) Integer.BYTES * count, () -> new int[count]);
     peerEnds = HeapGuard.allocate((long) Integer.BYTES * count, () -> new int[count]);
-    var starts = new int[16];
-    int partitions = 0;
-    int peers = 0;
-    for (int row = 0; row < count; row++) {
-      boolean startsPartition = row == 0 || compare(partition, row) != 0;
-      if (startsPartition) {
-        if (partitions + 1 >= starts.length) {
-          starts = Arrays.copyOf(starts, starts.length * 2);
-        }
-        starts[partitions++] = row;
+    BitSet starts = changes(order);
+    Arrays.stream(partitionStarts).forEach(starts::set);
+    for (int start = 0, end; start < count; start = end) {
+      end = starts.nextSetBit(start + 1);
+      for (int row = start; row < end; row++) {
+        peerStarts[row] = start;
+        peerEnds[row] = end;
       }
-      if (startsPartition || compare(order, row) != 0) {
-        Arrays.fill(peerEnds, peers, row, row);
-        peers = row;
-      }
-      peerStarts[row] = peers;
     }
-    Arrays.fill(peerEnds, peers, count, count);
-    starts[partitions] = count;
-    partitionStarts = Arrays.copyOf(starts, partitions + 1);
-  }
-
-  private int compare(RowOrder order, int row) {
-    return order.compare(
-        rows.pageOf(row - 1),
-        RowStore.positionOf(row - 1),
-        rows.pageOf(row),
-        RowStore.positionOf(row));
   }
 
   RowStore store() {
@@ -68,11 +84,17 @@ final class WindowRows {
 
   /** A row's first peer. */
   int peerStart(int row) {
+    if (peerStarts.length == 0) {
+      findPeers();
+    }
     return peerStarts[row];
   }
 
   /** The row after a row's last peer. */
   int peerEnd(int row) {
+    if (peerEnds.length == 0) {
+      findPeers();
+    }
     return peerEnds[row];
   }
 

@@ -16,6 +16,9 @@ public final class Plans {
   private static final double ROWS_A_LOOKUP = 250;
   private static final double ROWS_A_SCAN = 2_000;
 
+  /** A table is searched so often in the time of reading it into a hash table. */
+  private static final double SEARCHES_A_TABLE = 4;
+
   private Plans() {}
 
   /** Direct inputs of a node. */
@@ -183,15 +186,29 @@ public final class Plans {
     return has[0];
   }
 
-  /** How many rows are read into a hash table in the time of running a correlated plan once. */
-  public static double rowsARun(PhysicalPlan plan) {
-    var isLookup = new boolean[] {true};
+  /**
+   * How many rows are read into a hash table in the time of running a correlated plan once.
+   *
+   * @param rowsOfAll how many rows the plan reads for all outer rows together
+   */
+  public static double rowsARun(PhysicalPlan plan, double rowsOfAll) {
+    var rows = new double[] {ROWS_A_LOOKUP};
     visit(
         plan,
-        node ->
-            isLookup[0] &=
-                !(node instanceof PhysicalPlan.TableScan scan && scan.indexes().ofBounds() == 0));
-    return isLookup[0] ? ROWS_A_LOOKUP : ROWS_A_SCAN;
+        node -> {
+          if (node instanceof PhysicalPlan.TableScan scan && scan.indexes().ofBounds() == 0) {
+            double ofSearch = isSearched(scan) ? rowsOfAll / SEARCHES_A_TABLE : 0;
+            rows[0] = Math.max(rows[0], Math.max(ROWS_A_SCAN, ofSearch));
+          }
+        });
+    return rows[0];
+  }
+
+  /** Whether a scan without an index goes through a whole plain table for an outer row's value. */
+  private static boolean isSearched(PhysicalPlan.TableScan scan) {
+    return scan.table().partitioning() == null
+        && scan.indexes().terms().isEmpty()
+        && readsAround(scan);
   }
 
   /** Whether running a plan again over the same outer values gives the same rows. */

@@ -73,7 +73,7 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
     }
     double[] values = vector.values();
     sums.addAll(group, values, selection, count);
-    if (!sawInfinity && !Double.isFinite(sums.get(group))) {
+    if (!sawInfinity && !sums.areFinite(group)) {
       for (int i = 0; i < count; i++) {
         sawInfinity |= Double.isInfinite(values[selection == null ? i : selection[i]]);
       }
@@ -90,6 +90,14 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
       counts[group] += count;
     }
     return isAdded;
+  }
+
+  @Override
+  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
+    boolean isRemoved =
+        sums.remove(group, ((DoubleVector) arguments[0]).values(), selection, count);
+    counts[group] -= isRemoved ? count : 0;
+    return isRemoved;
   }
 
   @Override

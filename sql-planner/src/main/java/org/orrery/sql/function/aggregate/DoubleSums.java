@@ -28,6 +28,9 @@ final class DoubleSums {
   /** Sums of mantissas of fewer rows than this, each below 2^52, fit a long. */
   private static final int RUN_MAX = 2048;
 
+  /** The bits of a long that a double may have no room for. */
+  private static final long LOW_BITS = (1 << 11) - 1;
+
   private static final double[] POWERS = new double[SCALE_MAX + 1];
 
   static {
@@ -40,6 +43,10 @@ final class DoubleSums {
 
   private final Int128Sums mantissas = new Int128Sums();
   private int scale;
+
+  /** Whether a value was added that is no decimal. */
+  private boolean hasOthers;
+
   private double[] others = new double[0];
   private double[] errors = new double[0];
 
@@ -162,6 +169,26 @@ final class DoubleSums {
     return isExact;
   }
 
+  /** Takes values out that were added, if all sums are exact and stay so; else changes nothing. */
+  boolean remove(int group, double[] values, int[] selection, int count) {
+    long sum = 0;
+    boolean isExact = !hasOthers && count <= RUN_MAX;
+    for (int i = 0; i < count && isExact; i++) {
+      double mantissa = Math.rint(values[selection[i]] * POWERS[scale]);
+      isExact = isDecimal(values[selection[i]], scale) && Math.abs(mantissa) < MANTISSA_MAX / 2;
+      sum += (long) mantissa;
+    }
+    if (isExact) {
+      mantissas.add(group, -sum);
+    }
+    return isExact;
+  }
+
+  /** Whether no infinity or NaN was added to a group, and its sum has not overflowed. */
+  boolean areFinite(int group) {
+    return Double.isFinite(others[group]);
+  }
+
   private void addSlowly(int group, double value) {
     int widest = SCALE_MAX;
     while (widest > scale && Math.abs(value) * POWERS[widest] >= MANTISSA_MAX / 2) {
@@ -189,12 +216,12 @@ final class DoubleSums {
   }
 
   private void addCompensated(int group, double value) {
+    hasOthers = true;
     double before = others[group];
     double sum = before + value;
     others[group] = sum;
     if (Double.isFinite(sum)) {
-      errors[group] +=
-          Math.abs(before) >= Math.abs(value) ? (before - sum) + value : (value - sum) + before;
+      errors[group] += lostIn(before, value, sum);
     }
   }
 
@@ -242,10 +269,43 @@ final class DoubleSums {
     if (mantissas.fitsLong(group) && mantissas.asLong(group) == 0) {
       return rest + error;
     }
+    return rounded(group, rest, error);
+  }
+
+  /**
+   * The decimals of a group plus two doubles, rounded once. The sum is computed with about twice a
+   * double's digits, and again with all digits only where that leaves the rounding in doubt.
+   */
+  private double rounded(int group, double rest, double error) {
+    // The mantissa is whole + carry + lowBits, each of them an exact double.
+    long lowBits = mantissas.asLong(group) & LOW_BITS;
+    double lower = (double) (mantissas.asLong(group) - lowBits);
+    double upper = mantissas.overflows(group) * 0x1p64;
+    double whole = upper + lower;
+    double carry = lostIn(upper, lower, whole);
+    double power = POWERS[scale];
+    double quotient = whole / power;
+    double remainder = Math.fma(-quotient, power, whole);
+    double sum = quotient + rest;
+    double lost = lostIn(quotient, rest, sum);
+    double tail = lost + error + (remainder + carry + lowBits) / power;
+    double doubt =
+        0x1p-48
+            * (Math.abs(lost)
+                + Math.abs(error)
+                + (Math.abs(remainder) + Math.abs(carry) + lowBits) / power);
+    if (Math.abs(upper) < 0x1p116 && sum + (tail - doubt) == sum + (tail + doubt)) {
+      return sum + tail;
+    }
     return new BigDecimal(mantissas.get(group), scale)
         .add(new BigDecimal(rest))
         .add(new BigDecimal(error))
         .doubleValue();
+  }
+
+  /** What rounding has taken from {@code sum = a + b}, exactly. */
+  private static double lostIn(double a, double b, double sum) {
+    return Math.abs(a) >= Math.abs(b) ? (a - sum) + b : (b - sum) + a;
   }
 
   private double exact(int group) {
@@ -256,7 +316,7 @@ final class DoubleSums {
         return mantissa / POWERS[scale];
       }
     }
-    return new BigDecimal(mantissas.get(group), scale).doubleValue();
+    return rounded(group, 0, 0);
   }
 
   long retainedBytes() {

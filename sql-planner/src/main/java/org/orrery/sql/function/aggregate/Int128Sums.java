@@ -48,9 +48,14 @@ final class Int128Sums {
     return high[group] == 0;
   }
 
-  /** The sum when {@link #fitsLong}. */
+  /** The sum when {@link #fitsLong}; else its lower half, as a signed number. */
   long asLong(int group) {
     return low[group];
+  }
+
+  /** How many times 2^64 the sum has beside {@link #asLong}. */
+  long overflows(int group) {
+    return high[group];
   }
 
   BigInteger get(int group) {

@@ -1,5 +1,6 @@
 package org.orrery.sql.function.kernel;
 
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -141,20 +142,21 @@ public final class SmallNumerics {
       double[] target = ((DoubleVector) result).values();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        long mantissa = values.mantissas()[row];
-        int scale = values.scales()[row];
-        // Both operands are exact doubles, so the division rounds once.
-        boolean isExact =
-            !values.isBig(row)
-                && scale <= DIGITS_MAX
-                && mantissa < EXACT_MAX
-                && mantissa > -EXACT_MAX;
         target[row] =
-            isExact
-                ? (double) mantissa / (double) POWERS[scale]
-                : Numerics.toDouble(values.getNumeric(row));
+            values.isBig(row)
+                ? Numerics.toDouble(values.getNumeric(row))
+                : toDouble(values.mantissas()[row], values.scales()[row]);
       }
     };
+  }
+
+  /** The double nearest to {@code mantissa × 10^-scale}. */
+  static double toDouble(long mantissa, int scale) {
+    if (scale <= DIGITS_MAX && mantissa < EXACT_MAX && mantissa > -EXACT_MAX) {
+      // Both operands are exact doubles, so the division rounds once.
+      return (double) mantissa / (double) POWERS[scale];
+    }
+    return Numerics.toDouble(Numeric.of(BigDecimal.valueOf(mantissa, scale)));
   }
 
   /** {@code round(a, scale)}: half away from zero. */

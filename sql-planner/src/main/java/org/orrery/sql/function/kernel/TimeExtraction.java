@@ -26,27 +26,44 @@ final class TimeExtraction {
   private static final String TIME = "time without time zone";
   private static final String INTERVAL = "interval";
 
-  /** A field as {@code mantissa × 10^-scale}. */
-  private record Field(long mantissa, int scale) {
+  /** A field as {@code mantissa × 10^-scale}, or as {@code other} if that is not null. */
+  private record Field(long mantissa, int scale, @Nullable Numeric other) {
+    Field(long mantissa, int scale) {
+      this(mantissa, scale, null);
+    }
+
+    static Field of(Numeric value) {
+      return new Field(0, 0, value);
+    }
 
     static Field whole(long value) {
       return new Field(value, 0);
     }
 
-    Numeric toNumeric() {
-      return Numeric.of(BigDecimal.valueOf(mantissa, scale));
+    void setNumeric(int row, Vector result) {
+      if (other == null) {
+        ((NumericVector) result).setSmall(row, mantissa, scale);
+      } else {
+        ((NumericVector) result).setNumeric(row, other);
+      }
+    }
+
+    void setDouble(int row, Vector result) {
+      double value =
+          other == null ? SmallNumerics.toDouble(mantissa, scale) : Numerics.toDouble(other);
+      ((DoubleVector) result).setDouble(row, value);
     }
   }
 
   /** A field of a row's value; null for NULL. */
   @FunctionalInterface
   private interface Extractor {
-    @Nullable Numeric extract(ZoneOffsets zone, UnitName name, Vector[] arguments, int row);
+    @Nullable Field extract(ZoneOffsets zone, UnitName name, Vector[] arguments, int row);
   }
 
   @FunctionalInterface
   private interface Setter {
-    void set(Numeric value, int row, Vector result);
+    void set(Field value, int row, Vector result);
   }
 
   /** The name of a unit, which is looked up once for all rows that share its bytes. */
@@ -90,14 +107,11 @@ final class TimeExtraction {
   }
 
   private static ScalarKernel toNumeric(Extractor extractor) {
-    return kernel(
-        extractor, (value, row, result) -> ((NumericVector) result).setNumeric(row, value));
+    return kernel(extractor, Field::setNumeric);
   }
 
   private static ScalarKernel toDouble(Extractor extractor) {
-    return kernel(
-        extractor,
-        (value, row, result) -> ((DoubleVector) result).setDouble(row, Numerics.toDouble(value)));
+    return kernel(extractor, Field::setDouble);
   }
 
   private static ScalarKernel kernel(Extractor extractor, Setter setter) {
@@ -112,7 +126,7 @@ final class TimeExtraction {
             || name.length != names.lengths()[row]) {
           name = new UnitName(names, row);
         }
-        Numeric value = extractor.extract(zone, name, arguments, row);
+        Field value = extractor.extract(zone, name, arguments, row);
         if (value == null) {
           result.setNull(row);
         } else {
@@ -122,15 +136,15 @@ final class TimeExtraction {
     };
   }
 
-  private static @Nullable Numeric infinite(TimeUnit unit, boolean isNegative) {
+  private static @Nullable Field infinite(TimeUnit unit, boolean isNegative) {
     if (!unit.isMonotonic()) {
       return null;
     }
-    return isNegative ? Numeric.NEGATIVE_INFINITY : Numeric.INFINITY;
+    return Field.of(isNegative ? Numeric.NEGATIVE_INFINITY : Numeric.INFINITY);
   }
 
   /** A field of a timestamp; with a zone the timestamp is an instant whose fields are local. */
-  private static @Nullable Numeric ofTimestamp(
+  private static @Nullable Field ofTimestamp(
       UnitName name, long micros, @Nullable ZoneOffsets zone) {
     String type = zone == null ? TIMESTAMP : TIMESTAMPTZ;
     TimeUnit unit = name.unit(type);
@@ -142,7 +156,7 @@ final class TimeExtraction {
     long day = Dates.dayOf(local);
     long time = Dates.timeOf(local);
     if (unit == TimeUnit.JULIAN) {
-      return julian(day, time);
+      return Field.of(julian(day, time));
     }
     Field field =
         switch (unit) {
@@ -156,7 +170,7 @@ final class TimeExtraction {
     if (field == null) {
       throw TimeUnit.notSupported(name.text, type);
     }
-    return field.toNumeric();
+    return field;
   }
 
   private static Field zone(TimeUnit unit, int offset) {
@@ -213,7 +227,7 @@ final class TimeExtraction {
     };
   }
 
-  private static @Nullable Numeric ofDate(UnitName name, long date) {
+  private static @Nullable Field ofDate(UnitName name, long date) {
     TimeUnit unit = name.unit(DATE);
     Field field =
         switch (unit) {
@@ -225,20 +239,20 @@ final class TimeExtraction {
       throw TimeUnit.notSupported(name.text, DATE);
     }
     return Timestamps.isFiniteDate(date)
-        ? field.toNumeric()
+        ? field
         : infinite(unit, date == Timestamps.DATE_NEGATIVE_INFINITY);
   }
 
-  private static Numeric ofTime(UnitName name, long time) {
+  private static Field ofTime(UnitName name, long time) {
     TimeUnit unit = name.unit(TIME);
     Field field = unit == TimeUnit.EPOCH ? new Field(time, 6) : timeField(unit, time);
     if (field == null) {
       throw TimeUnit.notSupported(name.text, TIME);
     }
-    return field.toNumeric();
+    return field;
   }
 
-  private static Numeric ofInterval(UnitName name, Interval interval) {
+  private static Field ofInterval(UnitName name, Interval interval) {
     TimeUnit unit = name.unit(INTERVAL);
     int year = interval.months() / 12;
     int month = interval.months() % 12;
@@ -255,12 +269,12 @@ final class TimeExtraction {
           default -> timeField(unit, interval.micros());
         };
     if (unit == TimeUnit.EPOCH) {
-      return Numeric.of(epoch(interval));
+      return Field.of(Numeric.of(epoch(interval)));
     }
     if (field == null) {
       throw TimeUnit.notSupported(name.text, INTERVAL);
     }
-    return field.toNumeric();
+    return field;
   }
 
   /** Seconds of an interval: years of 365.25 days, months of 30. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Sums do not depend on whether values come as doubles or as the decimals that a segment holds. */
@@ -44,6 +45,27 @@ class DoubleSumsTest {
       case 0 -> sums.addAll(1, values, null, COUNT);
       case 1 -> sums.addAll(1, mantissas, exponent, null, COUNT);
       default -> sums.addAll(groups, mantissas, exponent, null, COUNT);
+    }
+  }
+
+  @Test
+  void decimalsOfAnySizeAndOneOtherValueAreRoundedOnce() {
+    var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
+    for (int round = 0; round < 2_000; round++) {
+      var sums = new DoubleSums();
+      sums.grow(1);
+      BigDecimal expected = BigDecimal.ZERO;
+      int scale = random.nextInt(13);
+      long least = random.nextBoolean() ? 0 : -(1L << 49);
+      for (int left = round % 100 == 0 ? 50_000 : random.nextInt(9); left > 0; left--) {
+        var value = BigDecimal.valueOf(random.nextLong(least, 1L << 49), scale);
+        sums.add(0, value.doubleValue());
+        expected = expected.add(value);
+      }
+      double other = round % 3 == 0 ? 0 : Math.scalb(Math.PI, random.nextInt(-90, -60));
+      sums.add(0, other);
+
+      assertThat(sums.get(0)).isEqualTo(expected.add(new BigDecimal(other)).doubleValue());
     }
   }
 }
