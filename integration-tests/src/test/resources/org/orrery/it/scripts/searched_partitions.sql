@@ -38,3 +38,16 @@ ROLLBACK;
 SELECT count(*) FROM pg_locks WHERE relation = 't1'::regclass;
 --> (count int8)
 --> 0
+CREATE TABLE wanted (k bigint);
+INSERT INTO wanted VALUES (-3), (17), (52), (119), (130), (NULL);
+--> 6 rows
+SELECT t.v FROM t JOIN wanted USING (k) ORDER BY 1;
+--> (v text)
+--> v-3
+--> v119
+--> v130
+--> v17
+--> v52
+SELECT count(*), count(wanted.k) FROM t LEFT JOIN wanted USING (k);
+--> (count int8, count int8)
+--> 151 | 5

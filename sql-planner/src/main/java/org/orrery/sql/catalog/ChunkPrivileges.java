@@ -60,6 +60,9 @@ public final class ChunkPrivileges {
 
   /** The entries of a hypertable's chunks that have their own. */
   public static List<AclEntry> ofChunks(Catalog catalog, int tableOid) {
+    if (catalog.relation(tableOid) instanceof TableEntry table && table.hypertable() == null) {
+      return List.of();
+    }
     var found = new ArrayList<AclEntry>();
     for (AclEntry entry : catalog.authorizations().acls()) {
       if (entry.classOid() == SystemClasses.PG_CLASS && ChunkNames.isChunk(entry.oid())) {

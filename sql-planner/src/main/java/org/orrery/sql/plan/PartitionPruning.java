@@ -25,6 +25,7 @@ final class PartitionPruning {
   private final Catalog catalog;
   private final List<PhysicalPlan> inputs = new ArrayList<>();
   private final List<Wanted> wanted = new ArrayList<>();
+  private final List<List<KeyRange>> keys = new ArrayList<>();
   private final List<List<Test>> tests = new ArrayList<>();
 
   PartitionPruning(Catalog catalog) {
@@ -35,10 +36,10 @@ final class PartitionPruning {
   void add(PhysicalPlan input) {
     var open = new ArrayList<Test>();
     PhysicalPlan.TableScan scan = scan(input);
-    if (scan != null
-        && !scan.bounds().isEmpty()
-        && catalog.relation(scan.table().tableOid()) instanceof TableEntry table) {
-      for (KeyRange range : PartitionKeys.of(catalog, table)) {
+    List<KeyRange> ranges = List.of();
+    if (scan != null && catalog.relation(scan.table().tableOid()) instanceof TableEntry table) {
+      ranges = PartitionKeys.of(catalog, table);
+      for (KeyRange range : ranges) {
         for (Bound bound : scan.bounds()) {
           if (bound.column() != range.column()) {
             continue;
@@ -54,6 +55,7 @@ final class PartitionPruning {
     }
     inputs.add(input);
     tests.add(open);
+    keys.add(ranges);
   }
 
   private int number(Wanted comparison) {
@@ -78,7 +80,11 @@ final class PartitionPruning {
     return inputs.size() == 1 && inputs.getFirst().types().equals(types)
         ? inputs.getFirst()
         : new PhysicalPlan.Append(
-            inputs, types, wanted.isEmpty() ? null : new PartitionChoice(wanted, tests));
+            inputs,
+            types,
+            keys.stream().allMatch(List::isEmpty)
+                ? null
+                : new PartitionChoice(wanted, tests, keys));
   }
 
   private static PhysicalPlan.@Nullable TableScan scan(PhysicalPlan plan) {

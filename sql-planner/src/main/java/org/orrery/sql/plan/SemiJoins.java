@@ -134,13 +134,19 @@ final class SemiJoins {
         JoinLowering.ofRight(CorrelatedRows.read(conditions), input.columns().length);
     Lowered right = plans.lower(inner.rows(), read);
     JoinCondition condition = joins.condition(input, right, conditions);
-    boolean isWorth =
-        condition.hasKeys()
-            ? !(plan instanceof LogicalJoin) || isWorthAll(input.plan(), right.plan())
-            : subquery.kind() == Expr.Subquery.Kind.EXISTS
-                && context.estimates().rows(right.plan()) <= ROWS_COMPARED_MAX;
-    return isWorth
-        ? joins.join(isNegated ? JoinKind.ANTI : JoinKind.SEMI, input, right, condition)
+    JoinKind kind = isNegated ? JoinKind.ANTI : JoinKind.SEMI;
+    if (condition.hasKeys()) {
+      boolean isWorth = !(plan instanceof LogicalJoin) || isWorthAll(input.plan(), right.plan());
+      return isWorth ? joins.join(kind, input, right, condition) : null;
+    }
+    if (subquery.kind() != Expr.Subquery.Kind.EXISTS) {
+      return null;
+    }
+    Lowered joined = joins.join(kind, input, right, condition);
+    boolean isSorted = joined.plan() instanceof PhysicalPlan.HashJoin;
+    return context.estimates().rows(right.plan()) <= ROWS_COMPARED_MAX
+            || (isSorted && isWorthAll(input.plan(), right.plan()))
+        ? joined
         : null;
   }
 

@@ -12,9 +12,13 @@ import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanOrder;
 
 /** All rows of one input after the other. An input starts when the one before it has ended. */
 final class AppendOperator implements Operator {
+
+  /** More keys of a join are not compared with the bounds of each partition. */
+  private static final int TESTED_KEYS_MAX = 256;
 
   private final PhysicalPlan.Append append;
   private final OperatorFactory factory;
@@ -65,7 +69,8 @@ final class AppendOperator implements Operator {
     while (true) {
       nextInput =
           nextInput >= endOfOrdered ? Math.max(nextInput, choice.orderedCount()) : nextInput;
-      if (nextInput == append.inputs().size() || !isLeftOut(choice, wanted, nextInput)) {
+      if (nextInput == append.inputs().size()
+          || !(isLeftOut(choice, wanted, nextInput) || hasNoPartner(choice, nextInput))) {
         return;
       }
       nextInput++;
@@ -117,6 +122,30 @@ final class AppendOperator implements Operator {
       Comparison comparison = choice.wanted().get(test.wanted()).comparison();
       if (excludes(test.range(), comparison, wanted.get(test.wanted()))) {
         return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a partition has none of the few keys of a join. */
+  private boolean hasNoPartner(PartitionChoice choice, int input) {
+    PhysicalPlan plan = append.inputs().get(input);
+    PhysicalPlan.TableScan scan = filters.isEmpty() ? null : Pipelines.scan(plan);
+    for (KeyFilter filter : filters) {
+      List<Object> values = filter.listed();
+      int column = Pipelines.scanColumn(plan, filter.column());
+      if (scan == null
+          || column < 0
+          || values == null
+          || values.size() > TESTED_KEYS_MAX
+          || !ScanOrder.isSame(scan.columnTypes().get(column), filter.type())) {
+        continue;
+      }
+      for (KeyRange range : choice.keys().get(input)) {
+        if (range.column() == scan.columns().get(column)
+            && excludes(range, Comparison.EQUAL, values)) {
+          return true;
+        }
       }
     }
     return false;

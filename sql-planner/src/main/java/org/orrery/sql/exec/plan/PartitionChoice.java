@@ -11,19 +11,22 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *
  * @param wanted what wanted rows satisfy
  * @param tests for each partition what must not exclude it
+ * @param keys for each partition the values of its columns, which the keys of a join may exclude
  * @param orderedCount so many of the first partitions have tests of the same comparisons, each with
  *     one range of values, and these ranges ascend from partition to partition
  */
-public record PartitionChoice(List<Wanted> wanted, List<List<Test>> tests, int orderedCount) {
+public record PartitionChoice(
+    List<Wanted> wanted, List<List<Test>> tests, List<List<KeyRange>> keys, int orderedCount) {
 
   public PartitionChoice {
     wanted = List.copyOf(wanted);
+    keys = List.copyOf(keys);
     tests = tests.stream().map(List::copyOf).toList();
   }
 
   /** A choice that finds out how many partitions are in order. */
-  public PartitionChoice(List<Wanted> wanted, List<List<Test>> tests) {
-    this(wanted, tests, orderedCount(tests));
+  public PartitionChoice(List<Wanted> wanted, List<List<Test>> tests, List<List<KeyRange>> keys) {
+    this(wanted, tests, keys, orderedCount(tests));
   }
 
   private static int orderedCount(List<List<Test>> tests) {

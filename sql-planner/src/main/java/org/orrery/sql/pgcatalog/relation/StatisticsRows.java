@@ -142,6 +142,10 @@ final class StatisticsRows {
     return table.schemaOid() != SystemSchemas.PG_TOAST;
   }
 
+  private static boolean isWanted(RowWriter rows, TableEntry table) {
+    return rows.wants("relid", table.oid()) && rows.wants("relname", table.name());
+  }
+
   /** An index names no rows but those that are wanted: as many are fetched as it has found. */
   private static void indexes(EvaluationContext context, RowWriter rows) {
     DatabaseCounters counters = context.session(DatabaseCounters.class);
@@ -168,6 +172,7 @@ final class StatisticsRows {
   private static boolean addIndex(Catalog catalog, IndexEntry index, RowWriter rows) {
     if (!(catalog.relation(index.tableOid()) instanceof TableEntry table)
         || !isOfUsers(table)
+        || !isWanted(rows, table)
         || catalog.partitionKey(table.oid()) != null) {
       return false;
     }
@@ -186,7 +191,9 @@ final class StatisticsRows {
     for (StorageSettingsEntry settings : catalog.all(StorageSettingsEntry.class)) {
       Relation relation = catalog.relation(settings.oid());
       TableAnalysis analysis = settings.analysis();
-      if (relation == null || (analysis.columns().isEmpty() && analysis.treeColumns().isEmpty())) {
+      if (relation == null
+          || !rows.wants("tablename", relation.name())
+          || (analysis.columns().isEmpty() && analysis.treeColumns().isEmpty())) {
         continue;
       }
       ReadableColumns readable = context.session(ReadableColumns.Source.class).of(relation.oid());
@@ -276,7 +283,7 @@ final class StatisticsRows {
     ExecutionContext execution = context.session(ExecutionContext.class);
     DatabaseCounters counters = context.session(DatabaseCounters.class);
     for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableEntry table && isOfUsers(table)) {
+      if (relation instanceof TableEntry table && isOfUsers(table) && isWanted(rows, table)) {
         long count = 0;
         long deleted = 0;
         for (ChunkInfo chunk : execution.access().chunks(table.storageId(), execution.snapshot())) {

@@ -48,12 +48,17 @@ final class TypeRows {
    * so that pg_dump finds the columns' types and does not try to define them.
    */
   private void builtInTypes(Catalog catalog, RowWriter rows) {
-    Set<Integer> used = typesOfColumns(catalog);
+    Set<Integer> used = null;
     for (Map<String, String> row : types.rows()) {
       int oid = Integer.parseInt(row.getOrDefault("oid", "0"));
+
+      if (!rows.wants("oid", oid) || !rows.wants("typname", row.getOrDefault("typname", ""))) {
+        continue;
+      }
       AvailableExtension extension = AvailableExtension.ofType(oid);
       boolean isCreated = extension == null || catalog.extension(extension.sqlName()) != null;
-      if (isCreated || used.contains(oid)) {
+      used = isCreated || used != null ? used : typesOfColumns(catalog);
+      if (isCreated || (used != null && used.contains(oid))) {
         rows.row().setAll(row).set("typowner", ClassRows.SYSTEM_OWNER);
         if (!isCreated) {
           rows.set("typnamespace", SystemSchemas.PG_CATALOG);
@@ -121,7 +126,9 @@ final class TypeRows {
   private void rowTypes(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
       int oid = RowTypes.oid(relation);
-      SqlType type = oid == 0 ? null : catalog.type(oid);
+      boolean isWanted =
+          oid != 0 && (rows.wants("oid", oid) || rows.wants("oid", RowTypes.arrayOid(oid)));
+      SqlType type = isWanted ? catalog.type(oid) : null;
       if (type != null) {
         int schema = relation.schemaOid();
         int owner = ClassRows.owner(relation);

@@ -36,7 +36,7 @@ final class ViewRows {
   private static void tables(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
       char kind = ClassRows.kind(catalog, relation);
-      if (kind == 'r' || kind == 'p') {
+      if ((kind == 'r' || kind == 'p') && rows.wants("tablename", relation.name())) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("tablename", relation.name())
@@ -82,7 +82,9 @@ final class ViewRows {
     var path = new SearchPath(List.of(SystemSchemas.PG_CATALOG, SystemSchemas.PUBLIC));
     for (IndexEntry index : catalog.indexes()) {
       Relation table = catalog.relation(index.tableOid());
-      if (table != null && table.schemaOid() != SystemSchemas.PG_TOAST) {
+      if (table != null
+          && table.schemaOid() != SystemSchemas.PG_TOAST
+          && rows.wants("tablename", table.name())) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
             .set("tablename", table.name())
