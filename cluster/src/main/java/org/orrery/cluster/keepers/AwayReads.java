@@ -69,7 +69,9 @@ final class AwayReads implements KeptHandle.Elsewhere {
     long now = clock.nanos();
     Map<Boolean, List<String>> byShunned =
         all.stream()
-            .collect(Collectors.partitioningBy(node -> shunnedUntil.getOrDefault(node, now) > now));
+            .collect(
+                Collectors.partitioningBy(
+                    node -> nodes.isSilent(node) || shunnedUntil.getOrDefault(node, now) > now));
     return Stream.of(false, true).map(byShunned::get).flatMap(List::stream).toList();
   }
 

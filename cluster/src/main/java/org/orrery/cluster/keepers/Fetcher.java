@@ -32,7 +32,7 @@ final class Fetcher {
   private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
 
   /** Spans that are asked for while an earlier one is written. */
-  private static final int SPANS_AHEAD = 4;
+  private static final int SPANS_AHEAD = 2;
 
   /** A fetch syncs after so many bytes, so that no commit waits behind one long sync. */
   private static final long UNSYNCED_BYTES_MAX = 64 << 20;

@@ -1,16 +1,14 @@
 package org.orrery.cluster.keepers;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
@@ -38,9 +36,6 @@ final class Keeper implements Runnable {
   /** A pause is so many times as long as the look at all files before it. */
   private static final int LOOK_SHARE = 100;
 
-  /** A turn of fetching ends after so many failures in a row. */
-  private static final int FAILURES_MAX = 16;
-
   /** Between two rounds of scrubbing, and two lines of the log about copies. */
   private static final long MINUTE_NANOS = 60_000_000_000L;
 
@@ -52,6 +47,7 @@ final class Keeper implements Runnable {
   private final Scrubber scrubber;
   private final KeeperNodes nodes;
   private final Keeping.Options options;
+  private final Executor threads;
   private final Clock clock;
   private final Rng rng;
 
@@ -77,6 +73,7 @@ final class Keeper implements Runnable {
       Fetcher fetcher,
       KeeperNodes nodes,
       Keeping.Options options,
+      Executor threads,
       Clock clock,
       Rng rng) {
     this.files = files;
@@ -87,6 +84,7 @@ final class Keeper implements Runnable {
     this.scrubber = new Scrubber(files, desk, nodes, rng);
     this.nodes = nodes;
     this.options = options;
+    this.threads = threads;
     this.clock = clock;
     this.rng = rng;
     this.isComplete = !files.hasStubs();
@@ -225,49 +223,16 @@ final class Keeper implements Runnable {
 
   /** Takes a turn at fetching; false when nothing has come. */
   private boolean fetch(List<KeptFile> lacking) throws IOException {
-    long endNanos = clock.nanos() + TURN_NANOS;
-    long before = fetchedBytes;
-    Map<KeptFile, Path> fetched = new LinkedHashMap<>();
-    int failures = 0;
-    try {
-      for (KeptFile file : fromAnywhere(lacking, rng)) {
-        if (failures >= FAILURES_MAX
-            || fetched.size() >= KeeperMessages.FILES_MAX
-            || clock.nanos() - endNanos > 0
-            || nodes.isStopped()
-            || nodes.appliedIndex() < 0) {
-          break;
-        }
-        Path part = files.isCurrent(file) ? tryToFetch(file) : null;
-        if (part != null) {
-          fetched.put(file, part);
-          fetchedBytes += Objects.requireNonNull(file.away()).bytes();
-        }
-        failures = part != null ? 0 : failures + 1;
-      }
-    } finally {
-      files.install(fetched);
+    var turn =
+        new FetchTurn(
+            files, fetcher, nodes, clock, fromAnywhere(lacking, rng), clock.nanos() + TURN_NANOS);
+    long bytes = turn.take(threads);
+    fetchedBytes += bytes;
+    Exception failure = turn.failure();
+    if (failure != null) {
+      complain(failure);
     }
-    return fetchedBytes > before;
-  }
-
-  private @Nullable Path tryToFetch(KeptFile file) throws IOException {
-    Fingerprint print = Objects.requireNonNull(file.away());
-    if (NodeRoom.isNearlyFull(files.freeBytes() - print.bytes(), files.volumeBytes())) {
-      throw new IOException("the volume has no room for the chunks that this node should keep");
-    }
-    try {
-      return fetcher.fetch(new Stub(file.path(), print));
-    } catch (IOException | OrreryException e) {
-      if (e instanceof IOException && !DiskErrors.isUnreachable(e)) {
-        throw e;
-      }
-      // The others may have removed the file a moment before this node does.
-      if (files.isCurrent(file)) {
-        complain(e);
-      }
-      return null;
-    }
+    return bytes > 0;
   }
 
   /** Says once what goes wrong again and again. */

@@ -30,6 +30,9 @@ public interface KeeperNodes {
   /** The names of all members. */
   List<String> members();
 
+  /** Whether a member is known not to answer. Only the leader knows. */
+  boolean isSilent(String node);
+
   /** Whether this node leads. */
   boolean leads();
 

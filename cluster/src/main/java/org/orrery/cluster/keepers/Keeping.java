@@ -3,6 +3,7 @@ package org.orrery.cluster.keepers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -48,12 +49,14 @@ public final class Keeping implements ChunkPlacement {
    * Reads what a disk has, and removes what crashes have left.
    *
    * @param directories those that may have segments
+   * @param threads runs each task on a thread of its own
    */
   public Keeping(
       FileStore disk,
       List<Path> directories,
       KeeperNodes nodes,
       Options options,
+      Executor threads,
       Clock clock,
       Rng rng)
       throws IOException {
@@ -66,7 +69,7 @@ public final class Keeping implements ChunkPlacement {
     this.files = new KeptFiles(disk, directories, clock, reads, nodes::distrustFiles);
     this.fetcher = new Fetcher(files, reads, nodes, clock);
     this.desk = new KeeperDesk(files, placement, fetcher, nodes, clock);
-    this.keeper = new Keeper(files, placement, desk, fetcher, nodes, options, clock, rng);
+    this.keeper = new Keeper(files, placement, desk, fetcher, nodes, options, threads, clock, rng);
     this.everywhere = new EverywherePlacement(nodes::members);
     files.tidy();
     placement.refresh();

@@ -100,6 +100,7 @@ public final class ClusterMember implements AutoCloseable {
             options.shared().directories(),
             nodes,
             options.keeping(),
+            body -> outside.scheduler().spawn("chunk-fetch", body),
             clock,
             outside.rng());
     this.files = keeping.files();
@@ -184,8 +185,9 @@ public final class ClusterMember implements AutoCloseable {
     raft.report(
         applier.isStalled(), freeBytes, volumeBytes, options.version(), keeping.isLacking());
     RaftView view = raft.view();
+    List<NodeStatus> all = view.isElected() ? raft.statuses() : List.of();
+    nodes.setStatuses(all);
     if (view.isElected()) {
-      List<NodeStatus> all = raft.statuses();
       room = DiskRoom.of(all, volumeBytes);
       if (applier.isStalled()) {
         boolean _ = raft.handOver(view.term(), "its files take no changes");

@@ -14,6 +14,7 @@ import org.orrery.cluster.raft.Member;
 import org.orrery.cluster.raft.Members;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.replica.NodeCalls.Service;
+import org.orrery.storage.api.NodeStatus;
 
 /** The members, as the keeping of chunks sees them. A request follows the cluster's number. */
 final class MemberNodes implements KeeperNodes {
@@ -34,6 +35,8 @@ final class MemberNodes implements KeeperNodes {
   /** The members at the last copy's listing: a new node knows only those that it was told of. */
   private volatile Members listed = Members.NONE;
 
+  private volatile List<NodeStatus> statuses = List.of();
+
   MemberNodes(Ballot identity, RaftNode raft, NodeCalls calls, Clock clock) {
     this.identity = identity;
     this.raft = raft;
@@ -43,6 +46,17 @@ final class MemberNodes implements KeeperNodes {
 
   void follow(Applier next) {
     applier = next;
+  }
+
+  /** Notes how the members are, as a leader knows them; none on a follower. */
+  void setStatuses(List<NodeStatus> all) {
+    statuses = all;
+  }
+
+  @Override
+  public boolean isSilent(String node) {
+    return statuses.stream()
+        .anyMatch(each -> each.name().equals(node) && each.state() == NodeStatus.State.UNREACHABLE);
   }
 
   void setListed(Members members) {

@@ -56,7 +56,13 @@ class KeeperDeskTest {
       AtomicFiles.replace(disk, FILE, ByteBuffer.wrap(CONTENT));
       keeping =
           new Keeping(
-              disk, List.of(DIRECTORY), this, new Keeping.Options(() -> 0, () -> 0), clock, rng);
+              disk,
+              List.of(DIRECTORY),
+              this,
+              new Keeping.Options(() -> 0, () -> 0),
+              Runnable::run,
+              clock,
+              rng);
     }
 
     void place(long version, String... keepers) {
@@ -80,6 +86,11 @@ class KeeperDeskTest {
     @Override
     public List<String> members() {
       return NAMES;
+    }
+
+    @Override
+    public boolean isSilent(String node) {
+      return false;
     }
 
     @Override
