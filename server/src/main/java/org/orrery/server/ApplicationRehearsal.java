@@ -7,8 +7,6 @@ import java.util.List;
  * and indexes, partitions, migrations, and questions about the catalog.
  */
 final class ApplicationRehearsal {
-  private static final int SHORT_ROUNDS = 300;
-  private static final int LONG_ROUNDS = 40;
 
   private static final List<String> SCHEMA =
       List.of(
@@ -76,10 +74,10 @@ final class ApplicationRehearsal {
   private ApplicationRehearsal() {}
 
   /** Makes tables in the schema {@code rehearsal} and uses them. */
-  static void run(Rehearsal.Statements statements) {
+  static void run(Rehearsal.Statements statements, int shortRounds, int longRounds) {
     SCHEMA.forEach(sql -> statements.execute(sql, false));
-    repeat(SHORT, SHORT_ROUNDS, statements);
-    repeat(LONG, LONG_ROUNDS, statements);
+    repeat(SHORT, shortRounds, statements);
+    repeat(LONG, longRounds, statements);
   }
 
   private static void repeat(List<String> texts, int rounds, Rehearsal.Statements statements) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
+
+  /** A client that has waited less between two statements is still at work. */
+  private static final long IDLE_MICROS_MIN = 20_000;
 
   /** What all nodes of a cluster have. Certificates and {@code orrery.conf} are each node's own. */
   private static final SharedFiles SHARED =
@@ -95,12 +99,22 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
     var node = new NodeAssembly(parts, service, listeners.open(parts));
     listeners.openHttp(node, scheduler, parts);
     service.open();
+    if (service.isAlone() && Practice.isWanted()) {
+      var practice = new Practice(config, clock, () -> isBusy(service, clock));
+      parts.add(practice);
+      var _ = scheduler.spawn("practice", practice);
+    }
     LOG.info(
         "node.started version={} commit={} java={}",
         config.build().version(),
         config.build().commit(),
         Runtime.version());
     return node;
+  }
+
+  private static boolean isBusy(NodeService service, Clock clock) {
+    return !(service.engine() instanceof SqlEngine own)
+        || own.isUsedSince(clock.wallMicros() - IDLE_MICROS_MIN);
   }
 
   /** Only an engine knows; a stranger without a password is refused by the leader's in any case. */

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -39,10 +40,13 @@ final class RehearsalClient implements AutoCloseable {
    * @param address of the node, as {@code host:port}
    */
   RehearsalClient(String address) {
-    int colon = address.lastIndexOf(':');
+    this(connect(address));
+  }
+
+  /** Logs in as the superuser on a socket that is connected, and closes it in the end. */
+  RehearsalClient(Socket socket) {
+    this.socket = socket;
     try {
-      socket =
-          new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -52,6 +56,16 @@ final class RehearsalClient implements AutoCloseable {
       body.writeInt(PROTOCOL);
       body.write(login);
       awaitAnswer();
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  private static Socket connect(String address) {
+    int colon = address.lastIndexOf(':');
+    try {
+      return new Socket(
+          address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     } catch (IOException e) {
       throw failed(e);
     }
@@ -121,10 +135,12 @@ final class RehearsalClient implements AutoCloseable {
         .causedBy(cause);
   }
 
+  /** Waits until the node has ended the session, so that the node may stop without a complaint. */
   @Override
   public void close() {
-    try {
-      socket.close();
+    try (socket) {
+      socket.shutdownOutput();
+      in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
       throw failed(e);
     }

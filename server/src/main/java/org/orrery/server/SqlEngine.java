@@ -45,6 +45,7 @@ import org.orrery.sql.job.policy.PolicyFunctions;
 import org.orrery.sql.node.JobScheduler;
 import org.orrery.sql.node.OpenSessions;
 import org.orrery.sql.node.SqlNode;
+import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.function.CatalogFunctions;
 import org.orrery.sql.planner.SqlPlanner;
 import org.orrery.sql.routine.RoutineRegistry;
@@ -278,6 +279,13 @@ final class SqlEngine implements Engine {
   /** Waits until the queries that every start runs are done. */
   void awaitWarm() {
     warmup.join();
+  }
+
+  /** Whether a session runs a statement, or has ended one since a wall time in microseconds. */
+  boolean isUsedSince(long micros) {
+    return sql.sessions().activities().stream()
+        .anyMatch(
+            each -> each.state() == SessionActivity.State.ACTIVE || each.changeMicros() >= micros);
   }
 
   boolean hasPasswords() {

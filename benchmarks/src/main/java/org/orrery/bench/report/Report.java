@@ -68,10 +68,12 @@ public final class Report {
   /**
    * Notes the first runs after a start, in their order, of a query whose settled runs are noted.
    */
-  public void cold(String name, String target, long[] nanos) {
+  public void cold(String name, String target, String when, long[] nanos) {
     Timings settled = Objects.requireNonNull(queries.getOrDefault(name, Map.of()).get(target));
     double median = new Timings(nanos).medianMillis();
-    colds.add(new Cold(name, target, nanos[0] / 1e6, median, median / settled.medianMillis()));
+    colds.add(
+        new Cold(
+            name, target + " " + when, nanos[0] / 1e6, median, median / settled.medianMillis()));
   }
 
   /** The figures for people. */

@@ -94,9 +94,15 @@ public final class OrreryTarget implements Target {
   }
 
   @Override
-  public boolean restart() {
+  public boolean restart(Duration rest) {
     server.stop();
     server.start();
+    try {
+      Thread.sleep(rest);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
     return true;
   }
 

@@ -41,8 +41,11 @@ public interface Target extends AutoCloseable {
     return OptionalLong.empty();
   }
 
-  /** Stops the server and starts it again on the same data; false when that cannot be done. */
-  default boolean restart() {
+  /**
+   * Stops the server, starts it on the same data and leaves it alone for a while; false when it
+   * cannot.
+   */
+  default boolean restart(Duration rest) {
     return false;
   }
 

@@ -28,6 +28,7 @@ public final class CpuWorkload {
 
   private static final int CLIENTS = 8;
   private static final int COLD_RUNS = 20;
+  private static final Duration REST = Duration.ofSeconds(15);
 
   private final CpuData data;
   private final Repetition repetition;
@@ -164,21 +165,37 @@ public final class CpuWorkload {
     }
   }
 
-  /** Each kind of query gets a start of its own, unless queries are not to be repeated. */
+  /**
+   * Each kind of query gets a start of its own and comes at once; then all kinds come a while after
+   * one start. Nothing is measured when queries are not to be repeated.
+   */
   private void askCold(Target target, Report report) throws SQLException {
     for (CpuQuery query : CpuQuery.values()) {
-      if (repetition.total().isZero() || !target.restart()) {
+      if (repetition.total().isZero() || !target.restart(Duration.ZERO)) {
         return;
       }
-      say("asking " + query.label() + " after a start");
-      long[] nanos = new long[COLD_RUNS];
-      try (Connection connection = target.connect()) {
-        for (int run = 0; run < nanos.length; run++) {
-          nanos[run] = Measurement.time(connection, sql(query, target, run));
-        }
-      }
-      report.cold(query.label(), target.name(), nanos);
+      report.cold(query.label(), target.name(), "at once", firstRuns(target, query));
     }
+    if (target.restart(REST)) {
+      for (CpuQuery query : CpuQuery.values()) {
+        report.cold(
+            query.label(),
+            target.name(),
+            "after " + REST.toSeconds() + " s",
+            firstRuns(target, query));
+      }
+    }
+  }
+
+  private long[] firstRuns(Target target, CpuQuery query) throws SQLException {
+    say("asking " + query.label() + " after a start");
+    long[] nanos = new long[COLD_RUNS];
+    try (Connection connection = target.connect()) {
+      for (int run = 0; run < nanos.length; run++) {
+        nanos[run] = Measurement.time(connection, sql(query, target, run));
+      }
+    }
+    return nanos;
   }
 
   private static void create(Target target) throws SQLException {
