@@ -37,14 +37,17 @@ final class LookupLoops {
     int correlation = context.nextCorrelation();
     PhysicalPlan right = null;
     if (join.kind() != JoinKind.RIGHT && join.kind() != JoinKind.FULL) {
-      right = lookedUp(join.right(), condition, new Side(correlation, width, true));
+      right =
+          lookedUp(
+              join.right(), condition, new Side(correlation, width, true), isOneRow(join.left()));
     }
     if (right != null) {
       return new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
     }
     PhysicalPlan left =
         join.kind() == JoinKind.INNER
-            ? lookedUp(join.left(), condition, new Side(correlation, width, false))
+            ? lookedUp(
+                join.left(), condition, new Side(correlation, width, false), isOneRow(join.right()))
             : null;
     return left == null ? join : exchanged(join, left, correlation, width);
   }
@@ -131,7 +134,8 @@ final class LookupLoops {
     }
   }
 
-  private @Nullable PhysicalPlan lookedUp(PhysicalPlan plan, Expr condition, Side side) {
+  private @Nullable PhysicalPlan lookedUp(
+      PhysicalPlan plan, Expr condition, Side side, boolean isOnce) {
     var conditions = new ArrayList<Expr>();
     for (Expr conjunct : ScanLowering.conjuncts(condition)) {
       Expr seen = side.isOfBoth(conjunct) ? side.seen(conjunct) : null;
@@ -139,29 +143,39 @@ final class LookupLoops {
         conditions.add(seen);
       }
     }
-    return lookedUp(plan, conditions);
+    return lookedUp(plan, conditions, isOnce);
   }
 
-  /** The plan with those of some conditions that it looks its rows up by; null for none. */
-  private @Nullable PhysicalPlan lookedUp(PhysicalPlan plan, List<Expr> conditions) {
+  private boolean isOneRow(PhysicalPlan plan) {
+    return context.estimates().rows(plan) <= 1;
+  }
+
+  /**
+   * The plan with those of some conditions that it looks its rows up by; null for none.
+   *
+   * @param isOnce whether it runs for one row only, so that any bound is worth it
+   */
+  private @Nullable PhysicalPlan lookedUp(
+      PhysicalPlan plan, List<Expr> conditions, boolean isOnce) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan when context.rowsOf(scan.table().tableOid()) >= ROWS_MIN ->
-          lookedUpIn(scan, conditions);
+          lookedUpIn(scan, conditions, isOnce);
       case PhysicalPlan.Filter(PhysicalPlan input, Expr other) -> {
-        PhysicalPlan looked = lookedUp(input, conditions);
+        PhysicalPlan looked = lookedUp(input, conditions, isOnce);
         yield looked == null ? null : new PhysicalPlan.Filter(looked, other);
       }
       case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
         List<Expr> below =
             conditions.stream().map(each -> below(each, outputs)).filter(Objects::nonNull).toList();
-        PhysicalPlan looked = lookedUp(input, below);
+        PhysicalPlan looked = lookedUp(input, below, isOnce);
         yield looked == null ? null : new PhysicalPlan.Project(looked, outputs);
       }
       default -> null;
     };
   }
 
-  private @Nullable PhysicalPlan lookedUpIn(PhysicalPlan.TableScan scan, List<Expr> conditions) {
+  private @Nullable PhysicalPlan lookedUpIn(
+      PhysicalPlan.TableScan scan, List<Expr> conditions, boolean isOnce) {
     PhysicalPlan.TableScan looked = scan;
     for (Expr condition : conditions) {
       if (scans.filter(looked, condition) instanceof PhysicalPlan.TableScan filtered
@@ -172,6 +186,7 @@ final class LookupLoops {
     }
     boolean hasTerms = looked.indexes().terms().size() > scan.indexes().terms().size();
     return hasTerms
+            || (isOnce && !looked.equals(scan))
             || IndexPath.goesBy(
                 looked,
                 looked.bounds().subList(scan.bounds().size(), looked.bounds().size()),

@@ -237,8 +237,10 @@ final class ScanLowering {
     return null;
   }
 
-  private static boolean isLookup(PhysicalPlan.TableScan scan) {
-    return scan.indexes().ofBounds() != 0;
+  private boolean isLookup(PhysicalPlan.TableScan scan) {
+    return scan.table().partitioning() == null
+        ? scan.indexes().ofBounds() != 0
+        : IndexPath.goesBy(scan, scan.bounds(), context.catalog());
   }
 
   private PhysicalPlan.TableScan indexed(PhysicalPlan.TableScan scan) {

@@ -136,7 +136,11 @@ final class SemiJoins {
     JoinCondition condition = joins.condition(input, right, conditions);
     JoinKind kind = isNegated ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
-      boolean isWorth = !(plan instanceof LogicalJoin) || isWorthAll(input.plan(), right.plan());
+      boolean mayEndEarly =
+          plan instanceof LogicalJoin
+              || (subquery.kind() == Expr.Subquery.Kind.EXISTS
+                  && isIndexed(right.plan(), condition));
+      boolean isWorth = !mayEndEarly || isWorthAll(input.plan(), right.plan());
       return isWorth ? joins.join(kind, input, right, condition) : null;
     }
     if (subquery.kind() != Expr.Subquery.Kind.EXISTS) {
@@ -181,6 +185,24 @@ final class SemiJoins {
       conditions.add(replaced);
     }
     return conditions;
+  }
+
+  /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */
+  private static boolean isIndexed(PhysicalPlan rows, JoinCondition condition) {
+    if (condition.alternatives().size() > 1
+        || condition.nullsMatch()
+        || !(rows instanceof PhysicalPlan.TableScan scan)) {
+      return false;
+    }
+    for (Expr key : condition.alternatives().getFirst().right()) {
+      if (key instanceof Expr.Input(int index, var _) && index < scan.columns().size()) {
+        int id = scan.table().columns().get(scan.columns().get(index)).columnId();
+        if (scan.table().indexes().stream().anyMatch(each -> each.getFirst() == id)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Whether all rows of joined tables cost less than looking them up for each outer row. */

@@ -127,13 +127,18 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     if (edges != null) {
       return aggregate(edges, newGroupings(), 0);
     }
-    return readAll();
+    List<TopBound> ends = summaries == null ? List.of() : EdgeRows.ofTime(plan, factory);
+    return ends.isEmpty() ? readAll() : merge(ends.stream().map(this::readAll).toList());
   }
 
   @Override
   public List<Grouping> readAll() {
+    return readAll(null);
+  }
+
+  private List<Grouping> readAll(@Nullable TopBound bound) {
     try (var input =
-        new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), null)) {
+        new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), bound)) {
       return plan.calls().stream().allMatch(GroupedCall::isMergeable)
           ? ParallelParts.read(input, this)
           : read(input.start());

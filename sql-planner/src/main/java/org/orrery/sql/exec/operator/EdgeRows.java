@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -19,6 +20,9 @@ import org.orrery.sql.exec.plan.SortKey;
  * indexes.
  */
 final class EdgeRows implements Operator {
+
+  /** Of fewer chunks the statistics are all read. */
+  private static final int CHUNKS_MIN = 4;
 
   private final List<Operator> orders;
   private int next;
@@ -35,16 +39,9 @@ final class EdgeRows implements Operator {
    */
   static @Nullable EdgeRows of(
       PhysicalPlan.HashAggregate plan, OperatorFactory factory, boolean isSummarised) {
-    if (!plan.keys().isEmpty() || plan.groupingSets().size() != 1 || plan.calls().isEmpty()) {
+    Set<SortKey> keys = keys(plan);
+    if (keys.isEmpty()) {
       return null;
-    }
-    Set<SortKey> keys = new LinkedHashSet<>();
-    for (AggregateCall call : plan.calls()) {
-      SortKey key = key(call, plan.input());
-      if (key == null) {
-        return null;
-      }
-      keys.add(key);
     }
     List<Operator> orders = new ArrayList<>();
     for (SortKey key : keys) {
@@ -62,6 +59,57 @@ final class EdgeRows implements Operator {
       orders.add(order);
     }
     return new EdgeRows(orders);
+  }
+
+  /**
+   * For each end of a hypertable's time that the aggregates ask for, a bound that leaves only the
+   * chunks from one row of the best chunk on. None for other aggregates.
+   */
+  static List<TopBound> ofTime(PhysicalPlan.HashAggregate plan, OperatorFactory factory) {
+    var keys = new ArrayList<>(keys(plan));
+    var bounds = new ArrayList<TopBound>();
+    for (SortKey key : keys) {
+      TopBound bound = Pipelines.topBound(plan.input(), key);
+      if (bound == null || !bound.isTimeColumn() || !Pipelines.mayReadAgain(plan.input())) {
+        return List.of();
+      }
+      bounds.add(bound);
+    }
+    for (int i = 0; i < keys.size(); i++) {
+      try (var input = new SharedInput(plan.input(), factory, List.of(), bounds.get(i));
+          Operator rows = input.start()) {
+        ScanSplits splits = input.splits();
+        if (splits == null || splits.all().size() < CHUNKS_MIN) {
+          return List.of();
+        }
+        Batch first = rows.next();
+        if (first == null) {
+          // No chunk has a row, so none needs to be read again.
+          bounds.get(i).set(keys.get(i).isDescending() ? Long.MAX_VALUE : Long.MIN_VALUE);
+          return List.of(bounds.get(i));
+        }
+        bounds
+            .get(i)
+            .set(((LongVector) first.column(keys.get(i).column())).getLong(first.position(0)));
+      }
+    }
+    return bounds;
+  }
+
+  /** The orders whose first rows the aggregates need; none when they need other rows too. */
+  private static Set<SortKey> keys(PhysicalPlan.HashAggregate plan) {
+    if (!plan.keys().isEmpty() || plan.groupingSets().size() != 1) {
+      return Set.of();
+    }
+    Set<SortKey> keys = new LinkedHashSet<>();
+    for (AggregateCall call : plan.calls()) {
+      SortKey key = key(call, plan.input());
+      if (key == null) {
+        return Set.of();
+      }
+      keys.add(key);
+    }
+    return keys;
   }
 
   private static @Nullable SortKey key(AggregateCall call, PhysicalPlan input) {

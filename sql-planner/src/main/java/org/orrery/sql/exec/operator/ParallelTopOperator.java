@@ -29,7 +29,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     this.sort = sort;
     this.rowsWanted = rowsWanted;
     this.factory = factory;
-    this.bound = Pipelines.topBound(sort.input(), sort.keys().getFirst());
+    this.bound = TopBound.of(sort.input(), sort.keys().getFirst());
   }
 
   @Override

@@ -1,5 +1,10 @@
 package org.orrery.sql.exec.operator;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
@@ -29,6 +34,37 @@ final class TopBound implements ScanBound {
     this.isTimeColumn = isTimeColumn;
     this.isDescending = isDescending;
     this.nullsFirst = nullsFirst;
+  }
+
+  /**
+   * What a top-N may skip by in the scan at the bottom of its input, also below the left sides of
+   * joins; null when the key is no number of that scan.
+   */
+  static @Nullable TopBound of(PhysicalPlan plan, SortKey key) {
+    if (Pipelines.scan(plan) != null) {
+      return Pipelines.topBound(plan, key);
+    }
+    int column =
+        switch (plan) {
+          case PhysicalPlan.Filter _ -> key.column();
+          case PhysicalPlan.Project project ->
+              project.expressions().get(key.column()) instanceof Expr.Input(int index, var _)
+                  ? index
+                  : -1;
+          case PhysicalPlan.HashJoin join when !JoinPairs.keepsRight(join.kind()) ->
+              key.column() < join.left().types().size() ? key.column() : -1;
+          default -> -1;
+        };
+    return column < 0
+        ? null
+        : of(
+            Plans.inputs(plan).getFirst(),
+            new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
+  }
+
+  /** Whether it leaves out whole chunks. */
+  boolean isTimeColumn() {
+    return isTimeColumn;
   }
 
   boolean isDescending() {

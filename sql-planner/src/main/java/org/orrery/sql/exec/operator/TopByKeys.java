@@ -73,14 +73,21 @@ final class TopByKeys implements Operator {
       return factory.topOfAll(sort, rows);
     }
     var tableRows = new double[1];
+    var largeCount = new int[1];
     Plans.visit(
         input,
         node -> {
           if (node instanceof PhysicalPlan.TableScan scan) {
+            largeCount[0] += few.isSmall(scan) ? 0 : 1;
             tableRows[0] =
                 Math.max(tableRows[0], few.tables().rowsEstimate(scan.table().storageId()));
           }
         });
+    TopBound bound = TopBound.of(input, sort.keys().getFirst());
+    if (largeCount[0] == 1 && bound != null && bound.isTimeColumn()) {
+      // One pass over the best chunks is enough.
+      return factory.topOfAll(sort, rows);
+    }
     long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
     return new TopByKeys(sort, rows, factory, sources, keysMax);
   }
@@ -178,7 +185,7 @@ final class TopByKeys implements Operator {
           return factory.create(new PhysicalPlan.Values(List.of(), ofScan.types()));
         };
     try (Operator rows =
-        new FewRows(factory.context().access(), List.of()).isSmall(source.scan())
+        isSortedAtOnce(source.scan())
             ? new ParallelTopOperator(ofScan, count, factory)
             : OrderedScanOperator.tryOf(ofScan, count, factory, giveUp)) {
       if (rows == null) {
@@ -194,6 +201,12 @@ final class TopByKeys implements Operator {
       }
       return isSpent[0] ? null : values;
     }
+  }
+
+  /** Whether a scan's first rows need no index: it is small, or has its chunks in their order. */
+  private boolean isSortedAtOnce(PhysicalPlan scan) {
+    return new FewRows(factory.context().access(), List.of()).isSmall(scan)
+        || (scan instanceof PhysicalPlan.TableScan table && table.table().partitioning() != null);
   }
 
   private RowStore top(KeyFilter filter) {

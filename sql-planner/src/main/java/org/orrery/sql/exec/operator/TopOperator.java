@@ -82,7 +82,9 @@ final class TopOperator implements Operator {
     context.checkCancelled();
     keep(batch);
     memory.set(buffer.retainedBytes());
-    if (buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
+    // The first cut lets the scan skip.
+    boolean isFirst = bound != null && !isCut && buffer.rowCount() > rowsWanted;
+    if (isFirst || buffer.rowCount() >= Math.max(BUFFER_ROWS_MIN, 2L * rowsWanted)) {
       cut();
     }
   }
