@@ -25,6 +25,9 @@ final class OutboundBytes {
   /** A sink that one huge row has grown beyond this is not kept. */
   private static final int SINK_BYTES_KEPT = 1 << 20;
 
+  /** The session itself writes a chunk of rows, which ends with the row that has filled it. */
+  private static final int ALONE_BYTES_MAX = 2 * WireLimits.OUTBOUND_CHUNK_BYTES;
+
   private static final int SINK_BYTES_FIRST = 1 << 10;
 
   private final Channel channel;
@@ -91,7 +94,7 @@ final class OutboundBytes {
   /** Sends what there is room for at once when nothing is under way; how much. */
   private int sendAlone(int length) {
     OwnSocket socket = own;
-    if (socket == null || length == 0 || length > WireLimits.OUTBOUND_CHUNK_BYTES) {
+    if (socket == null || length == 0 || length > ALONE_BYTES_MAX) {
       return 0;
     }
     lock.lock();

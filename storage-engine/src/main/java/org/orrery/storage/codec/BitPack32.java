@@ -99,4 +99,36 @@ public final class BitPack32 {
           ((words[word + lane] >>> shift) | (words[word + LANES + lane] << left)) & mask;
     }
   }
+
+  /**
+   * Unpacks differences and adds them up in one pass, which takes little longer than either alone:
+   * {@code target[i]} becomes {@code target[i - 1] + base + extras[i]} plus value {@code i}, modulo
+   * 2^32.
+   *
+   * @param width 1 to 32
+   * @param before stands for {@code target[-1]}
+   */
+  static void sumUp(
+      int[] words, int count, int width, int[] extras, int before, int base, int[] target) {
+    int mask = -1 >>> (32 - width);
+    int value = before;
+    for (int at = 0; at < count; at += LANES) {
+      int bit = at / LANES * width;
+      int shift = bit & 31;
+      int word = (bit >>> 5) * LANES - at;
+      int end = Math.min(count, at + LANES);
+      if (shift + width > 32) {
+        for (int i = at; i < end; i++) {
+          int packed = (words[word + i] >>> shift) | (words[word + LANES + i] << (32 - shift));
+          value += (packed & mask) + base + extras[i];
+          target[i] = value;
+        }
+      } else {
+        for (int i = at; i < end; i++) {
+          value += ((words[word + i] >>> shift) & mask) + base + extras[i];
+          target[i] = value;
+        }
+      }
+    }
+  }
 }

@@ -11,6 +11,10 @@ final class IntegerDecoder {
 
   private final int[] intWords = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] ints = new int[BlockLimits.BLOCK_ROWS_MAX];
+
+  /** Zeros; while differences are added up, the exceptions at their places. */
+  private final int[] extras = new int[BlockLimits.BLOCK_ROWS_MAX];
+
   private final long[] longWords = new long[BlockLimits.BLOCK_ROWS_MAX];
   private final long[] longs = new long[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] positions = new int[BlockLimits.BLOCK_ROWS_MAX];
@@ -142,17 +146,17 @@ final class IntegerDecoder {
       Arrays.fill(target, at, at + count, (int) base);
       return;
     }
-    if (width <= Integer.SIZE && (codec == IntegerCodec.FOR || codec == IntegerCodec.DELTA_FOR)) {
-      // What overflows on the way is made good at the end: ints are numbers modulo 2^32.
+    // What overflows on the way is made good at the end: ints are numbers modulo 2^32.
+    if (width > 0 && width <= Integer.SIZE && codec == IntegerCodec.DELTA_FOR) {
+      sumUp(target, at);
+      return;
+    }
+    if (width <= Integer.SIZE && codec == IntegerCodec.FOR) {
       BitPack32.unpack(intWords, count, width, ints);
       for (int i = 0; i < exceptionCount; i++) {
         ints[positions[i]] = (int) distances[i];
       }
-      if (codec == IntegerCodec.FOR) {
-        addBase(ints, (int) base, target, at, count);
-      } else {
-        sumUp(ints, (int) first, (int) base, target, at, count);
-      }
+      addBase(ints, (int) base, target, at, count);
       return;
     }
     decode(longWords, 0);
@@ -273,12 +277,18 @@ final class IntegerDecoder {
     }
   }
 
-  private static void sumUp(int[] packed, int first, int base, int[] target, int at, int count) {
-    int value = first;
-    target[at] = value;
-    for (int i = 1; i < count; i++) {
-      value += base + packed[i];
-      target[at + i] = value;
+  /** The first value and the exceptions have 0 as their packed words. */
+  private void sumUp(int[] target, int at) {
+    for (int i = 0; i < exceptionCount; i++) {
+      extras[positions[i]] = (int) distances[i];
+    }
+    BitPack32.sumUp(
+        intWords, count, width, extras, (int) (first - base), (int) base, at == 0 ? target : ints);
+    if (at > 0) {
+      System.arraycopy(ints, 0, target, at, count);
+    }
+    for (int i = 0; i < exceptionCount; i++) {
+      extras[positions[i]] = 0;
     }
   }
 

@@ -1,7 +1,6 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -24,13 +23,13 @@ import org.orrery.sql.exec.rows.RowStore;
  */
 final class LateralFirstRows {
 
-  /** Stands for no row. */
+  /** Stands for no row, and for no column. */
   static final int NONE = -1;
 
   private final RepeatedOrder order;
   private final List<SqlType> types;
 
-  /** For each column of the right side the scan's column. */
+  /** For each column of the right side the scan's column; {@link #NONE} for NULLs. */
   private final int[] columns;
 
   /** For each key the left side's column. */
@@ -76,11 +75,20 @@ final class LateralFirstRows {
   /** The plan below projections that only pick columns; {@code columns} become that plan's. */
   private static PhysicalPlan below(PhysicalPlan plan, int[] columns) {
     if (!(plan instanceof PhysicalPlan.Project project
-        && project.expressions().stream().allMatch(Expr.Input.class::isInstance))) {
+        && project.expressions().stream().allMatch(LateralFirstRows::isPicked))) {
       return plan;
     }
-    Arrays.setAll(columns, i -> ((Expr.Input) project.expressions().get(columns[i])).index());
+    for (int i = 0; i < columns.length; i++) {
+      Expr picked = columns[i] == NONE ? null : project.expressions().get(columns[i]);
+      columns[i] = picked instanceof Expr.Input input ? input.index() : NONE;
+    }
     return below(project.input(), columns);
+  }
+
+  /** Whether an expression is a column, or the NULL that stands for a column which nobody reads. */
+  private static boolean isPicked(Expr expression) {
+    return expression instanceof Expr.Input
+        || (expression instanceof Expr.Constant constant && constant.value() == null);
   }
 
   /** Whether a condition holds for just the rows that a hash table finds. */

@@ -264,16 +264,14 @@ public final class OperatorFactory implements Subplans {
 
   /** What a subquery that is run again and again has kept; null when a plain run is better. */
   private @Nullable Operator repeated(PhysicalPlan.Limit limit) {
-    RepeatedOrder order = order(limit);
+    RepeatedOrder order = context.isParallelSafe() ? null : order(limit);
     Operator rows = order == null ? null : order.start();
     return rows == null ? null : overSort(limit.input(), _ -> rows);
   }
 
   /** What the starts of a limit share; null when they share nothing. */
   @Nullable RepeatedOrder order(PhysicalPlan.Limit limit) {
-    return context.isParallelSafe()
-        ? null
-        : orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, this));
+    return orders.computeIfAbsent(limit, _ -> RepeatedOrder.of(limit, this));
   }
 
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {

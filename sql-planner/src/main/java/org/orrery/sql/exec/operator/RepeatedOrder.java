@@ -202,7 +202,7 @@ final class RepeatedOrder {
    * runs are better.
    *
    * @param startCount how many starts the caller is spared
-   * @param columns the scan's columns that are wanted, the same at each call
+   * @param columns the scan's columns that are wanted, negative for NULLs; the same at each call
    */
   @Nullable Firsts firsts(int startCount, int[] columns, List<SqlType> types) {
     if (firsts == null && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
@@ -355,7 +355,11 @@ final class RepeatedOrder {
         int count = Math.min(Batch.ROWS_MAX, first.length - from);
         Vector[] values = VectorCopy.allocate(types, count);
         for (int i = 0; i < columns.length; i++) {
-          rows.gather(columns[i], first, from, count, values[i]);
+          if (columns[i] < 0) {
+            values[i].setAllNull(count);
+          } else {
+            rows.gather(columns[i], first, from, count, values[i]);
+          }
         }
         chosen.append(new Batch(values, count));
       }
