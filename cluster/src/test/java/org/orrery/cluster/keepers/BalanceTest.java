@@ -184,4 +184,13 @@ class BalanceTest implements PlacedTables {
       assertThat(before).allMatch(each -> each.size() == 3 && Set.copyOf(each).size() == 3);
     }
   }
+
+  @Test
+  void manyChunksAreSpreadInOneReview() {
+    chunks = 100_000;
+    set("abc", 1, Standing.OPEN);
+    set("de", 1, Standing.OPEN);
+
+    assertThat(shares(0)).allMatch(share -> Math.abs(share - 60_000) < 10);
+  }
 }

@@ -82,7 +82,7 @@ class KeepingSimulationTest {
     List<Node> all = cluster.nodes();
     Node any = all.get(rng.nextInt(all.size()));
     Node victim = rng.nextInt(3) == 0 ? Objects.requireNonNullElse(cluster.leader(), any) : any;
-    switch (rng.nextInt(14)) {
+    switch (rng.nextInt(16)) {
       case 0, 1 -> victim.cutPower(rng.nextInt(3) > 0);
       case 2 -> {
         victim.cutPower(true);
@@ -104,9 +104,11 @@ class KeepingSimulationTest {
             Set.copyOf(all.stream().map(Node::name).filter(_ -> rng.nextInt(4) > 0).toList());
         shelves.setRule(rng.nextInt(2), new Rule(3 + rng.nextInt(2), allowed, Set.of()));
       }
-      case 11 -> {
-        settle(shelves);
-        shelves.setWorking(true);
+      case 11, 14 -> {
+        // As an operator would: all nodes stream, and chunks may be on their way.
+        cluster.wires().mend();
+        all.forEach(Node::start);
+        cluster.await("all nodes stream", cluster::isWhole);
         shelves.loseOneCopyOfEach();
         victim.empty();
         victim.start();
@@ -133,8 +135,10 @@ class KeepingSimulationTest {
       try {
         leader.member().keeping().placer().vacate("x", () -> {}, () -> remove(cluster, "x"));
       } catch (OrreryException e) {
-        // A disk that was spoiled earlier may end the term.
-        assertThat(e.state()).isIn(SqlState.ADMIN_SHUTDOWN, SqlState.DISK_FULL);
+        // The term may have just begun, and a disk that was spoiled earlier may end it.
+        if (!e.message().contains("does not place chunks now")) {
+          assertThat(e.state()).as(e.message()).isIn(SqlState.ADMIN_SHUTDOWN, SqlState.DISK_FULL);
+        }
       }
     }
   }
