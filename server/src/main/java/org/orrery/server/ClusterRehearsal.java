@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The part of a {@link Rehearsal} in which three nodes run in this process: commits go through the
- * journal and the network, a client is relayed, and another node takes over.
+ * journal and the network, a client is relayed, all nodes read a table, and another node takes
+ * over.
  */
 final class ClusterRehearsal {
 
@@ -26,6 +27,7 @@ final class ClusterRehearsal {
   private static final int COMMITS = 2_000;
 
   private static final int LOADS = 4;
+  private static final int SCANS = 20;
 
   private ClusterRehearsal() {}
 
@@ -37,6 +39,7 @@ final class ClusterRehearsal {
         nodes.add(starter.beside(name, Map.of(Peers.NODE, name, Peers.PEERS, peers)));
       }
       work(nodes.getLast(), "first", COMMITS);
+      scan(nodes.getLast(), "first");
       nodes.getFirst().close();
       work(nodes.getLast(), "second", COMMITS / 10);
     } catch (IOException | OrreryException e) {
@@ -72,6 +75,19 @@ final class ClusterRehearsal {
                 + table
                 + " SELECT i, random() FROM generate_series(1, %d) i".formatted(100 * commits),
             false);
+      }
+    }
+  }
+
+  private static void scan(RunningNode node, String table) {
+    try (var client = new RehearsalClient(node.address())) {
+      client.execute("CHECKPOINT", false);
+      client.execute("SET orrery.min_remote_scan_blocks = 0", false);
+      for (int scan = 0; scan < SCANS; scan++) {
+        client.execute(
+            "SELECT id / 1000, count(*), avg(value), max(value) FROM " + table + " GROUP BY 1",
+            false);
+        client.execute("SELECT * FROM " + table + " ORDER BY value LIMIT 5", false);
       }
     }
   }

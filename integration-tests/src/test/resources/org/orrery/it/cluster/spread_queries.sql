@@ -27,6 +27,8 @@ SELECT sum(CASE WHEN name LIKE '%1' THEN 1 WHEN name ~ '2$' THEN 2 ELSE coalesce
 SELECT upper(name) || device::text, sum(round(price * 1.19, 1)), max(greatest(value, small)) FROM readings WHERE device < 2 GROUP BY 1 ORDER BY 1;
 SELECT doc ->> 'kind', sum((doc -> 'kind')::int), sum(tags[2]) FROM readings WHERE doc @> '{}' AND 1 = ANY (tags) GROUP BY 1 ORDER BY 1;
 SELECT doc['kind'], count(nullif(device, 3)) FROM readings WHERE (device, small) > (3, 4) AND device IS DISTINCT FROM 9 GROUP BY 1 ORDER BY 1;
+SELECT count(*) FROM readings WHERE name <> current_setting('TimeZone') || device AND name <> current_user;
+SELECT sum(value) FROM readings WHERE time > (SELECT max(time) FROM readings WHERE device = 1) - interval '70 hours';
 
 -- The first rows.
 SELECT id, name, price, doc FROM readings ORDER BY value DESC NULLS LAST, id LIMIT 30;

@@ -1,7 +1,8 @@
 -- Queries that only the leader can read, or that fail.
 SELECT state, count(*) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT sum(twice(device)) FROM readings WHERE id < 500;
-SELECT count(*) FROM readings WHERE name <> current_setting('TimeZone') || device;
+SELECT count(CASE WHEN id < 0 THEN current_setting('no.such') END) FROM readings;
+SELECT count(CASE WHEN id = 7 THEN current_setting('no.such') END) FROM readings;
 SELECT max((1259 + device * 0)::regclass::text) FROM readings WHERE id % 1000 = 1;
 SELECT count(DISTINCT name), percentile_disc(0.5) WITHIN GROUP (ORDER BY value) FROM readings;
 SELECT site, count(time) FROM readings FULL JOIN devices ON devices.id = device + 40 GROUP BY 1 ORDER BY 1;

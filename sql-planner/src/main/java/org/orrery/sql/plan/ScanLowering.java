@@ -25,6 +25,7 @@ import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
@@ -148,13 +149,17 @@ final class ScanLowering {
     }
     PhysicalPlan.TableScan bounded = bounded(scan, condition);
     if (!isForScan(condition)) {
-      return new PhysicalPlan.Filter(bounded, condition);
+      // The scan compares with a bound's value, so it never runs such a subquery itself.
+      return conjuncts(condition).stream()
+              .allMatch(each -> isForScan(each) || LongBounds.saying(each, bounded) != null)
+          ? bounded.withFilter(scan.filter() == null ? condition : and(scan.filter(), condition))
+          : new PhysicalPlan.Filter(bounded, condition);
     }
     PhysicalPlan byBranches = byBranches(scan, condition);
     return byBranches == null ? bounded : byBranches;
   }
 
-  /** Values of subqueries leave out chunks and blocks, but are not compared row by row here. */
+  /** A condition with subqueries gives bounds, and stays out of the filter. */
   private PhysicalPlan.TableScan bounded(PhysicalPlan.TableScan scan, Expr condition) {
     Expr all =
         !isForScan(condition)

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneAbbreviations;
 import org.orrery.base.zone.ZoneOffsets;
@@ -27,15 +27,14 @@ import org.orrery.sql.function.FunctionRegistry;
 public final class PortableWriter {
   private final ByteSink sink;
   private final FunctionRegistry builtins;
-  private final IntFunction<@Nullable Object> parameters;
+  private final UnaryOperator<Expr> known;
   private final Map<Class<?>, Integer> classes = new HashMap<>();
 
-  /** A writer that puts the values of {@code parameters} in the place of a plan's parameters. */
-  public PortableWriter(
-      ByteSink sink, FunctionRegistry builtins, IntFunction<@Nullable Object> parameters) {
+  /** A writer that writes each expression as {@code known} gives it. */
+  public PortableWriter(ByteSink sink, FunctionRegistry builtins, UnaryOperator<Expr> known) {
     this.sink = sink;
     this.builtins = builtins;
-    this.parameters = parameters;
+    this.known = known;
   }
 
   /** What the values go to; a caller may put bytes of its own between them. */
@@ -79,8 +78,7 @@ public final class PortableWriter {
       case ObjectNames _ -> tag(Tag.NAMES);
       case SqlType type -> type(type);
       case FunctionDef function -> function(function);
-      case Expr.Parameter(int index, SqlType type) ->
-          write(new Expr.Constant(parameters.apply(index), type));
+      case Expr expression -> components((Record) known.apply(expression));
       case Enum<?> constant -> {
         ofClass(Tag.ENUM, constant.getDeclaringClass());
         write(constant.name());

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -130,7 +131,7 @@ public final class FragmentRunner {
     long start = clock.nanos();
     T result = reader.readAll();
     var sink = new ByteSink(4096);
-    var writer = new PortableWriter(sink, builtins, _ -> null);
+    var writer = new PortableWriter(sink, builtins, UnaryOperator.identity());
     writer.write(
         new Work(
             counters.rows(), clock.nanos() - start, counts(fragment.plan(), context.measures())));

@@ -1,14 +1,18 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.ByteSink;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.fragment.Fragment;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
@@ -24,7 +28,7 @@ final class FragmentWriter {
   /** No answer is longer, whatever the memory allows. */
   private static final long ANSWER_BYTES_MAX = 128L << 20;
 
-  private final ExecutionContext context;
+  private final ExpressionCompiler expressions;
   private final FunctionRegistry builtins;
   private final byte[] head;
 
@@ -40,7 +44,8 @@ final class FragmentWriter {
       ScanRequest request,
       FunctionRegistry builtins,
       int nodeCount) {
-    this.context = input.factory().context();
+    ExecutionContext context = input.factory().context();
+    this.expressions = input.factory().expressions();
     this.builtins = builtins;
     List<RowStore> tables = input.tables();
     if (tables.stream().mapToLong(RowStore::retainedBytes).sum() > TABLE_BYTES_MAX) {
@@ -100,6 +105,33 @@ final class FragmentWriter {
   }
 
   private PortableWriter writer(ByteSink sink) {
-    return new PortableWriter(sink, builtins, context::parameter);
+    return new PortableWriter(sink, builtins, this::known);
+  }
+
+  /**
+   * Puts a constant in the place of what the session says for all rows, such as {@code
+   * current_user}.
+   */
+  private Expr known(Expr expression) {
+    boolean isOfSession =
+        expression instanceof Expr.Parameter
+            || (expression instanceof Expr.Call call
+                && call.function().volatility() == FunctionDef.Volatility.STABLE
+                && isOfConstants(call));
+    try {
+      return isOfSession
+          ? new Expr.Constant(
+              ExpressionCompiler.evaluateOnce(expressions.compile(expression)), expression.type())
+          : expression;
+    } catch (OrreryException _) {
+      // The query fails only if a row needs the value; then it does so on this node.
+      return expression;
+    }
+  }
+
+  private static boolean isOfConstants(Expr.Call call) {
+    return Pipelines.isParallelSafe(call)
+        && call.arguments().stream()
+            .allMatch(each -> each instanceof Expr.Constant || each instanceof Expr.Parameter);
   }
 }

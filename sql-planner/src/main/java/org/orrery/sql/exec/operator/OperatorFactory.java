@@ -255,7 +255,7 @@ public final class OperatorFactory implements Subplans {
     }
     if (plan instanceof PhysicalPlan.TableScan scan && hasEffects(plan)) {
       return sliced(
-          new PhysicalPlan.Filter(scan.withoutFilter(), requireNonNull(scan.filter())),
+          new PhysicalPlan.Filter(scan.withFilter(null), requireNonNull(scan.filter())),
           needed,
           above);
     }

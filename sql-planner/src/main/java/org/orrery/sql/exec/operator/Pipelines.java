@@ -8,6 +8,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
@@ -22,8 +23,7 @@ final class Pipelines {
   /** The scan at the bottom of such a chain; null when the plan is something else. */
   static PhysicalPlan.@Nullable TableScan parallelScan(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan ->
-          scan.filter() == null || isParallelSafe(scan.filter()) ? scan : null;
+      case PhysicalPlan.TableScan scan -> hasSafeFilter(scan) ? scan : null;
       case PhysicalPlan.Filter filter ->
           isParallelSafe(filter.condition()) ? parallelScan(filter.input()) : null;
       case PhysicalPlan.Project project ->
@@ -32,6 +32,19 @@ final class Pipelines {
               : null;
       default -> null;
     };
+  }
+
+  /** A condition that a bound says is computed once, before any thread reads. */
+  private static boolean hasSafeFilter(PhysicalPlan.TableScan scan) {
+    Expr filter = scan.filter();
+    if (filter != null) {
+      for (Expr conjunct : Exprs.conjuncts(filter)) {
+        if (!isParallelSafe(conjunct) && LongBounds.saying(conjunct, scan) == null) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** The scan below filters and projections; null when the plan is something else. */

@@ -123,9 +123,9 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
           table, columns, columnTypes, others, filter, chunks, withRowIds, indexes);
     }
 
-    /** The same scan of all rows within its bounds. */
-    public TableScan withoutFilter() {
-      return new TableScan(table, columns, columnTypes, bounds, null, chunks, withRowIds, indexes);
+    /** The same scan with another filter, or none. */
+    public TableScan withFilter(@Nullable Expr other) {
+      return new TableScan(table, columns, columnTypes, bounds, other, chunks, withRowIds, indexes);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -27,7 +28,7 @@ class PortableValuesTest {
 
   private static byte[] bytesOf(Object value) {
     var sink = new ByteSink(64);
-    new PortableWriter(sink, BUILTINS, index -> 40L + index).write(value);
+    new PortableWriter(sink, BUILTINS, UnaryOperator.identity()).write(value);
     return sink.toByteArray();
   }
 
@@ -73,12 +74,6 @@ class PortableValuesTest {
   }
 
   @Test
-  void parametersBecomeConstants() {
-    assertThat(read(bytesOf(new Expr.Parameter(2, BuiltinTypes.INT8))))
-        .isEqualTo(new Expr.Constant(42L, BuiltinTypes.INT8));
-  }
-
-  @Test
   void whatOnlyThisNodeHasIsRefused() {
     assertThatThrownBy(() -> bytesOf(List.of(new Object()))).isInstanceOf(NotPortable.class);
   }
@@ -115,7 +110,8 @@ class PortableValuesTest {
       long[] longs = random.longs(groups, -bound / 2, bound / 2 + 1).toArray();
       double[] doubles = random.doubles(2L * groups).toArray();
       var sink = new ByteSink(64);
-      var writer = new StateWriter(new PortableWriter(sink, BUILTINS, _ -> null), groups);
+      var writer =
+          new StateWriter(new PortableWriter(sink, BUILTINS, UnaryOperator.identity()), groups);
       writer.longs(longs);
       writer.doubles(doubles, 2);
 
