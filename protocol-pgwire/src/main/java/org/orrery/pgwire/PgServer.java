@@ -27,6 +27,7 @@ import org.orrery.pgwire.session.ByteGauge;
 import org.orrery.pgwire.session.CancelKeys;
 import org.orrery.pgwire.session.ClientConnection;
 import org.orrery.pgwire.session.ConnectionCounts;
+import org.orrery.pgwire.session.Polling;
 import org.orrery.pgwire.session.RefusedLogins;
 import org.orrery.pgwire.session.ServerContext;
 import org.orrery.pgwire.spi.Arrival;
@@ -88,7 +89,8 @@ public final class PgServer implements AutoCloseable {
             mockSecret,
             config.tls(),
             new ByteGauge(),
-            new ByteGauge());
+            new ByteGauge(),
+            new Polling(clock, config.pollNanos()));
     int loops = Math.min(EVENT_LOOPS_MAX, Math.max(1, scheduler.computeThreads() / 2));
     this.eventLoops = new MultiThreadIoEventLoopGroup(loops, NioIoHandler.newFactory());
   }

@@ -253,7 +253,8 @@ final class SqlEngine implements Engine {
         defaults.unauthenticatedMax(),
         () -> Duration.ofSeconds((long) settings.value("authentication_timeout").number()),
         defaults.shutdownTimeout(),
-        tls);
+        tls,
+        () -> 1000 * settings.number("orrery.poll_microseconds"));
   }
 
   static void closeAll(List<AutoCloseable> parts) {

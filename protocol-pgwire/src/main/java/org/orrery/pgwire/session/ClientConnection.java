@@ -157,7 +157,7 @@ public final class ClientConnection implements Runnable {
 
   /** Reads and writes on the session's thread from now on, unless the bytes are encrypted. */
   private void useSocket() {
-    OwnSocket opened = encryption() == null ? OwnSocket.of(channel) : null;
+    OwnSocket opened = encryption() == null ? OwnSocket.of(channel, server.polling()) : null;
     if (opened != null) {
       socket = opened;
       inbound.readAlone(opened);

@@ -219,16 +219,10 @@ final class InboundBytes implements ByteSource {
       } finally {
         lock.unlock();
       }
-      try {
-        socket.await();
-      } catch (IOException | ClosedSelectorException e) {
-        end();
-        continue;
+      int count = socket.poll();
+      if (count == 0) {
+        count = awaitBytes(socket);
       }
-      if (Thread.currentThread().isInterrupted()) {
-        throw interrupted(new InterruptedException());
-      }
-      int count = socket.receive();
       if (count < 0) {
         end();
       } else if (count > 0) {
@@ -241,6 +235,19 @@ final class InboundBytes implements ByteSource {
         return;
       }
     }
+  }
+
+  /** Sleeps until the socket has bytes or the session is woken; gives what it receives then. */
+  private static int awaitBytes(OwnSocket socket) {
+    try {
+      socket.await();
+    } catch (IOException | ClosedSelectorException e) {
+      return -1;
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      throw interrupted(new InterruptedException());
+    }
+    return socket.receive();
   }
 
   /** Waits until a read would not wait (true) or somebody calls {@link #wake} (false). */

@@ -22,18 +22,20 @@ final class OwnSocket implements AutoCloseable {
 
   private final SocketChannel socket;
   private final Selector selector;
+  private final Polling.Turns turns;
   private final byte[] received = new byte[BUFFER_BYTES];
   private final ByteBuffer target = ByteBuffer.wrap(received);
   private int first;
   private int end;
 
-  private OwnSocket(SocketChannel socket, Selector selector) {
+  private OwnSocket(SocketChannel socket, Selector selector, Polling polling) {
+    this.turns = polling.new Turns();
     this.socket = socket;
     this.selector = selector;
   }
 
   /** The socket of a channel; null when it has none of the operating system's, or is closed. */
-  static @Nullable OwnSocket of(Channel channel) {
+  static @Nullable OwnSocket of(Channel channel, Polling polling) {
     if (!(channel.unsafe() instanceof AbstractNioChannel.NioUnsafe unsafe)
         || !(unsafe.ch() instanceof SocketChannel socket)) {
       return null;
@@ -46,7 +48,7 @@ final class OwnSocket implements AutoCloseable {
         selector.close();
         return null;
       }
-      return new OwnSocket(socket, selector);
+      return new OwnSocket(socket, selector, polling);
     } catch (IOException noHandles) {
       // The event loop has its own selector and goes on reading.
       return null;
@@ -64,6 +66,11 @@ final class OwnSocket implements AutoCloseable {
     System.arraycopy(received, first, into, offset, count);
     first += count;
     return count;
+  }
+
+  /** Does what {@link #receive} does if something comes very soon; else 0. */
+  int poll() {
+    return turns.poll(this::receive);
   }
 
   /** Waits until there may be something to {@link #receive}, or somebody calls {@link #wake}. */

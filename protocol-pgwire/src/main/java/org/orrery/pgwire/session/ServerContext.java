@@ -17,6 +17,7 @@ import org.orrery.pgwire.tls.ServerTls;
  * @param tls gives null when connections are not encrypted; may read files
  * @param inbound received bytes that wait for their sessions
  * @param outbound bytes handed to sockets and not yet sent
+ * @param polling says which session may look for a request instead of sleeping
  */
 public record ServerContext(
     SessionBackend backend,
@@ -29,4 +30,5 @@ public record ServerContext(
     byte[] mockSecret,
     Supplier<@Nullable ServerTls> tls,
     ByteGauge inbound,
-    ByteGauge outbound) {}
+    ByteGauge outbound,
+    Polling polling) {}

@@ -59,7 +59,9 @@ final class ReferenceSql {
   }
 
   private static String list(int count, String separator, IntFunction<String> each) {
-    return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
+    return count == 1
+        ? each.apply(0)
+        : IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
   }
 
   private String column(int index) {

@@ -95,25 +95,28 @@ final class ReferencedKeys {
 
   private @Nullable Evaluator[] conversions(List<SqlType> from, List<ColumnEntry> to) {
     var conversions = new @Nullable Evaluator[from.size()];
-    var compiler = new OperatorFactory(session.execution()).expressions();
     for (int i = 0; i < conversions.length; i++) {
       SqlType type = to.get(i).type();
       if (type == BuiltinTypes.BPCHAR) {
         // Stored with the blanks of its column's width, which do not count.
         var input = new Expr.Input(i, from.get(i));
-        conversions[i] = compiler.compile(new Expr.TextCast(input, type, to.get(i).typmod()));
+        conversions[i] = compile(new Expr.TextCast(input, type, to.get(i).typmod()));
       } else if (type == BuiltinTypes.CITEXT) {
         Expr text = new Expr.Relabel(new Expr.Input(i, from.get(i)), BuiltinTypes.TEXT);
-        conversions[i] = compiler.compile(new Expr.Call(lower(), List.of(text), BuiltinTypes.TEXT));
+        conversions[i] = compile(new Expr.Call(lower(), List.of(text), BuiltinTypes.TEXT));
       } else if (!isStoredAlike(from.get(i), type)) {
         Expr conversion = conversion(session.catalog().functions(), i, from.get(i), type);
         if (conversion == null) {
           throw Invariant.broken("a foreign key of types that cannot be compared");
         }
-        conversions[i] = compiler.compile(conversion);
+        conversions[i] = compile(conversion);
       }
     }
     return conversions;
+  }
+
+  private Evaluator compile(Expr conversion) {
+    return new OperatorFactory(session.execution()).expressions().compile(conversion);
   }
 
   private FunctionDef lower() {

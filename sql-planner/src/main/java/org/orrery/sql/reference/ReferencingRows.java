@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -116,7 +117,7 @@ final class ReferencingRows {
         size -> new ReferenceSql(key, size).delete(),
         keys,
         null,
-        sql.context(List.of(), "", true));
+        () -> sql.context(List.of(), "", true));
   }
 
   /**
@@ -131,7 +132,7 @@ final class ReferencingRows {
         size -> new ReferenceSql(key, size).change(),
         keys,
         after,
-        sql.context(key.columns(), "", false));
+        () -> sql.context(key.columns(), "", false));
   }
 
   /** SET NULL and SET DEFAULT. */
@@ -143,7 +144,7 @@ final class ReferencingRows {
         size -> new ReferenceSql(key, size).set(columns, value),
         keys,
         null,
-        sql.context(columns, value, false));
+        () -> sql.context(columns, value, false));
   }
 
   /** Changes rows in the name of the owner of their table, as its triggers see it. */
@@ -152,7 +153,7 @@ final class ReferencingRows {
       IntFunction<String> sql,
       KeySet keys,
       @Nullable RowStore after,
-      String context) {
+      Supplier<String> context) {
     try {
       session.actingAs(
           key.table().ownerOid(),
@@ -161,7 +162,7 @@ final class ReferencingRows {
     } catch (OrreryException e) {
       String inner = e.context();
       throw e.at(OrreryException.NO_POSITION)
-          .withContext(inner == null ? context : inner + "\n" + context);
+          .withContext(inner == null ? context.get() : inner + "\n" + context.get());
     }
   }
 

@@ -70,6 +70,16 @@ final class StandardSettings {
             "Blocks of columns that a scan reads before other nodes help; -1 lets none help."));
     builder.declare(
         Setting.integer(
+            "orrery.poll_microseconds",
+            null,
+            SettingContext.SIGHUP,
+            0,
+            10_000,
+            100,
+            "Connections and Authentication / Connection Settings",
+            "How long the only busy session looks for the next request before it sleeps."));
+    builder.declare(
+        Setting.integer(
             "orrery.http_port",
             null,
             SettingContext.POSTMASTER,
