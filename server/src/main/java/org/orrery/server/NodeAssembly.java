@@ -183,6 +183,11 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
   }
 
   @Override
+  public boolean isGuarded() {
+    return service.isGuarded();
+  }
+
+  @Override
   public NodeStatus self() {
     return nodes().stream().filter(node -> node.name().equals(service.name())).toList().getFirst();
   }

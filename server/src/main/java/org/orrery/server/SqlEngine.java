@@ -289,7 +289,8 @@ final class SqlEngine implements Engine {
             each -> each.state() == SessionActivity.State.ACTIVE || each.changeMicros() >= micros);
   }
 
-  boolean hasPasswords() {
+  @Override
+  public boolean hasPasswords() {
     return sql.hasPasswords();
   }
 

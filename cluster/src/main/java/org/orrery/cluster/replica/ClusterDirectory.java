@@ -34,6 +34,7 @@ import org.orrery.storage.manifest.AtomicFiles;
  * cluster/mark      how far its files are
  * cluster/journal/  the changes since then, and those that other nodes may need
  * cluster/peers     the list that the node was last started with
+ * cluster/guarded   empty; the node has learned that a superuser has a password
  * </pre>
  */
 public final class ClusterDirectory {
@@ -42,6 +43,7 @@ public final class ClusterDirectory {
   public static final Path PATH = Path.of("cluster");
 
   private static final Path PEERS = PATH.resolve("peers");
+  private static final Path GUARDED = PATH.resolve("guarded");
 
   private final FileStore files;
   private final Rng rng;
@@ -100,6 +102,16 @@ public final class ClusterDirectory {
   public void setNamedPeers(List<Peer> peers) throws IOException {
     byte[] content = Wire.encode(sink -> Wire.writeList(peers, Peer::write, sink));
     AtomicFiles.replace(files, PEERS, ByteBuffer.wrap(content));
+    files.syncDirectory(PATH);
+  }
+
+  /** Whether this member has ever learned that a superuser has a password. */
+  public boolean isGuarded() throws IOException {
+    return files.list(PATH).contains(GUARDED.getFileName());
+  }
+
+  public void setGuarded() throws IOException {
+    AtomicFiles.replace(files, GUARDED, ByteBuffer.allocate(0));
     files.syncDirectory(PATH);
   }
 
@@ -185,6 +197,7 @@ public final class ClusterDirectory {
     Ballot.delete(files, PATH);
     StoredJournal.erase(files, PATH);
     boolean _ = files.delete(PEERS);
+    boolean _ = files.delete(GUARDED);
     boolean _ = files.delete(ReplicaMark.FILE);
     files.syncDirectory(PATH);
     return last;

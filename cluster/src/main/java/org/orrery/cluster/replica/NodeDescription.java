@@ -13,6 +13,7 @@ import org.orrery.data.ByteSink;
  * @param cluster 0 while the node belongs to none
  * @param peers its cluster's members, or those that it was started with
  * @param wallMicros its clock, since 1970
+ * @param hasPasswords whether it knows that a superuser of its cluster has a password
  */
 public record NodeDescription(
     Version version,
@@ -20,7 +21,8 @@ public record NodeDescription(
     long cluster,
     Standing standing,
     List<Peer> peers,
-    long wallMicros) {
+    long wallMicros,
+    boolean hasPasswords) {
 
   /** How far a node has come. */
   public enum Standing {
@@ -43,11 +45,14 @@ public record NodeDescription(
    */
   public record Version(String name, int protocol, int protocolMin) {
 
-    private static final int PROTOCOL = 1;
+    /** 2: the catalog may say which nodes keep a hypertable. */
+    private static final int PROTOCOL = 2;
+
+    private static final int PROTOCOL_MIN = 1;
 
     /** The version of this program. */
     public static Version current(String name) {
-      return new Version(name, PROTOCOL, PROTOCOL);
+      return new Version(name, PROTOCOL, PROTOCOL_MIN);
     }
 
     /** Whether nodes of the two versions can be in one cluster. */
@@ -69,6 +74,7 @@ public record NodeDescription(
     Wire.writeConstant(standing, sink);
     Wire.writeList(peers, Peer::write, sink);
     sink.writeLong(wallMicros);
+    Wire.writeFlag(hasPasswords, sink);
   }
 
   /**
@@ -87,6 +93,7 @@ public record NodeDescription(
         source.getLong(),
         Wire.readConstant(source, Standing.class),
         Wire.readList(source, Peer::read),
-        source.getLong());
+        source.getLong(),
+        source.hasRemaining() && Wire.readFlag(source));
   }
 }

@@ -82,7 +82,8 @@ class CopyMessagesTest {
             4,
             NodeDescription.Standing.SERVING,
             List.of(PEER),
-            5);
+            5,
+            true);
 
     check(node, node.encode(), NodeDescription::decode);
   }

@@ -17,7 +17,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.bench.process.OrreryServer;
@@ -46,16 +45,24 @@ class RollingUpgradeIT {
       cluster.awaitWhole();
       clients.awaitProgress();
 
-      // An old and a new node choose a leader, and then two new ones do.
-      for (String name : List.of("a", "b")) {
-        assertThat(cluster.node(name).stop()).isZero();
-        clients.awaitProgress();
-        cluster.node(name).startFrom(next);
-        cluster.awaitWhole();
-      }
+      upgrade(cluster, "a", next, clients);
+      OrreryCluster.eventually(
+          "a new node leads", () -> cluster.ask("a", "SELECT orrery.drain('b')").contains("f"));
+      String choice = "SELECT set_replication_factor('batches', 3)";
+      assertThatThrownBy(() -> cluster.ask("a", choice))
+          .hasMessageContaining("until node \"b\" is upgraded");
+      upgrade(cluster, "b", next, clients);
 
+      assertThat(cluster.answer("a", choice)).hasSize(1);
       clients.verify("b");
     }
+  }
+
+  private static void upgrade(OrreryCluster cluster, String name, Path jar, Workloads clients) {
+    assertThat(cluster.node(name).stop()).isZero();
+    clients.awaitProgress();
+    cluster.node(name).startFrom(jar);
+    cluster.awaitWhole();
   }
 
   private static Path jar(OrreryCluster cluster, Version version) throws IOException {

@@ -54,6 +54,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   private final NodeNetwork network;
   private final Signal signal = new Signal();
   private final Relay relay;
+  private final PasswordWatch passwords;
   private final Workshop workshop;
   private final Workshops followers;
   private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
@@ -78,6 +79,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.tls = setup.certificates().get();
     this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
     this.relay = new Relay(network, this::view, this::serving, signal, setup);
+    this.passwords = new PasswordWatch(this, setup);
     this.workshop =
         new Workshop(setup.files(), setup.files(), setup.clock(), setup.scheduler(), setup.rng());
     network.serve(NodeCalls.Service.WRITE_SEGMENT, workshop);
@@ -143,6 +145,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   void resume(Ballot ballot, List<Peer> peers) throws IOException {
     List<Peer> members = storedMembers(peers);
     requireReachable(members, SqlState.CONFIG_FILE_ERROR);
+    passwords.recall();
     listen(ballot.self(), members);
     List<Peer> known = Stream.concat(members.stream(), peers.stream()).distinct().toList();
     requireReachable(known, SqlState.CONFIG_FILE_ERROR);
@@ -376,6 +379,10 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     return followers;
   }
 
+  PasswordWatch passwords() {
+    return passwords;
+  }
+
   Relay relay() {
     return relay;
   }
@@ -436,7 +443,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
         ballot == null ? 0 : ballot.cluster(),
         standing,
         view.members().all().isEmpty() ? named : view.members().peers(),
-        setup.clock().wallMicros());
+        setup.clock().wallMicros(),
+        passwords.isKnown());
   }
 
   @Override

@@ -15,6 +15,9 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
   /** The chunks and hypertables, for their placement. */
   PlacedTables placedTables();
 
+  /** Whether a superuser has a password, so that every client must prove who it is. */
+  boolean hasPasswords();
+
   /** Ends as a crash would. */
   void abandon();
 

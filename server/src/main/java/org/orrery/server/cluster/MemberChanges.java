@@ -230,6 +230,20 @@ final class MemberChanges {
     }
   }
 
+  void requireUpgraded(String feature) {
+    List<Peer> answering =
+        node.statuses().stream()
+            .filter(each -> each.state() != NodeStatus.State.UNREACHABLE)
+            .map(each -> new Peer(each.name(), each.address()))
+            .toList();
+    Answer older =
+        node.survey(answering)
+            .find(each -> each.node().version().protocol() < setup.version().protocol());
+    if (older != null) {
+      throw unfit("%s must wait until node \"%s\" is upgraded", feature, older.asked().name());
+    }
+  }
+
   boolean drain(String name) {
     long term = node.view().term();
     if (node.view().members().find(name) == null) {

@@ -148,8 +148,11 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
 
   /** Prepares to lead once another node does; before, the processors have better things to do. */
   private void standBy(ClusterNode node) {
-    if (node.awaitSettled() && !node.view().isElected()) {
-      engines.rehearse(this);
+    if (node.awaitSettled()) {
+      node.passwords().askSoon();
+      if (!node.view().isElected()) {
+        engines.rehearse(this);
+      }
     }
     // An idle follower allocates nothing, so no collection would give back what it needed before.
     long seenWork = -1;
@@ -170,6 +173,19 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   /** Completes when the node has to end: false when it has failed, and another must recover. */
   public CompletableFuture<Boolean> end() {
     return end;
+  }
+
+  /**
+   * Whether this node may show its figures to other machines. A server that is alone listens to
+   * them only with a password; a member listens before it knows, and finds out for the next call.
+   */
+  public boolean isGuarded() {
+    ClusterNode node = cluster;
+    if (node == null) {
+      return true;
+    }
+    node.passwords().askSoon();
+    return node.passwords().isKnown();
   }
 
   /** Whether this server belongs to no cluster. */
@@ -346,6 +362,14 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   @Override
   public void removeNode(String name, Runnable checkCancel) {
     changes(name, checkCancel).remove(name);
+  }
+
+  @Override
+  public void requireUpgraded(String feature) {
+    ClusterNode node = cluster;
+    if (node != null) {
+      new MemberChanges(node, setup, () -> {}).requireUpgraded(feature);
+    }
   }
 
   @Override

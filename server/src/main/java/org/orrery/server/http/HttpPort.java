@@ -1,6 +1,7 @@
 package org.orrery.server.http;
 
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
@@ -158,7 +159,7 @@ public final class HttpPort implements AutoCloseable {
     }
   }
 
-  private record Reply(int status, String contentType, String body) {
+  record Reply(int status, String contentType, String body) {
     static Reply line(int status, String text) {
       return new Reply(status, TEXT, text + "\n");
     }
@@ -173,7 +174,9 @@ public final class HttpPort implements AutoCloseable {
       boolean isHead = exchange.getRequestMethod().equals("HEAD");
       Reply reply;
       if (isHead || exchange.getRequestMethod().equals("GET")) {
-        reply = replyOrFailure(exchange.getRequestURI().getPath());
+        reply =
+            replyOrFailure(
+                exchange.getRequestURI().getPath(), exchange.getRemoteAddress().getAddress());
       } else {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
         reply = Reply.line(HTTP_BAD_METHOD, "only GET and HEAD");
@@ -188,9 +191,9 @@ public final class HttpPort implements AutoCloseable {
     }
   }
 
-  private Reply replyOrFailure(String path) {
+  private Reply replyOrFailure(String path, InetAddress client) {
     try {
-      return reply(path);
+      return reply(path, client);
     } catch (OrreryException e) {
       // An engine that ends while it is asked.
       LOG.debug("http.unavailable path={}", path, e);
@@ -202,12 +205,15 @@ public final class HttpPort implements AutoCloseable {
     }
   }
 
-  private Reply reply(String path) {
+  Reply reply(String path, InetAddress client) {
     return switch (path) {
       case "/health/live" -> Reply.health(true, "live");
       case "/health/ready" -> Reply.health(probe.isReady(), "ready");
       case "/health/leader" -> Reply.health(probe.leads() && probe.isReady(), "leader");
-      case "/metrics" -> metrics();
+      case "/metrics" ->
+          client.isLoopbackAddress() || probe.isGuarded()
+              ? metrics()
+              : Reply.line(HTTP_FORBIDDEN, "no metrics for other machines until a password is set");
       default ->
           Reply.line(HTTP_NOT_FOUND, "try /health/live, /health/ready, /health/leader or /metrics");
     };

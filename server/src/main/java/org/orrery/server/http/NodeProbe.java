@@ -16,6 +16,9 @@ public interface NodeProbe {
   /** Whether this node runs the statements: it leads its cluster, or it is alone. */
   boolean leads();
 
+  /** Whether other machines may read the metrics: not while a cluster has no known password. */
+  boolean isGuarded();
+
   /** This node. */
   NodeStatus self();
 

@@ -65,7 +65,7 @@ class AdmissionTest {
   private static Answer answer(Peer peer, Version version, long cluster, long aheadMicros) {
     Standing standing = cluster == 0 ? Standing.EMPTY : Standing.MEMBER;
     return new Answer(
-        peer, new NodeDescription(version, peer, cluster, standing, PEERS, 0), aheadMicros);
+        peer, new NodeDescription(version, peer, cluster, standing, PEERS, 0, false), aheadMicros);
   }
 
   private static Survey both(Version version, long cluster, long aheadMicros) {

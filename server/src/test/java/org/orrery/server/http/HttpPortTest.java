@@ -70,6 +70,17 @@ class HttpPortTest {
   }
 
   @Test
+  void otherMachinesGetMetricsOnlyOnceAPasswordIsKnown() {
+    InetAddress other = InetAddress.ofLiteral("192.0.2.1");
+
+    assertThat(port.reply("/metrics", other).status()).isEqualTo(403);
+    assertThat(port.reply("/health/live", other).status()).isEqualTo(200);
+    assertThat(port.reply("/metrics", LOOPBACK).status()).isEqualTo(200);
+    node.isGuarded = true;
+    assertThat(port.reply("/metrics", other).status()).isEqualTo(200);
+  }
+
+  @Test
   void healthFollowsTheNode() throws IOException {
     assertThat(health()).containsExactly("200 live", "503 not ready", "503 not leader");
     node.leads = true;
@@ -220,6 +231,7 @@ class HttpPortTest {
   private static final class FakeNode implements NodeProbe, ClusterAccess {
     volatile boolean isReady;
     volatile boolean leads;
+    volatile boolean isGuarded;
     volatile Supplier<Optional<EngineFigures>> engine = Optional::empty;
 
     @Override
@@ -230,6 +242,11 @@ class HttpPortTest {
     @Override
     public boolean leads() {
       return leads;
+    }
+
+    @Override
+    public boolean isGuarded() {
+      return isGuarded;
     }
 
     @Override

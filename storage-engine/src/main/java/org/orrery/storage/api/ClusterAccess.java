@@ -25,6 +25,16 @@ public interface ClusterAccess {
   }
 
   /**
+   * Refuses to store something that an earlier version cannot read, while such a version may come
+   * to lead. A node that does not answer is not waited for.
+   *
+   * @param feature what was asked for, as the subject of a sentence
+   * @throws org.orrery.base.error.OrreryException {@code 55000} when a node speaks an older
+   *     protocol
+   */
+  default void requireUpgraded(String feature) {}
+
+  /**
    * Copies all data to nodes that were started with empty directories, and makes them members.
    *
    * @param peers each {@code name=host:port}

@@ -17,6 +17,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.ChunkPlacement;
+import org.orrery.storage.api.ClusterAccess;
 
 /**
  * Changes which nodes keep a hypertable's chunks. A change is part of the transaction; chunks
@@ -74,6 +75,9 @@ final class Distribution {
 
   /** Makes an entry part of the transaction. */
   void store(DistributionEntry entry) {
+    if (session.catalog().all(DistributionEntry.class).isEmpty()) {
+      context.session(ClusterAccess.class).requireUpgraded("a choice of nodes for a hypertable");
+    }
     var change = new CatalogChange(session.catalog()).dependOn(table);
     session.apply(entry.isBlank() ? change.remove(entry) : change.put(entry));
   }
