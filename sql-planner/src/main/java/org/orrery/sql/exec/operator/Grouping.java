@@ -15,6 +15,7 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.fragment.StateReader;
 import org.orrery.sql.exec.fragment.StateWriter;
+import org.orrery.sql.exec.plan.DecidingKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -67,7 +68,15 @@ final class Grouping {
     this.setNumber = setNumber;
     List<SqlType> inputTypes = plan.input().types();
     var keyTypes = keyIndexes.stream().map(i -> inputTypes.get(plan.keys().get(i))).toList();
-    this.table = keyIndexes.isEmpty() ? null : new KeyTable(keyTypes);
+    this.table =
+        keyIndexes.isEmpty()
+            ? null
+            : new KeyTable(
+                keyTypes,
+                keyTypes.size() < 2
+                    ? null
+                    : DecidingKeys.of(
+                        plan.input(), keyIndexes.stream().map(plan.keys()::get).toList()));
     this.keyColumns = new Vector[keyIndexes.size()];
     plan.calls().forEach(call -> calls.add(new GroupedCall(call, inputTypes, context)));
     if (table == null) {

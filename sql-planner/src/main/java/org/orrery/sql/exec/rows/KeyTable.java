@@ -12,7 +12,8 @@ import org.orrery.data.type.SqlType;
 /**
  * Numbers distinct keys from 0 in order of first sight: the hash table of grouping, DISTINCT, IN
  * and hash joins. NULL equals NULL here. Open addressing over fixed-width rows of longs (one per
- * key column, one of NULL bits), which {@link KeyNormalizer} makes.
+ * key column, one of NULL bits), which {@link KeyNormalizer} makes. Keys of one column that lie
+ * close together are not hashed, but index an array.
  */
 public final class KeyTable {
 
@@ -20,10 +21,20 @@ public final class KeyTable {
   public static final int COLUMNS_MAX = Long.SIZE;
 
   private static final int SMALL_ROWS = 16;
+  private static final int SLOTS_MIN = 16;
 
   /** Tables with fewer slots keep most of them free, so that nearly all keys are in their first. */
   private static final int SPARSE_SLOTS_MAX = 1 << 14;
 
+  /** Fewer keys are in the processor's cache anyway. */
+  private static final int DENSE_KEYS_MIN = 64;
+
+  /** Keys count as close together if their range is at most so many times their number. */
+  private static final int DENSE_SPREAD_MAX = 16;
+
+  private static final int DENSE_RANGE_MAX = 1 << 28;
+
+  private final @Nullable List<Integer> deciding;
   private final int columns;
   private final int width;
   private final KeyNormalizer[] normalizers;
@@ -32,8 +43,16 @@ public final class KeyTable {
   private long[] rows;
   private final KeyRuns runs = new KeyRuns();
   private int[] positions = new int[0];
-  private int[] slots = new int[16];
+  private int[] slots = new int[SLOTS_MIN];
   private int count;
+
+  /**
+   * The number, counted from 1, of each value from {@link #denseBase} on; null while keys are
+   * hashed. Beside it, {@link #slots} has only the key NULL.
+   */
+  private int @Nullable [] dense;
+
+  private long denseBase;
 
   /** For each row of a look-up its hash, later how it differs from the key in its first slot. */
   private long[] work = new long[0];
@@ -45,19 +64,35 @@ public final class KeyTable {
 
   /** A table for keys of these types, at most {@link #COLUMNS_MAX}. */
   public KeyTable(List<SqlType> types) {
+    this(types, null);
+  }
+
+  /**
+   * A table for keys of which some columns determine the others, which are only kept.
+   *
+   * @param deciding the columns that are compared; null for all
+   */
+  public KeyTable(List<SqlType> types, @Nullable List<Integer> deciding) {
     if (types.size() > COLUMNS_MAX) {
       throw OrreryException.notSupported(
           "cannot hash rows of %d columns: the limit is %d", types.size(), COLUMNS_MAX);
     }
-    this.columns = types.size();
+    this.deciding = deciding;
+    this.columns = deciding == null ? types.size() : deciding.size();
     this.width = columns + 1;
-    this.normalizers = types.stream().map(KeyNormalizer::new).toArray(KeyNormalizer[]::new);
+    this.normalizers = new KeyNormalizer[columns];
+    for (int i = 0; i < columns; i++) {
+      normalizers[i] = new KeyNormalizer(types.get(deciding == null ? i : deciding.get(i)));
+    }
     this.keys = new RowStore(types);
     this.current = new long[columns][];
     this.rows = new long[8 * width];
   }
 
   private KeyTable(KeyTable complete) {
+    this.deciding = complete.deciding;
+    this.dense = complete.dense;
+    this.denseBase = complete.denseBase;
     this.columns = complete.columns;
     this.width = complete.width;
     this.normalizers =
@@ -102,7 +137,7 @@ public final class KeyTable {
    */
   public int assignRuns(
       Vector[] key, int @Nullable [] selection, int rowCount, int[] runStarts, int[] numbers) {
-    runs.find(key, selection, rowCount);
+    runs.find(compared(key), selection, rowCount);
     int count = runs.count();
     System.arraycopy(runs.starts(), 0, runStarts, 0, count);
     if (count == rowCount) {
@@ -124,8 +159,20 @@ public final class KeyTable {
     lookUp(key, selection, rowCount, numbers, false);
   }
 
+  private Vector[] compared(Vector[] key) {
+    if (deciding == null) {
+      return key;
+    }
+    var compared = new Vector[columns];
+    for (int i = 0; i < columns; i++) {
+      compared[i] = key[deciding.get(i)];
+    }
+    return compared;
+  }
+
   private void lookUp(
-      Vector[] key, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+      Vector[] whole, int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+    Vector[] key = compared(whole);
     boolean mayHaveNulls = false;
     for (int column = 0; column < columns; column++) {
       current[column] = normalizers[column].normalize(key[column], selection, rowCount, isAdding);
@@ -139,11 +186,13 @@ public final class KeyTable {
     firstAdded = before;
     if (mayHaveNulls || rowCount <= SMALL_ROWS) {
       lookUpEach(key, selection, rowCount, numbers, isAdding);
+    } else if (dense != null) {
+      lookUpDense(selection, rowCount, numbers, isAdding);
     } else {
       lookUpTogether(selection, rowCount, numbers, isAdding);
     }
     if (count > before) {
-      var newKeys = new Batch(key, added[count - before - 1] + 1);
+      var newKeys = new Batch(whole, added[count - before - 1] + 1);
       newKeys.select(added, count - before);
       keys.append(newKeys);
     }
@@ -174,6 +223,21 @@ public final class KeyTable {
         numbers[i] = probe(selection == null ? i : selection[i], 0, isAdding);
       }
     }
+  }
+
+  private void lookUpDense(
+      int @Nullable [] selection, int rowCount, int[] numbers, boolean isAdding) {
+    long[] values = current[0];
+    for (int i = 0; i < rowCount; i++) {
+      int row = selection == null ? i : selection[i];
+      int number = denseNumber(values[row]);
+      numbers[i] = (number < 0 && isAdding) ? probe(row, 0, true) : number;
+    }
+  }
+
+  private int denseNumber(long value) {
+    long offset = value - denseBase;
+    return (dense != null && offset >= 0 && offset < dense.length) ? dense[(int) offset] - 1 : -1;
   }
 
   private static void hash(long[] values, int @Nullable [] selection, int count, long[] hashes) {
@@ -209,6 +273,10 @@ public final class KeyTable {
   }
 
   private int probe(int row, long nulls, boolean isAdding) {
+    if (dense != null && nulls == 0) {
+      int number = denseNumber(current[0][row]);
+      return (number < 0 && isAdding) ? addDense(row, dense) : number;
+    }
     long hash = nulls;
     for (int column = 0; column < columns; column++) {
       hash = mix(hash, value(column, row, nulls));
@@ -240,7 +308,31 @@ public final class KeyTable {
     return true;
   }
 
+  private int addDense(int row, int[] numbers) {
+    append(row, 0);
+    long offset = current[0][row] - denseBase;
+    if (offset >= 0 && offset < numbers.length) {
+      numbers[(int) offset] = count;
+    } else {
+      rebuild();
+    }
+    return count - 1;
+  }
+
   private int add(int row, long nulls, int slot) {
+    append(row, nulls);
+    slots[slot] = count;
+    if (dense == null && isFull(slots.length)) {
+      rebuild();
+    }
+    return count - 1;
+  }
+
+  private boolean isFull(int slotCount) {
+    return (long) count * (slotCount < SPARSE_SLOTS_MAX ? 8 : 2) > slotCount;
+  }
+
+  private void append(int row, long nulls) {
     if ((count + 1) * width > rows.length) {
       int longer = rows.length * 2;
       rows = HeapGuard.allocate(8L * longer, () -> Arrays.copyOf(rows, longer));
@@ -251,20 +343,25 @@ public final class KeyTable {
     }
     rows[at + columns] = nulls;
     added[count - firstAdded] = row;
-    slots[slot] = ++count;
-    if (count * (slots.length < SPARSE_SLOTS_MAX ? 8 : 2) > slots.length) {
-      rehash();
-    }
-    return count - 1;
+    count++;
   }
 
-  private void rehash() {
-    int longer = slots.length * (slots.length < SPARSE_SLOTS_MAX ? 4 : 2);
-    slots = HeapGuard.allocate(4L * longer, () -> new int[longer]);
+  /** Makes room for more keys: by value if they lie close together, else in more slots. */
+  private void rebuild() {
+    dense = (columns == 1 && count >= DENSE_KEYS_MIN) ? newDense() : null;
+    int slotCount = SLOTS_MIN;
+    while (dense == null && isFull(slotCount)) {
+      slotCount *= slotCount < SPARSE_SLOTS_MAX ? 4 : 2;
+    }
+    slots = ints(slotCount);
     int mask = slots.length - 1;
     for (int number = 0; number < count; number++) {
       int at = number * width;
       long hash = rows[at + columns];
+      if (dense != null && hash == 0) {
+        dense[(int) (rows[at] - denseBase)] = number + 1;
+        continue;
+      }
       for (int column = 0; column < columns; column++) {
         hash = mix(hash, rows[at + column]);
       }
@@ -274,6 +371,28 @@ public final class KeyTable {
       }
       slots[slot] = number + 1;
     }
+  }
+
+  /** Room for the range of the keys and some more on both sides; null when it is too wide. */
+  private int @Nullable [] newDense() {
+    long min = Long.MAX_VALUE;
+    long max = Long.MIN_VALUE;
+    for (int at = 0; at < count * width; at += width) {
+      if (rows[at + 1] == 0) {
+        min = Math.min(min, rows[at]);
+        max = Math.max(max, rows[at]);
+      }
+    }
+    long range = max - min;
+    if (range < 0 || range > Math.min(DENSE_RANGE_MAX, (long) DENSE_SPREAD_MAX * count)) {
+      return null;
+    }
+    denseBase = min - range / 8;
+    return ints((int) (range + range * 5 / 8 + 1));
+  }
+
+  private static int[] ints(int length) {
+    return HeapGuard.allocate(4L * length, () -> new int[length]);
   }
 
   private static long mix(long hash, long value) {
@@ -287,7 +406,10 @@ public final class KeyTable {
 
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
-    long bytes = 8L * rows.length + 4L * slots.length + keys.retainedBytes();
+    long bytes =
+        8L * rows.length
+            + 4L * (slots.length + (dense == null ? 0 : dense.length))
+            + keys.retainedBytes();
     for (KeyNormalizer normalizer : normalizers) {
       bytes += normalizer.retainedBytes();
     }
