@@ -9,7 +9,7 @@ import org.orrery.data.type.TransactionSnapshot;
 
 /**
  * What users know transactions by: numbers that grow from one to the next, whose lower halves
- * repeat only after 2^32 transactions, as PostgreSQL's do. They begin at the microseconds of the
+ * repeat only after 2^32 transactions, as PostgreSQL's do. They begin by the microseconds of the
  * oracle's time, so that a start goes on above all that were given before: no server runs a million
  * transactions a second for long. Thread-safe.
  */
@@ -20,6 +20,8 @@ public final class TransactionNumbers {
 
   /** Lower halves below are not a transaction's: no one, the first one, one of old. */
   private static final long FIRST_NORMAL = 3;
+
+  private static final int START_BITS = 30;
 
   private static final long LOWER_HALF = 0xffff_ffffL;
 
@@ -73,11 +75,20 @@ public final class TransactionNumbers {
   @GuardedBy("lock")
   private long following() {
     if (start == 0) {
-      start = TimestampOracle.millis(oracle.next()) * 1000;
+      start = first(TimestampOracle.millis(oracle.next()) * 1000);
       last = start;
     }
     long next = last + 1;
     return (next & LOWER_HALF) < FIRST_NORMAL ? (next | FIRST_NORMAL) : next;
+  }
+
+  /**
+   * Where the numbers of a run begin. The lower half starts below 2^30, so that it fits an {@code
+   * integer} for a billion transactions: applications write {@code xmax::text::int}. The result
+   * grows at least as fast as the time does.
+   */
+  static long first(long micros) {
+    return ((micros >>> START_BITS) << Integer.SIZE) | (micros & ((1L << START_BITS) - 1));
   }
 
   /**

@@ -35,6 +35,8 @@ select * from crosstab('select day, sensor, value from readings') as t (day text
 --> detail: SQL rowid datatype does not match return rowid datatype.
 select * from crosstab('select day, sensor, value from readings') as t (day date, a int);
 --> ERROR | 42601 | return and sql tuple descriptions are incompatible
+select * from crosstab('select day, nothing, value from readings') as t (day date, a int);
+--> ERROR | 42703 | column "nothing" does not exist
 select * from crosstab(null) as t (day date, a int);
 --> (day date, a int4)
 

@@ -60,6 +60,22 @@ select count(*) from pg_stat_get_activity(null) where pid = pg_backend_pid();
 --> (count int8)
 --> 1
 
+-- An integer and an OID share their 32 bits, whatever the sign.
+select n::oid, n::int2::oid, n::oid > 5, n::regclass, n::oid::int8, n::oid::int + 1, n::regtype::int from generate_series(-3, -2) n;
+--> (n oid, n oid, ?column? bool, n regclass, n int8, ?column? int4, n int4)
+--> 4294967293 | 4294967293 | t | 4294967293 | 4294967293 | -2 | -3
+--> 4294967294 | 4294967294 | t | 4294967294 | 4294967294 | -1 | -2
+select 4294967293::oid::int, (-3)::oid = 4294967293, array[-1]::oid[];
+--> (int4 int4, ?column? bool, array _oid)
+--> -3 | t | {4294967295}
+create table numbered (number oid primary key);
+insert into numbered values (-1), (7);
+--> 2 rows
+prepare by_number(int) as select number from numbered where number = $1;
+execute by_number(-1);
+--> (number oid)
+--> 4294967295
+
 -- The literals of a list are read as the type of its left side, though the operator takes OIDs.
 select oid::regclass from pg_class where oid::regclass in ('t', 'ranges') order by relname;
 --> (oid regclass)

@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.TypedTableEntry;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.OidCasts;
 import org.orrery.sql.inheritance.TableTree;
 
 /**
@@ -60,6 +61,10 @@ final class Coercion {
     if (cast != null) {
       if (context.compareTo(cast.context()) < 0) {
         return null;
+      }
+      FunctionDef ofOid = OidCasts.of(cast);
+      if (ofOid != null) {
+        return new Path.Function(ofOid);
       }
       return switch (cast.method()) {
         case BINARY -> new Path.Relabel();

@@ -73,9 +73,11 @@ public record AclEntry(int classOid, int oid, Map<Integer, Acl> lists)
           case SystemClasses.PG_TYPE -> catalog.definedType(oid);
           case SystemClasses.PG_DATABASE -> catalog.database(oid);
           case SystemClasses.PG_CLASS -> catalog.relation(oid);
+          case SystemClasses.PG_PARAMETER_ACL -> catalog.find(ParameterEntry.class, oid);
           default -> null;
         };
     return switch (object) {
+      case ParameterEntry _ -> SystemSchemas.POSTGRES_ROLE;
       case SchemaEntry schema -> schema.ownerOid();
       case RoutineEntry routine -> routine.ownerOid();
       case TypeEntry type -> type.ownerOid();

@@ -24,7 +24,9 @@ final class DatabaseKeys {
           CatalogKeys.ROLE_SETTINGS,
           SystemClasses.PG_AUTHID,
           SystemClasses.PG_DATABASE,
-          CatalogKeys.ACL | SystemClasses.PG_DATABASE);
+          CatalogKeys.ACL | SystemClasses.PG_DATABASE,
+          CatalogKeys.OF_CLASS | SystemClasses.PG_PARAMETER_ACL,
+          CatalogKeys.ACL | SystemClasses.PG_PARAMETER_ACL);
 
   private DatabaseKeys() {}
 

@@ -6,7 +6,8 @@ package org.orrery.sql.catalog;
  * Catalog#find}, {@link Catalog#all}), and removes its comment and privileges with it.
  */
 public sealed interface ObjectEntry extends CatalogEntry
-    permits RelationFact,
+    permits ParameterEntry,
+        RelationFact,
         RuleEntry,
         NamedEntry,
         PublishedTableEntry,

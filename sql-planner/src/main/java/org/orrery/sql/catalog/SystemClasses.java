@@ -123,4 +123,9 @@ public final class SystemClasses {
       default -> 0;
     };
   }
+
+  /** Whether the objects of a catalog belong to all databases. */
+  public static boolean isShared(int classOid) {
+    return classOid == PG_DATABASE || classOid == PG_AUTHID || classOid == PG_PARAMETER_ACL;
+  }
 }

@@ -179,6 +179,13 @@ public record FunctionDef(
     return copy.build();
   }
 
+  /** The same, known never to raise an error or to show its arguments. */
+  public FunctionDef asLeakproof() {
+    var copy = new Copy();
+    copy.isLeakproof = true;
+    return copy.build();
+  }
+
   /** The same function with another implementation, which its name tells from the usual one. */
   public FunctionDef variant(String newName, Implementation newImplementation) {
     var copy = new Copy();

@@ -137,7 +137,12 @@ final class RunningSession implements SessionAccess {
     this.randomNumbers = new RandomNumbers(session.node().rng());
     this.files = session.node().memory().files().part();
     session.settings().guardIdentity((name, value) -> RoleSwitch.check(this, name, value));
-    session.settings().askSuperuser(() -> isSuperuser(catalog().role(currentOid())));
+    session
+        .settings()
+        .askRights(
+            name ->
+                isSuperuser(catalog().role(currentOid()))
+                    || permissions().mayOnParameter(name, Privilege.SET));
   }
 
   /** What {@code random()} gives. */

@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
+import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
@@ -341,5 +342,11 @@ public final class Permissions {
           shown == null ? "hypertable" : "continuous aggregate",
           shown == null ? table.name() : shown.name());
     }
+  }
+
+  /** Whether the role has a privilege on a setting: a superuser has, and so has a grantee. */
+  public boolean mayOnParameter(String name, Privilege privilege) {
+    return privilege.isIn(
+        privileges(SecuredObject.ofParameter(name, ParameterEntry.of(catalog, name))));
   }
 }

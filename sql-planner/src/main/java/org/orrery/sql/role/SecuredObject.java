@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.OperatorEntry;
+import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -242,6 +243,12 @@ public record SecuredObject(
   public static @Nullable SecuredObject ofLanguage(String name) {
     Integer oid = LANGUAGES.get(name);
     return oid == null ? null : builtIn(Grantable.LANGUAGE, SystemClasses.PG_LANGUAGE, oid, name);
+  }
+
+  /** A setting; {@code entry} is null for one that GRANT has never named. */
+  public static SecuredObject ofParameter(String name, @Nullable ParameterEntry entry) {
+    return builtIn(
+        Grantable.PARAMETER, SystemClasses.PG_PARAMETER_ACL, entry == null ? 0 : entry.oid(), name);
   }
 
   /** The language with an OID; null when there is none. */

@@ -286,16 +286,23 @@ public interface SessionAccess extends SessionInfo {
   }
 
   /**
-   * Plans a query that a function is given as text, and checks the caller's rights to run it.
+   * Plans a query that a function is given as text, and checks the caller's rights to run it. An
+   * error names that text, as its position is not in the calling statement.
    *
    * @throws OrreryException {@code 42P11} for a text that is not one SELECT
    */
   default PlannedStatement planGiven(String sql) {
-    List<ParsedStatement> parsed = PgParser.parse(sql);
-    if (parsed.size() != 1 || !(parsed.getFirst().statement() instanceof SelectStatement query)) {
-      throw OrreryException.of(
-          SqlState.INVALID_CURSOR_DEFINITION, "cannot open non-SELECT query as cursor");
+    try {
+      List<ParsedStatement> parsed = PgParser.parse(sql);
+      if (parsed.size() == 1 && parsed.getFirst().statement() instanceof SelectStatement query) {
+        return authorize(plan(query, List.of()));
+      }
+    } catch (OrreryException e) {
+      throw e.position() == OrreryException.NO_POSITION
+          ? e.withContext("SQL statement \"" + sql + "\"")
+          : e.at(OrreryException.NO_POSITION).within(sql, e.position());
     }
-    return authorize(plan(query, List.of()));
+    throw OrreryException.of(
+        SqlState.INVALID_CURSOR_DEFINITION, "cannot open non-SELECT query as cursor");
   }
 }

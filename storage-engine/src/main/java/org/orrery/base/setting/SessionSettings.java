@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -41,7 +41,7 @@ public final class SessionSettings implements SettingView {
   private static final int ASKED_MAX = 1000;
 
   private final ServerSettings server;
-  private BooleanSupplier isSuperuser;
+  private Predicate<String> maySet;
   private IdentityGuard identityGuard = (_, _) -> 0;
 
   /** Values from before the session's first statement; what RESET goes back to. */
@@ -74,7 +74,7 @@ public final class SessionSettings implements SettingView {
   /** A session that has not been started. */
   public SessionSettings(ServerSettings server, boolean isSuperuser) {
     this.server = server;
-    this.isSuperuser = () -> isSuperuser;
+    this.maySet = _ -> isSuperuser;
   }
 
   /** The node's settings. */
@@ -82,9 +82,12 @@ public final class SessionSettings implements SettingView {
     return server;
   }
 
-  /** Asks from now on, each time that it matters, whether the session has a superuser's rights. */
-  public void askSuperuser(BooleanSupplier whetherSuperuser) {
-    isSuperuser = whetherSuperuser;
+  /**
+   * Asks from now on, each time that it matters, whether the session may set a superuser's setting
+   * of a name.
+   */
+  public void askRights(Predicate<String> whetherAllowed) {
+    maySet = whetherAllowed;
   }
 
   /** Asks a guard from now on, whichever way a setting that says who the session is changes. */
@@ -297,7 +300,7 @@ public final class SessionSettings implements SettingView {
     boolean isForSuperusers =
         setting.context() == SettingContext.SUPERUSER
             || setting.context() == SettingContext.SUPERUSER_BACKEND;
-    if (isForSuperusers && isByUser && !isSuperuser.getAsBoolean()) {
+    if (isForSuperusers && isByUser && !maySet.test(setting.name())) {
       throw OrreryException.of(
           SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"%s\"", name);
     }

@@ -21,11 +21,13 @@ final class MoneyCodec implements TypeCodec {
       int row) {
     String given = TypeErrors.string(text, offset, length);
     String written = given.strip();
-    boolean isNegative = written.startsWith("(") || written.startsWith("-");
+    boolean isNegative =
+        written.startsWith("(") || written.startsWith("-") || written.endsWith("-");
     String digits =
-        written.replaceFirst("^[-+(]?\\s*[$]?\\s*[-+]?\\s*", "").replaceFirst("\\s*[)]?$", "");
+        written.replaceFirst("^[-+(]?\\s*[$]?\\s*[-+]?\\s*", "").replaceFirst("\\s*[-+)]?$", "");
     isNegative |= written.matches("[$]\\s*-.*");
-    String plain = digits.replace(",", "");
+    // As in PostgreSQL, an amount without digits is zero.
+    String plain = digits.isEmpty() ? "0" : digits.replace(",", "");
     if (!plain.matches("\\d+(\\.\\d*)?|\\.\\d+")) {
       throw TypeErrors.invalidSyntax("money", given);
     }

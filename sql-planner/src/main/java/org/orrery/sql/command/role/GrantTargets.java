@@ -2,6 +2,7 @@ package org.orrery.sql.command.role;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.orrery.base.error.Notice;
@@ -10,7 +11,9 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
+import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.NamedEntry;
+import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
@@ -63,6 +66,7 @@ final class GrantTargets {
       case LARGE_OBJECT -> Grantable.LARGE_OBJECT;
       case SERVER -> Grantable.FOREIGN_SERVER;
       case FOREIGN_DATA_WRAPPER -> Grantable.FOREIGN_DATA_WRAPPER;
+      case PARAMETER -> Grantable.PARAMETER;
       default -> throw OrreryException.notSupported("GRANT ON %s is not supported", kind.sql());
     };
   }
@@ -155,8 +159,24 @@ final class GrantTargets {
       }
       case FOREIGN_SERVER -> named(ServerEntry.class, "server", name);
       case FOREIGN_DATA_WRAPPER -> named(WrapperEntry.class, "foreign-data wrapper", name);
-      case COLUMN, PARAMETER -> throw OrreryException.notSupported("GRANT ON %s", kind.sql());
+      case PARAMETER -> parameter(name.display());
+      case COLUMN -> throw OrreryException.notSupported("GRANT ON %s", kind.sql());
     };
+  }
+
+  /** A setting, which gets its entry when it is first named. */
+  private SecuredObject parameter(String written) {
+    String name = written.toLowerCase(Locale.ROOT);
+    ParameterEntry entry = ParameterEntry.of(session.catalog(), name);
+    if (entry == null) {
+      // A name with a dot may be of an extension or an application.
+      if (session.settings().registry().find(name) == null && !name.contains(".")) {
+        throw OrreryException.of(SqlState.INVALID_NAME, "invalid parameter name \"%s\"", written);
+      }
+      entry = new ParameterEntry((int) session.tables().catalog().allocateOids(1), name);
+      session.apply(new CatalogChange(session.catalog()).put(entry));
+    }
+    return SecuredObject.ofParameter(name, entry);
   }
 
   private SecuredObject relation(ObjectKind kind, QualifiedName name) {

@@ -63,7 +63,7 @@ final class RoleDependencies {
 
   private long count(DatabaseEntry database, int role) {
     return session.catalogOf(database).dependencies().dependents(ObjectAddress.role(role)).stream()
-        .filter(edge -> edge.dependent().classOid() != SystemClasses.PG_DATABASE)
+        .filter(edge -> !SystemClasses.isShared(edge.dependent().classOid()))
         .count();
   }
 }

@@ -14,6 +14,7 @@ import org.orrery.sql.parser.ast.RoleStatement.AlterRoleSet;
 import org.orrery.sql.parser.ast.UtilityStatement.ResetVariable;
 import org.orrery.sql.parser.ast.UtilityStatement.SetVariable;
 import org.orrery.sql.parser.ast.UtilityStatement.VariableStatement;
+import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.RoleSwitch;
 import org.orrery.sql.session.Roles;
@@ -62,8 +63,10 @@ public final class RoleSettingCommands {
 
   /** ALTER SYSTEM SET and RESET, which write the node's file. */
   public String alterSystem(AlterSystem alter) {
-    if (!session.currentRole().isSuperuser()) {
-      String name = alter.change().name();
+    String name = alter.change().name();
+    if (name == null
+        ? !session.currentRole().isSuperuser()
+        : !session.permissions().mayOnParameter(name, Privilege.ALTER_SYSTEM)) {
       throw Roles.denied(
           name == null
               ? "permission denied to perform ALTER SYSTEM RESET ALL"

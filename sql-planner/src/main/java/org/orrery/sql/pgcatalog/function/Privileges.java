@@ -13,6 +13,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -76,12 +77,15 @@ final class Privileges {
             && hasAnyColumn(SessionInfo.of(context).catalog(), permissions, object, wanted));
   }
 
-  /** Privileges on settings cannot be granted, so superusers alone have them. */
   private static boolean ofParameter(EvaluationContext context, Vector[] arguments, int row) {
     int last = arguments.length - 1;
     Permissions permissions = permissions(context, last == 1 ? null : arguments[0], row);
-    Wanted _ = wanted(textAt(arguments, last, row), Grantable.PARAMETER, Set.of());
-    return permissions.role().isSuperuser();
+    String name = textAt(arguments, last - 1, row);
+    ParameterEntry entry = ParameterEntry.of(SessionInfo.of(context).catalog(), name);
+    return may(
+        permissions,
+        SecuredObject.ofParameter(name, entry),
+        wanted(textAt(arguments, last, row), Grantable.PARAMETER, Set.of()));
   }
 
   static boolean may(Permissions permissions, SecuredObject object, Wanted wanted) {

@@ -62,7 +62,7 @@ final class DependencyRows {
   /** The edges to roles, of this database's objects and of the databases. */
   private static void shared(Catalog catalog, RowWriter rows) {
     for (Dependency edge : catalog.dependencies().all().filter(Dependency::isShared).toList()) {
-      boolean isOfAll = edge.dependent().classOid() == SystemClasses.PG_DATABASE;
+      boolean isOfAll = SystemClasses.isShared(edge.dependent().classOid());
       row(rows, edge).set("dbid", isOfAll ? 0 : catalog.database().oid());
     }
   }

@@ -18,7 +18,7 @@ final class DescriptionRows {
 
   private static void fill(Catalog catalog, RowWriter rows, boolean isShared) {
     for (CommentEntry comment : catalog.comments()) {
-      if (isShared(comment.classOid()) != isShared) {
+      if (SystemClasses.isShared(comment.classOid()) != isShared) {
         continue;
       }
       comment
@@ -34,10 +34,5 @@ final class DescriptionRows {
                 }
               });
     }
-  }
-
-  /** Whether objects of a catalog belong to no database. */
-  private static boolean isShared(int classOid) {
-    return classOid == SystemClasses.PG_DATABASE || classOid == SystemClasses.PG_AUTHID;
   }
 }

@@ -8,6 +8,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.DefaultAclEntry;
 import org.orrery.sql.catalog.MembershipEntry;
+import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.RoleEntry.Attribute;
@@ -35,6 +36,7 @@ final class RoleRows {
     to.pg("pg_auth_members", RoleRows::members);
     to.pg("pg_db_role_setting", RoleRows::settings);
     to.pg("pg_default_acl", RoleRows::defaults);
+    to.pg("pg_parameter_acl", RoleRows::parameters);
     to.pg("pg_init_privs", RoleRows::initial);
   }
 
@@ -120,6 +122,20 @@ final class RoleRows {
           .set("defaclnamespace", entry.schemaOid())
           .set("defaclobjtype", entry.objectType())
           .set("defaclacl", AclColumns.of(entry.list()));
+    }
+  }
+
+  /** Settings on which anybody but the superuser has a privilege. */
+  private static void parameters(Catalog catalog, RowWriter rows) {
+    for (ParameterEntry entry : catalog.all(ParameterEntry.class)) {
+      SecuredObject setting = SecuredObject.ofParameter(entry.name(), entry);
+      Acl list = setting.list(catalog);
+      if (!list.equals(Acl.byDefault(setting.kind(), setting.owner()))) {
+        rows.row()
+            .set("oid", entry.oid())
+            .set("parname", entry.name())
+            .set("paracl", AclColumns.of(list));
+      }
     }
   }
 
