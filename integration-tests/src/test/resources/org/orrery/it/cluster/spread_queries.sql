@@ -36,6 +36,11 @@ SELECT id, time FROM readings WHERE value > 99 ORDER BY price, id DESC LIMIT 5 O
 SELECT id FROM readings ORDER BY device, id DESC LIMIT 3000;
 SELECT DISTINCT ON (name) name, id, value FROM readings ORDER BY name, value, id;
 
+-- Filters that keep few rows.
+SELECT * FROM (SELECT id, name, price, doc, took FROM readings WHERE value > 99.8 AND small < 9) few ORDER BY id;
+SELECT string_agg(name, ',' ORDER BY id), count(DISTINCT device) FROM readings WHERE name LIKE '%96' AND value < 9;
+SELECT id, sum(value) OVER (ORDER BY id) FROM readings WHERE price + small < 0.5 ORDER BY id;
+
 -- Small tables travel.
 SELECT site, sum(value), sum(price * factor) FROM readings JOIN devices ON devices.id = device GROUP BY 1 ORDER BY 1;
 SELECT site, count(*) FROM readings LEFT JOIN devices ON devices.id = device AND factor < price GROUP BY 1 ORDER BY 1;

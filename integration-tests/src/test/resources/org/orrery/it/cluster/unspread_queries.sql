@@ -8,3 +8,5 @@ SELECT count(DISTINCT name), percentile_disc(0.5) WITHIN GROUP (ORDER BY value) 
 SELECT site, count(time) FROM readings FULL JOIN devices ON devices.id = device + 40 GROUP BY 1 ORDER BY 1;
 SELECT sum(1 / (id - 299990)) FROM readings;
 SELECT sum(1 / (id - 150001)) FROM readings;
+SELECT tableoid::regclass, count(ctid) FROM readings GROUP BY 1 ORDER BY 1;
+SELECT id FROM readings WHERE 1 / (id - 150001) > 5;

@@ -137,11 +137,13 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   private List<Grouping> readAll(@Nullable TopBound bound) {
+    boolean isMergeable = plan.calls().stream().allMatch(GroupedCall::isMergeable);
+    if (!isMergeable && filters.isEmpty() && bound == null) {
+      return read(factory.create(plan.input()));
+    }
     try (var input =
         new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), bound)) {
-      return plan.calls().stream().allMatch(GroupedCall::isMergeable)
-          ? ParallelParts.read(input, this)
-          : read(input.start());
+      return isMergeable ? ParallelParts.read(input, this) : read(input.start());
     }
   }
 

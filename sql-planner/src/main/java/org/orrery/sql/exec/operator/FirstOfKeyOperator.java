@@ -66,7 +66,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
 
   @Override
   public FirstRows decode(PortableReader source) {
-    return read(new BatchList(BatchBytes.readAll(sort.types(), source.source())));
+    return read(new StoredRowsOperator(BatchBytes.readAll(sort.types(), source.source())));
   }
 
   @Override

@@ -23,7 +23,6 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.MemoryPool;
 import org.orrery.sql.exec.rows.QueryMemory;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.PieceReader;
@@ -76,9 +75,7 @@ public final class FragmentRunner {
         context.measure(new PlanMeasures());
       }
       for (int table = 0; table < fragment.tables().size(); table++) {
-        var rows = new RowStore(fragment.tables().get(table));
-        BatchBytes.readAll(rows.types(), request).forEach(rows::append);
-        context.store(table, rows, null);
+        context.store(table, BatchBytes.readAll(fragment.tables().get(table), request), null);
       }
       var factory = new OperatorFactory(context);
       var counters = new ReadCounters();
@@ -104,6 +101,7 @@ public final class FragmentRunner {
               (PhysicalPlan.Sort) limit.input(),
               (int) LimitOperator.rowsNeeded(limit, factory.expressions()),
               factory);
+      case PhysicalPlan.TableScan scan -> new SpreadScanOperator(scan, factory);
       default -> throw Invariant.broken("not a fragment");
     };
   }
@@ -147,7 +145,12 @@ public final class FragmentRunner {
     return measures == null
         ? List.of()
         : Pipelines.links(top).stream()
-            .skip(top instanceof PhysicalPlan.HashAggregate ? 1 : 2)
+            .dropWhile(
+                link ->
+                    !(link instanceof PhysicalPlan.TableScan
+                        || link instanceof PhysicalPlan.Filter
+                        || link instanceof PhysicalPlan.Project
+                        || link instanceof PhysicalPlan.HashJoin))
             .map(link -> measures.of(link).counts())
             .toList();
   }

@@ -260,7 +260,8 @@ final class Grouping {
   void read(PortableReader source) {
     if (table != null) {
       ensureRows(Batch.ROWS_MAX);
-      for (Batch keys : BatchBytes.readAll(table.keys().types(), source.source())) {
+      RowStore.Reader all = BatchBytes.readAll(table.keys().types(), source.source()).reader();
+      for (Batch keys = all.next(); keys != null; keys = all.next()) {
         table.assign(keys.columns(), null, keys.size(), groups);
       }
     }

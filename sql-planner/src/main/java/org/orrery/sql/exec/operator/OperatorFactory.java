@@ -108,6 +108,9 @@ public final class OperatorFactory implements Subplans {
 
   @Override
   public Operator create(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.TableScan scan && SpreadScanOperator.suits(scan, context)) {
+      return new SpreadScanOperator(scan, this);
+    }
     Operator operator = operator(plan);
     // The operators of a join measure themselves, with the time that their right inputs take.
     return plan instanceof PhysicalPlan.HashJoin

@@ -86,7 +86,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
 
   @Override
   public TopOperator decode(PortableReader source) {
-    return read(new BatchList(BatchBytes.readAll(sort.types(), source.source())));
+    return read(new StoredRowsOperator(BatchBytes.readAll(sort.types(), source.source())));
   }
 
   @Override

@@ -8,7 +8,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.PlanMeasures.NodeWork;
 import org.orrery.sql.exec.fragment.NotPortable;
@@ -44,6 +48,11 @@ final class RemoteParts<T> implements AutoCloseable {
   private final List<Sent> sent = new ArrayList<>();
   private long sentNanos;
 
+  /** How many nodes were waited for, and when they are late. */
+  private int awaited;
+
+  private long lateNanos;
+
   private record Sent(String node, NodeShares.Share share, CompletableFuture<byte[]> answer) {}
 
   RemoteParts(SharedInput input, PartReader<T> reader, ScanSpread spread, ScanNodes nodes) {
@@ -55,21 +64,61 @@ final class RemoteParts<T> implements AutoCloseable {
     this.nodes = nodes;
   }
 
-  /** What became of each part, at least one. */
-  List<T> read() {
+  /** Has the scan dealt once it proves large, if that is worth it then. */
+  void watch(BooleanSupplier isWorth) {
     ScanRequest request = splits.request();
-    // Terms and first rows are looked up, which costs less than asking a node.
-    if (request != null && request.terms().isEmpty() && request.firstOf() == null) {
-      splits.onVeryMuch(spread.blocksMin(), () -> send(request));
+    // Terms and first rows are looked up, which costs less than asking a node. Names of rows must
+    // come from one cursor.
+    if (request != null
+        && request.terms().isEmpty()
+        && request.firstOf() == null
+        && !((PhysicalPlan.TableScan) input.links().getLast()).withRowIds()) {
+      splits.onVeryMuch(
+          spread.blocksMin(),
+          () -> {
+            if (isWorth.getAsBoolean()) {
+              send(request);
+            }
+          });
     }
+  }
+
+  /** What became of each part, at least one. */
+  List<T> readAll() {
+    watch(() -> true);
     var parts = new ArrayList<>(readHere());
-    long now = context.clock().nanos();
-    long lateNanos = now + (now - sentNanos) + PATIENCE_NANOS;
-    for (Sent each : sent) {
-      await(each, lateNanos);
+    for (Sent each = awaitNext(); each != null; each = awaitNext()) {
       parts.addAll(partsOf(each));
     }
     return parts;
+  }
+
+  /**
+   * For a reader that passes rows on, after it has read this node's share: the next node's rows, or
+   * an operator that reads them here. Null when no node is left.
+   */
+  @Nullable Operator next(Function<T, Operator> rowsOf) {
+    Sent part = awaitNext();
+    if (part == null) {
+      return null;
+    }
+    if (isGivenUp(part)) {
+      splits.reopen(part.share().openers());
+      return input.start();
+    }
+    return rowsOf.apply(decode(part));
+  }
+
+  private @Nullable Sent awaitNext() {
+    if (awaited == sent.size()) {
+      return null;
+    }
+    if (awaited == 0) {
+      long now = context.clock().nanos();
+      lateNanos = now + (now - sentNanos) + PATIENCE_NANOS;
+    }
+    await(sent.get(awaited));
+    return sent.get(awaited++);
   }
 
   private List<T> readHere() {
@@ -111,7 +160,7 @@ final class RemoteParts<T> implements AutoCloseable {
    * Waits until a node has answered or is lost. A late one is awaited only if this node lacks its
    * files.
    */
-  private void await(Sent part, long lateNanos) {
+  private void await(Sent part) {
     while (!part.answer().isDone()) {
       context.checkCancelled();
       long left = part.share().isKeptHere() ? lateNanos - context.clock().nanos() : LOOK_NANOS;
@@ -130,25 +179,33 @@ final class RemoteParts<T> implements AutoCloseable {
   }
 
   private List<T> partsOf(Sent part) {
-    CompletableFuture<byte[]> answer = part.answer();
-    if (answer.state() != Future.State.SUCCESS) {
+    if (part.answer().state() != Future.State.SUCCESS) {
       // A late node races with this one. Its answer ends the reading here, and no later one.
       splits.reopen(part.share().openers());
-      CompletableFuture<Void> ending = answer.thenRun(splits::close);
+      CompletableFuture<Void> ending = part.answer().thenRun(splits::close);
       List<T> own = readHere();
-      boolean _ = answer.cancel(false);
-      if (answer.state() != Future.State.SUCCESS) {
-        String why =
-            answer.isCancelled() ? "no answer in time" : answer.exceptionNow().getMessage();
-        note(new NodeWork(part.node(), part.share().chunks(), 0, 0, 0, String.valueOf(why)));
+      if (isGivenUp(part)) {
         return own;
       }
       ending.join();
     }
-    return List.of(decode(part, answer.resultNow()));
+    return List.of(decode(part));
   }
 
-  private T decode(Sent part, byte[] answer) {
+  /** Ends the call unless its answer is there. */
+  private boolean isGivenUp(Sent part) {
+    CompletableFuture<byte[]> answer = part.answer();
+    boolean _ = answer.cancel(false);
+    if (answer.state() == Future.State.SUCCESS) {
+      return false;
+    }
+    String why = answer.isCancelled() ? "no answer in time" : answer.exceptionNow().getMessage();
+    note(new NodeWork(part.node(), part.share().chunks(), 0, 0, 0, String.valueOf(why)));
+    return true;
+  }
+
+  private T decode(Sent part) {
+    byte[] answer = part.answer().resultNow();
     var source = new PortableReader(ByteBuffer.wrap(answer), spread.builtins());
     FragmentRunner.Work work = source.read(FragmentRunner.Work.class);
     splits.reads().counters().addRows(work.rows());

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
@@ -229,11 +228,11 @@ public final class BatchBytes {
   }
 
   /** Reads what {@link #writeAll} has written. */
-  public static List<Batch> readAll(List<SqlType> types, ByteBuffer source) {
-    var batches = new ArrayList<Batch>();
+  public static RowStore readAll(List<SqlType> types, ByteBuffer source) {
+    var rows = new RowStore(types);
     for (int left = source.getInt(); left > 0; left--) {
-      batches.add(read(types, source));
+      rows.append(read(types, source));
     }
-    return batches;
+    return rows;
   }
 }
