@@ -1,8 +1,10 @@
 package org.orrery.sql.plan;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
@@ -32,6 +34,7 @@ final class RowEstimates {
 
   private final Catalog catalog;
   private final TableStatistics statistics;
+  private final Map<Integer, Double> rowCounts = new HashMap<>();
 
   /** What is known, by identity: a plan is a graph, whose parts may have several readers. */
   private final IdentityHashMap<PhysicalPlan, Double> known = new IdentityHashMap<>();
@@ -44,7 +47,10 @@ final class RowEstimates {
 
   /** Rows of a table, roughly. */
   double rowsOf(int tableOid) {
-    return catalog.relation(tableOid) instanceof TableEntry table ? statistics.rowCount(table) : 0;
+    return rowCounts.computeIfAbsent(
+        tableOid,
+        oid ->
+            catalog.relation(oid) instanceof TableEntry table ? statistics.rowCount(table) : 0.0);
   }
 
   /** Takes a better estimate of a plan than its nodes alone give. */

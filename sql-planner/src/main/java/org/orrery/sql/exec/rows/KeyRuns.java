@@ -20,8 +20,11 @@ import org.orrery.data.Vector;
  */
 final class KeyRuns {
 
-  /** When so many first rows have no two alike next to each other, the others are not compared. */
+  /** When so many first rows have short runs only, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
+
+  /** For integers and codes, which are looked up in a few nanoseconds. */
+  private static final int CHEAP_RUN_ROWS_MIN = 6;
 
   /** Runs from this length on are cut sooner by searching for their ends. */
   private static final int LONG_RUN_ROWS = 32;
@@ -58,7 +61,7 @@ final class KeyRuns {
         return;
       }
       cut(key, selection, SAMPLE_ROWS);
-      if (count == SAMPLE_ROWS) {
+      if (count * runRowsMin(key) >= SAMPLE_ROWS) {
         cutEverywhere(rowCount);
         return;
       }
@@ -123,6 +126,17 @@ final class KeyRuns {
       same = Arrays.mismatch(codes, row, limit - 1, codes, row + 1, limit);
     }
     return same < 0 ? limit : row + same + 1;
+  }
+
+  /** Runs must be longer than this on average, or looking each row up costs less than cutting. */
+  private static int runRowsMin(Vector[] key) {
+    for (Vector column : key) {
+      if (!(column instanceof LongVector
+          || (column instanceof BytesVector strings && strings.dictionary() != null))) {
+        return 1;
+      }
+    }
+    return CHEAP_RUN_ROWS_MIN;
   }
 
   private void cutEverywhere(int rowCount) {

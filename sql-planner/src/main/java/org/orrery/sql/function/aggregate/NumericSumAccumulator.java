@@ -22,11 +22,16 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
 
   private static final int NO_SCALE = -1;
 
+  private static final int ROWS_A_GROUP_MIN = 8;
+
   private final boolean isAverage;
   private final Int128Sums sums = new Int128Sums();
   private int[] scales = new int[0];
   private @Nullable Numeric[] others = new Numeric[0];
   private long[] counts = new long[0];
+
+  /** For each group a sum and a count of the current batch; zeros between batches. */
+  private long[] partial = new long[0];
 
   /** Groups that have had values of several scales. */
   private final BitSet mixed = new BitSet(0);
@@ -53,26 +58,69 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
   @Override
   void addRows(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
     var input = (NumericVector) arguments[0];
+    boolean areFew = ROWS_A_GROUP_MIN * capacity() <= count;
+    int scale = areFew ? SmallNumerics.summableScale(input, selection, count) : NO_SCALE;
+    if (scale != NO_SCALE) {
+      addToFewGroups(input.mantissas(), scale, selection, count, groups);
+      return;
+    }
     for (int i = 0; i < count; i++) {
       addRow(input, selection == null ? i : selection[i], groups[i]);
+    }
+  }
+
+  /** Adds up the batch in plain longs first. */
+  private void addToFewGroups(
+      long[] mantissas, int scale, int @Nullable [] selection, int count, int[] groups) {
+    if (partial.length < 2 * capacity()) {
+      partial = new long[2 * capacity()];
+    }
+    long[] ofBatch = partial;
+    for (int i = 0; i < count; i++) {
+      ofBatch[2 * groups[i]] += mantissas[selection == null ? i : selection[i]];
+      ofBatch[2 * groups[i] + 1]++;
+    }
+    for (int group = 0; group < capacity(); group++) {
+      if (ofBatch[2 * group + 1] > 0) {
+        addSum(group, ofBatch[2 * group], scale, ofBatch[2 * group + 1]);
+      }
+    }
+    Arrays.fill(ofBatch, 0);
+  }
+
+  private void addSum(int group, long mantissa, int scale, long count) {
+    counts[group] += count;
+    if (scales[group] == scale) {
+      sums.add(group, mantissa);
+    } else if (!addRescaled(group, mantissa, scale)) {
+      addOther(group, Numeric.of(BigDecimal.valueOf(mantissa, scale)));
     }
   }
 
   @Override
   void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
     var input = (NumericVector) arguments[0];
+    int scale = SmallNumerics.summableScale(input, selection, count);
+    if (scale != NO_SCALE) {
+      long[] mantissas = input.mantissas();
+      long sum = 0;
+      for (int i = 0; i < count; i++) {
+        sum += mantissas[selection == null ? i : selection[i]];
+      }
+      addSum(group, sum, scale, count);
+      return;
+    }
     for (int i = 0; i < count; i++) {
       addRow(input, selection == null ? i : selection[i], group);
     }
   }
 
   private void addRow(NumericVector input, int row, int group) {
-    counts[group]++;
-    int scale = input.scales()[row];
-    if (scales[group] == scale && !input.isBig(row)) {
-      sums.add(group, input.mantissas()[row]);
-    } else if (input.isBig(row) || !addRescaled(group, input.mantissas()[row], scale)) {
+    if (input.isBig(row)) {
+      counts[group]++;
       addOther(group, input.getNumeric(row));
+    } else {
+      addSum(group, input.mantissas()[row], input.scales()[row], 1);
     }
   }
 

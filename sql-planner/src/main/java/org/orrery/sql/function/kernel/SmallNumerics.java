@@ -2,6 +2,7 @@ package org.orrery.sql.function.kernel;
 
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -50,14 +51,116 @@ public final class SmallNumerics {
 
   /** {@code a + b}, or {@code a - b}. */
   static ScalarKernel sum(boolean isDifference) {
-    return (_, arguments, selection, count, result) ->
-        sum(
-            (NumericVector) arguments[0],
-            (NumericVector) arguments[1],
-            isDifference,
-            selection,
-            count,
-            (NumericVector) result);
+    return (_, arguments, selection, count, result) -> {
+      var a = (NumericVector) arguments[0];
+      var b = (NumericVector) arguments[1];
+      if (!sumOfAlike(a, b, isDifference ? -1 : 1, selection, count, (NumericVector) result)) {
+        sum(a, b, isDifference, selection, count, (NumericVector) result);
+      }
+    };
+  }
+
+  /**
+   * Adds by a loop without branches, as if each operand had one scale and nothing overflowed.
+   *
+   * @return whether that was so; else the results are wrong
+   */
+  private static boolean sumOfAlike(
+      NumericVector a,
+      NumericVector b,
+      int sign,
+      int @Nullable [] selection,
+      int count,
+      NumericVector target) {
+    if (count == 0 || a.big() != null || b.big() != null || target.big() != null) {
+      return false;
+    }
+    int first = selection == null ? 0 : selection[0];
+    int[] scalesA = a.scales();
+    int[] scalesB = b.scales();
+    int scaleA = scalesA[first];
+    int scaleB = scalesB[first];
+    int scale = Math.max(scaleA, scaleB);
+    if (Math.abs(scaleA - scaleB) > DIGITS_MAX) {
+      return false;
+    }
+    long factorA = POWERS[scale - scaleA];
+    long factorB = sign * POWERS[scale - scaleB];
+    long[] x = a.mantissas();
+    long[] y = b.mantissas();
+    long[] sums = target.mantissas();
+    int[] scales = target.scales();
+    long magnitudes = 0;
+    int otherScales = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      magnitudes |= magnitude(x[row]) | magnitude(y[row]);
+      otherScales |= (scalesA[row] ^ scaleA) | (scalesB[row] ^ scaleB);
+      sums[row] = x[row] * factorA + y[row] * factorB;
+      scales[row] = scale;
+    }
+    return otherScales == 0
+        && bits(magnitudes) + bits(POWERS[Math.abs(scaleA - scaleB)]) < Long.SIZE - 2;
+  }
+
+  /** The absolute value, less one for a negative value. */
+  private static long magnitude(long value) {
+    return value ^ (value >> (Long.SIZE - 1));
+  }
+
+  private static int bits(long magnitude) {
+    return Long.SIZE - Long.numberOfLeadingZeros(magnitude);
+  }
+
+  /** Multiplies by a loop without branches; false when the results may be wrong. */
+  private static boolean productOfSmall(
+      NumericVector a,
+      NumericVector b,
+      int @Nullable [] selection,
+      int count,
+      NumericVector target) {
+    if (a.big() != null || b.big() != null || target.big() != null) {
+      return false;
+    }
+    long[] x = a.mantissas();
+    long[] y = b.mantissas();
+    long[] products = target.mantissas();
+    int[] scalesA = a.scales();
+    int[] scalesB = b.scales();
+    int[] scales = target.scales();
+    long magnitudesA = 0;
+    long magnitudesB = 0;
+    int allScales = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      magnitudesA |= magnitude(x[row]);
+      magnitudesB |= magnitude(y[row]);
+      products[row] = x[row] * y[row];
+      scales[row] = scalesA[row] + scalesB[row];
+      allScales |= scales[row];
+    }
+    return allScales <= Numerics.SCALE_MAX && bits(magnitudesA) + bits(magnitudesB) < Long.SIZE - 1;
+  }
+
+  /**
+   * The one scale of some rows, if their mantissas are so small that a batch of them adds up within
+   * a long; else -1.
+   */
+  public static int summableScale(NumericVector values, int @Nullable [] selection, int count) {
+    if (count == 0 || count > Batch.ROWS_MAX || values.big() != null) {
+      return -1;
+    }
+    long[] mantissas = values.mantissas();
+    int[] scales = values.scales();
+    int scale = scales[selection == null ? 0 : selection[0]];
+    long magnitudes = 0;
+    int otherScales = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      magnitudes |= magnitude(mantissas[row]);
+      otherScales |= scales[row] ^ scale;
+    }
+    return (otherScales == 0 && bits(magnitudes) + bits(count) < Long.SIZE) ? scale : -1;
   }
 
   private static void sum(
@@ -93,6 +196,9 @@ public final class SmallNumerics {
       var a = (NumericVector) arguments[0];
       var b = (NumericVector) arguments[1];
       var target = (NumericVector) result;
+      if (productOfSmall(a, b, selection, count, target)) {
+        return;
+      }
       boolean mayBeBig = a.big() != null || b.big() != null;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];

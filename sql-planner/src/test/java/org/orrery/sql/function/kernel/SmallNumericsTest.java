@@ -46,6 +46,32 @@ class SmallNumericsTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // arithmetic asks nothing of a statement
+  void columnsOfOneScaleNoticeEveryOverflow() {
+    for (int round = 0; round < 20_000; round++) {
+      Vector[] operands = {alike(), alike()};
+      var sum = new NumericVector(2);
+      var product = new NumericVector(2);
+
+      SmallNumerics.sum(true).evaluate(null, operands, null, 2, sum);
+      SmallNumerics.product().evaluate(null, operands, null, 2, product);
+
+      Numeric x = ((NumericVector) operands[0]).getNumeric(1);
+      Numeric y = ((NumericVector) operands[1]).getNumeric(1);
+      assertThat(sum.getNumeric(1).value()).isEqualTo(x.value().subtract(y.value()));
+      assertThat(product.getNumeric(1).value()).isEqualTo(x.value().multiply(y.value()));
+    }
+  }
+
+  private NumericVector alike() {
+    var numbers = new NumericVector(2);
+    int scale = random.nextInt(random.nextBoolean() ? 2 : 21);
+    numbers.setSmall(0, 1, scale);
+    numbers.setSmall(1, EDGES[random.nextInt(EDGES.length)] >> random.nextInt(Long.SIZE), scale);
+    return numbers;
+  }
+
+  @Test
   void numbersOfDifferentScalesCompareByValue() {
     for (int row = 0; row < ROWS; row++) {
       assertThat(Integer.signum(SmallNumerics.compare(a, row, b, row)))
