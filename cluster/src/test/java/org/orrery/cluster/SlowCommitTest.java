@@ -9,11 +9,17 @@ import static org.orrery.cluster.TestTables.insert;
 import static org.orrery.cluster.TestTables.row;
 import static org.orrery.cluster.TestTables.rows;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.StoredFile;
@@ -21,6 +27,7 @@ import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.base.seam.sim.SimScheduler;
+import org.orrery.data.Batch;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 
@@ -28,8 +35,15 @@ import org.orrery.storage.api.Transaction;
 class SlowCommitTest {
 
   private static final long SYNC_NANOS = 10_000_000;
+  private static final int SEVERAL = 6;
 
   private final SimClock clock = new SimClock();
+  private final SimScheduler scheduler = new SimScheduler(new SimRng(1), clock);
+
+  /** The writes and syncs of files, as they begin. */
+  private final List<String> calls = new ArrayList<>();
+
+  private @Nullable Exception writeError;
   private final AtomicBoolean isSlow = new AtomicBoolean();
   private final AtomicBoolean isSyncing = new AtomicBoolean();
 
@@ -109,9 +123,70 @@ class SlowCommitTest {
         });
   }
 
+  @Test
+  void commitsThatComeMeanwhileShareOneWriteAndOneSync() {
+    during(
+        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+        (tables, _) -> {
+          calls.clear();
+
+          assertThat(commitSeveral(tables)).containsOnly(SqlState.SUCCESSFUL_COMPLETION);
+
+          assertThat(calls).containsExactly("write", "sync");
+          assertThat(rows(tables, KEYED)).hasSize(2 + SEVERAL);
+        });
+  }
+
+  @Test
+  void allWaitingCommitsLearnOfAWriteThatFails() {
+    for (Exception error :
+        List.of(new IOException("simulated"), new IllegalStateException("simulated"))) {
+      during(
+          (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
+          (tables, _) -> {
+            writeError = error;
+
+            assertThat(commitSeveral(tables))
+                .hasSize(SEVERAL)
+                .containsOnly(SqlState.TRANSACTION_RESOLUTION_UNKNOWN);
+
+            writeError = null;
+          });
+    }
+  }
+
+  /** Commits a row on each of several threads; gives how they have ended. */
+  private List<SqlState> commitSeveral(TableAccess tables) {
+    List<SqlState> ends = new ArrayList<>();
+    List<Scheduler.Task> tasks = new ArrayList<>();
+    for (int i = 0; i < SEVERAL; i++) {
+      var row = batch(row(10 + i, "t", 0));
+      tasks.add(scheduler.spawn("committer", () -> ends.add(commit(tables, row))));
+    }
+    try {
+      for (Scheduler.Task task : tasks) {
+        task.join();
+      }
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+    return ends;
+  }
+
+  private static SqlState commit(TableAccess tables, Batch row) {
+    try (Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED)) {
+      transaction.append(KEYED, row);
+      transaction.flush();
+      transaction.commit();
+      return SqlState.SUCCESSFUL_COMPLETION;
+    } catch (OrreryException e) {
+      return e.state();
+    }
+  }
+
   /** Runs {@code other} in the middle of the sync of what {@code slow} has written. */
   private void during(Other slow, Other other) {
-    var scheduler = new SimScheduler(new SimRng(1), clock);
+    isSlow.set(false);
     var isDone = new AtomicBoolean();
     scheduler.spawn(
         "test",
@@ -151,6 +226,12 @@ class SlowCommitTest {
             type.getClassLoader(),
             new Class<?>[] {type},
             (_, method, arguments) -> {
+              if (List.of("write", "sync").contains(method.getName())) {
+                calls.add(method.getName());
+              }
+              if (method.getName().equals("write") && writeError != null) {
+                throw writeError;
+              }
               if (method.getName().equals("sync") && isSlow.get()) {
                 isSyncing.set(true);
                 clock.sleepUntil(clock.nanos() + SYNC_NANOS);

@@ -22,6 +22,8 @@ final class ApplicationRehearsal {
           "CREATE INDEX ON rehearsal.notes (owner, made)",
           "CREATE INDEX ON rehearsal.notes USING gin (tags)",
           "CREATE INDEX ON rehearsal.notes USING gin (to_tsvector('english', title))",
+          "CREATE TABLE rehearsal.events (id bigserial PRIMARY KEY, made timestamptz DEFAULT now(),"
+              + " owner int)",
           "CREATE TABLE rehearsal.bookings (during int4range, EXCLUDE USING gist (during WITH &&))",
           "CREATE TABLE rehearsal.parts (id int PRIMARY KEY, value float8) PARTITION BY RANGE (id)",
           "DO $$ BEGIN FOR i IN 0..9 LOOP EXECUTE format('CREATE TABLE rehearsal.part_%s PARTITION"
@@ -39,6 +41,9 @@ final class ApplicationRehearsal {
           "SELECT doc ->> 'n' FROM rehearsal.notes WHERE tags @> ARRAY['t%1$d']",
           "SELECT count(*) FROM rehearsal.notes WHERE to_tsvector('english', title) @@"
               + " to_tsquery('english', 'note & %1$d')",
+          "SELECT visits FROM rehearsal.owners WHERE id = %1$d",
+          "UPDATE rehearsal.owners SET visits = visits + 1 WHERE id = %1$d",
+          "INSERT INTO rehearsal.events (owner) VALUES (%1$d)",
           "BEGIN",
           "INSERT INTO rehearsal.bookings VALUES (int4range(%1$d, %1$d + 1))",
           "INSERT INTO rehearsal.parts VALUES (%1$d, 1.5)",

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Locks;
 import org.orrery.base.seam.StoredFile;
 
 /**
@@ -21,7 +22,7 @@ import org.orrery.base.seam.StoredFile;
 final class LogSync {
   /** The writer's buffer. */
   interface Buffer {
-    /** Writes all buffered records to the file. */
+    /** Writes all buffered records to the file. Whatever goes wrong, it calls {@link #fail}. */
     void flush() throws IOException;
   }
 
@@ -129,7 +130,7 @@ final class LogSync {
 
   /** Puts the caller on the list; null when there is no running sync to wait for. */
   private @Nullable Waiter enlist(long lsn, Runnable then) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       if (!isSyncing || syncedLsn >= lsn) {
         return null;
@@ -144,7 +145,7 @@ final class LogSync {
 
   /** The file to sync; null when another thread syncs, or has made {@code lsn} durable. */
   private @Nullable StoredFile takeTurn(long lsn) throws IOException {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       if (isSyncing || syncedLsn >= lsn) {
         return null;
@@ -198,7 +199,7 @@ final class LogSync {
 
   /** Ends the turn; returns the waiters whose entries are durable. */
   private List<Waiter> end(long durableLsn, @Nullable IOException error) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       isSyncing = false;
       syncedLsn = durableLsn;

@@ -144,6 +144,11 @@ final class LogWriter implements Runnable {
       } catch (IOException e) {
         failed = fail(e);
         throw e;
+      } catch (RuntimeException | Error e) {
+        // Nobody knows how much was written, and other commits count on this thread for their sync.
+        var givenUp = new IOException("a write of the log was given up", e);
+        failed = fail(givenUp);
+        throw givenUp;
       }
     } finally {
       writing.unlock();

@@ -34,8 +34,10 @@ final class KeyLocks {
   void take(int indexOid, long hash, long transactionId, int sub) {
     var key = new Key(indexOid, hash);
     List<Grant> grants = byKey.computeIfAbsent(key, _ -> new ArrayList<>(1));
-    if (grants.stream().anyMatch(each -> each.transactionId == transactionId)) {
-      return;
+    for (Grant each : grants) {
+      if (each.transactionId == transactionId) {
+        return;
+      }
     }
     if (count >= RowLocks.ROW_LOCKS_MAX) {
       throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of shared memory")

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Locks;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.storage.mvcc.GcHorizon;
@@ -111,7 +112,7 @@ public final class TimestampOracle {
 
   /** A timestamp that nothing else has, such as a transaction's number. */
   public long next() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       return advance();
     } finally {
@@ -121,7 +122,7 @@ public final class TimestampOracle {
 
   /** The greatest timestamp handed out. */
   public long last() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       return last;
     } finally {
@@ -131,7 +132,7 @@ public final class TimestampOracle {
 
   /** Takes a commit timestamp. Every begun commit must be ended, or the oracle failed. */
   public Commit beginCommit() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       if (failure != null) {
         throw failure;
@@ -147,7 +148,7 @@ public final class TimestampOracle {
   /** The commit is applied in all its chunks, or will never be in any. Idempotent. */
   public void endCommit(Commit commit) {
     List<Commit> visible = new ArrayList<>(1);
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       commit.isEnded = true;
       while (failure == null && !pending.isEmpty() && pending.getFirst().isEnded) {
@@ -168,7 +169,7 @@ public final class TimestampOracle {
 
   /** Completes when the commits up to a timestamp are visible; fails as they do. */
   public CompletableFuture<Void> pendingVisible(long timestamp) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       for (Commit each : pending.reversed()) {
         if (each.timestamp <= timestamp) {
@@ -183,7 +184,7 @@ public final class TimestampOracle {
 
   /** The greatest timestamp at which a snapshot may read now. */
   public long visibleTimestamp() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       return visible();
     } finally {
@@ -198,7 +199,7 @@ public final class TimestampOracle {
 
   /** The read timestamp of a new snapshot; to be closed with {@link #closeSnapshot}. */
   public long openSnapshot() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       long timestamp = visible();
       snapshots.merge(timestamp, 1, Integer::sum);
@@ -224,7 +225,7 @@ public final class TimestampOracle {
 
   /** Ends a snapshot. */
   public void closeSnapshot(long timestamp) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       snapshots.computeIfPresent(timestamp, (_, count) -> count == 1 ? null : count - 1);
     } finally {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import org.orrery.base.actor.Locks;
 import org.orrery.data.type.TransactionSnapshot;
 
 /**
@@ -52,7 +53,7 @@ public final class TransactionNumbers {
 
   /** A number for a transaction that is open until {@link #end}. */
   public long next() {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       last = following();
       open.add(last);
@@ -97,7 +98,7 @@ public final class TransactionNumbers {
    * @param timestamp of its commit, 0 when it was rolled back
    */
   public void end(long number, long timestamp) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       open.remove(number);
       if (timestamp != 0) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Locks;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -106,7 +107,7 @@ public final class LockTable implements LockSpace {
 
   /** Takes a lock that the session does not hold in this mode; false when it is not free. */
   boolean acquire(LockSession session, LockTag tag, LockMode mode, boolean wait) {
-    mutex.lock();
+    Locks.lockSoon(mutex);
     try {
       LockQueue queue = queue(tag);
       if (!LockGroup.isStrong(mode) || !(tag instanceof LockTag.Relation)) {
@@ -187,7 +188,7 @@ public final class LockTable implements LockSpace {
 
   /** Releases modes that a session holds. */
   void release(LockSession session, LockTag tag, int modes) {
-    mutex.lock();
+    Locks.lockSoon(mutex);
     try {
       LockQueue queue = queues.get(tag);
       if (queue != null) {

@@ -627,7 +627,7 @@ final class SessionTransaction {
 
   /** Whether a routine's sub-transaction is open. */
   boolean hasInner() {
-    return savepoints.stream().anyMatch(each -> each.name().equals(INNER));
+    return !savepoints.isEmpty() && savepoints.stream().anyMatch(each -> each.name().equals(INNER));
   }
 
   private int find(String name) {

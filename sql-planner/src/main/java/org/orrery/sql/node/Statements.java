@@ -248,7 +248,10 @@ final class Statements {
       case UtilityStatement.Explain explain -> utilityParameters(explain.statement(), types);
       case UtilityStatement.DeclareCursor declare -> utilityParameters(declare.query(), types);
       case DdlStatement.CreateTableAs create -> utilityParameters(create.query(), types);
-      default -> types.stream().map(t -> t == null ? BuiltinTypes.TEXT : t).toList();
+      default ->
+          types.isEmpty()
+              ? List.of()
+              : types.stream().map(t -> t == null ? BuiltinTypes.TEXT : t).toList();
     };
   }
 

@@ -60,7 +60,7 @@ public final class Credits {
    */
   public long acquire(long amount, long deadlineNanos) {
     long wanted = Math.min(amount, capacity);
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       if (refusal != null) {
         throw refusal;
@@ -118,7 +118,7 @@ public final class Credits {
 
   /** Gives back what {@link #acquire} returned. */
   public void release(long amount) {
-    lock.lock();
+    Locks.lockSoon(lock);
     try {
       free += amount;
       changed.signalAll();

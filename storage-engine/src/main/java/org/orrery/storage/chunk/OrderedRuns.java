@@ -9,6 +9,7 @@ import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.TableSchema;
+import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.StagedDeletes;
 import org.orrery.storage.mvcc.StagedRows;
 import org.orrery.storage.segment.SortColumn;
@@ -129,15 +130,19 @@ final class OrderedRuns implements AutoCloseable {
         return false;
       }
     }
-    HotIndex.Runs sorted =
-        table.indexes().by(columnIds).seenBy(table, readTimestamp).runs(table.rowCount());
-    for (int[] run : sorted.sorted()) {
-      all.add(HotRun.of(table.rows(), seen, columnIds, run));
-    }
-    if (sorted.end() < table.rowCount()) {
-      all.add(HotRun.sorted(table.rows(), seen, columnIds, sorted.end(), table.rowCount()));
-    }
+    add(table.rows(), seen, table.indexes().by(columnIds).seenBy(table, readTimestamp));
     return true;
+  }
+
+  /** Adds the runs of an index of rows in memory, and the newest rows, which are in none. */
+  private void add(HotRows rows, SeenRows seen, HotIndex index) {
+    HotIndex.Runs sorted = index.runs(seen.rowCount());
+    for (int[] run : sorted.sorted()) {
+      all.add(HotRun.of(rows, seen, columnIds, run));
+    }
+    if (sorted.end() < seen.rowCount()) {
+      all.add(HotRun.sorted(rows, seen, columnIds, sorted.end(), seen.rowCount()));
+    }
   }
 
   private boolean addOwn(@Nullable StagedRows own) {
@@ -150,7 +155,7 @@ final class OrderedRuns implements AutoCloseable {
           return false;
         }
       }
-      all.add(HotRun.sorted(part.rows(), SeenRows.of(own, part), columnIds, 0, part.count()));
+      add(part.rows(), SeenRows.of(own, part), HotIndexes.of(part.rows()).by(columnIds));
     }
     return true;
   }

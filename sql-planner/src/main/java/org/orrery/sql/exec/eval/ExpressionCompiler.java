@@ -86,7 +86,9 @@ public final class ExpressionCompiler {
   /** Evaluators for several expressions. */
   public List<Evaluator> compileAll(List<? extends Expr> expressions) {
     var evaluators = new ArrayList<Evaluator>(expressions.size());
-    expressions.forEach(expression -> evaluators.add(compile(expression)));
+    for (int i = 0; i < expressions.size(); i++) {
+      evaluators.add(compile(expressions.get(i)));
+    }
     return evaluators;
   }
 

@@ -103,7 +103,11 @@ final class Queries {
     }
 
     List<String> names() {
-      return columns == null ? List.of() : columns.stream().map(ResultColumn::name).toList();
+      var names = new String[columns == null ? 0 : columns.size()];
+      for (int i = 0; columns != null && i < names.length; i++) {
+        names[i] = columns.get(i).name();
+      }
+      return List.of(names);
     }
   }
 
@@ -391,7 +395,11 @@ final class Queries {
   }
 
   static List<SqlType> types(List<ResultColumn> columns) {
-    return columns.stream().map(ResultColumn::type).toList();
+    var types = new SqlType[columns.size()];
+    for (int i = 0; i < types.length; i++) {
+      types[i] = columns.get(i).type();
+    }
+    return List.of(types);
   }
 
   private static List<SqlType> known(List<@Nullable SqlType> types) {
