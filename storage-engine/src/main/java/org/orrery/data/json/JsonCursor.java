@@ -33,7 +33,10 @@ public final class JsonCursor {
     data = bytes;
     limit = to;
     start = skipSpaces(from);
-    end = skipValue(start);
+    end = to;
+    while (end > start && data[end - 1] >= 0 && data[end - 1] <= ' ') {
+      end--;
+    }
   }
 
   /** Moves to a row's jsonb, which has no blanks around it and so need not be read for its end. */

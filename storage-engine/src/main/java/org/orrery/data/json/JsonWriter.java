@@ -42,8 +42,18 @@ public final class JsonWriter {
 
   /** Appends a string in quotes, with the escapes that PostgreSQL uses. */
   public static void writeString(String text, ByteSink sink) {
-    var escaped = new StringBuilder(text.length() + 2).append('"');
-    for (int i = 0; i < text.length(); i++) {
+    int plain = 0;
+    while (plain < text.length() && isPlain(text.charAt(plain))) {
+      plain++;
+    }
+    if (plain == text.length()) {
+      sink.writeByte('"');
+      sink.writeString(text);
+      sink.writeByte('"');
+      return;
+    }
+    var escaped = new StringBuilder(text.length() + 2).append('"').append(text, 0, plain);
+    for (int i = plain; i < text.length(); i++) {
       char c = text.charAt(i);
       switch (c) {
         case '"' -> escaped.append("\\\"");
@@ -63,5 +73,9 @@ public final class JsonWriter {
       }
     }
     sink.writeString(escaped.append('"').toString());
+  }
+
+  private static boolean isPlain(char c) {
+    return c >= ' ' && c != '"' && c != '\\';
   }
 }

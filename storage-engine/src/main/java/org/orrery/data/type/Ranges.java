@@ -71,7 +71,14 @@ public final class Ranges {
 
   /** Whether some value is in both. */
   public static boolean overlap(List<RangeValue> a, List<RangeValue> b) {
-    return a.stream().anyMatch(each -> b.stream().anyMatch(other -> overlap(each, other)));
+    for (RangeValue each : a) {
+      for (RangeValue other : b) {
+        if (overlap(each, other)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Whether all of {@code a} is before all of {@code b}. */

@@ -35,12 +35,14 @@ final class ArrayEvaluators {
   static final class Construct implements Evaluator {
     private final Evaluator[] elements;
     private final boolean isNested;
+    private final boolean isUniform;
     private final SqlType elementType;
     private final Scratch scratch = new Scratch(PhysicalKind.BYTES);
 
     Construct(List<Evaluator> elements, Expr.ArrayOf array) {
       this.elements = elements.toArray(Evaluator[]::new);
       this.isNested = array.isNested();
+      this.isUniform = elements.stream().allMatch(Evaluator::isUniform);
       this.elementType = Objects.requireNonNull(array.type().element());
     }
 
@@ -50,9 +52,18 @@ final class ArrayEvaluators {
       var result = (BytesVector) scratch.cleared(Selections.extent(selection, count));
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        (isNested ? nested(values, row) : flat(values, row)).store(result, row);
+        if (isUniform && i > 0) {
+          result.repeat(selection == null ? 0 : selection[0], row);
+        } else {
+          (isNested ? nested(values, row) : flat(values, row)).store(result, row);
+        }
       }
       return result;
+    }
+
+    @Override
+    public boolean isUniform() {
+      return isUniform;
     }
 
     private ArrayValue flat(Vector[] values, int row) {

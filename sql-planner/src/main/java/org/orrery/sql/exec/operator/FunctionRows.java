@@ -37,10 +37,13 @@ final class FunctionRows {
   /** Whether rows come as records that are to be taken apart. */
   private final boolean hasRecords;
 
+  private final boolean makesRecords;
+
   FunctionRows(Expr.Call call, OperatorFactory factory, List<SqlType> types) {
     this.context = factory.context();
     this.function = call.function();
     this.types = types;
+    this.makesRecords = isComposite();
     this.argumentTypes = call.arguments().stream().map(Expr::type).toArray(SqlType[]::new);
     if (function.returnsSet()) {
       this.arguments = factory.expressions().compileAll(call.arguments()).toArray(Evaluator[]::new);
@@ -132,7 +135,7 @@ final class FunctionRows {
       copyFields((BytesVector) batch.column(0), batch.position(index), columns, first, row);
       return;
     }
-    if (isComposite() && hasRow && batch != null) {
+    if (makesRecords && hasRow && batch != null) {
       copyRecord(columns[first], row, batch.position(index));
       return;
     }

@@ -401,7 +401,8 @@ public final class KeyTable {
   }
 
   private static int fold(long hash) {
-    return (int) (hash ^ (hash >>> 29));
+    // Round numbers as doubles differ only in their highest bits.
+    return (int) ((hash * 0x9E3779B97F4A7C15L) >>> 32);
   }
 
   /** Bytes of heap held, roughly. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
@@ -23,15 +24,13 @@ final class JsonbComparisons {
   private JsonbComparisons() {}
 
   static void bind(Bindings to) {
-    comparison(to, "eq", order -> order == 0);
-    comparison(to, "ne", order -> order != 0);
+    to.scalar(Kernels.test((_, a, row) -> isEqual(a, row)), "jsonb_eq(jsonb,jsonb)");
+    to.scalar(Kernels.test((_, a, row) -> !isEqual(a, row)), "jsonb_ne(jsonb,jsonb)");
     comparison(to, "lt", order -> order < 0);
     comparison(to, "le", order -> order <= 0);
     comparison(to, "gt", order -> order > 0);
     comparison(to, "ge", order -> order >= 0);
-    to.scalar(
-        Kernels.toLong((_, a, row) -> compareRoots(Jsons.at(a, 0, row), Jsons.at(a, 1, row))),
-        "jsonb_cmp(jsonb,jsonb)");
+    to.scalar(Kernels.toLong((_, a, row) -> compare(a, row)), "jsonb_cmp(jsonb,jsonb)");
     to.scalar(
         Kernels.test(
             1,
@@ -48,9 +47,60 @@ final class JsonbComparisons {
 
   private static void comparison(Bindings to, String suffix, IntPredicate holds) {
     to.scalar(
-        Kernels.test(
-            (_, a, row) -> holds.test(compareRoots(Jsons.at(a, 0, row), Jsons.at(a, 1, row)))),
+        Kernels.test((_, a, row) -> holds.test(compare(a, row))),
         "jsonb_" + suffix + "(jsonb,jsonb)");
+  }
+
+  /** Equal values have one canonical text, but for the zeros behind a decimal point. */
+  private static boolean isEqual(Vector[] arguments, int row) {
+    var a = (BytesVector) arguments[0];
+    var b = (BytesVector) arguments[1];
+    return BytesVector.compare(a, row, b, row) == 0
+        || ((has(a, row, '.') || has(b, row, '.')) && compare(arguments, row) == 0);
+  }
+
+  /** Whole numbers, and strings without escapes, are compared as they are written. */
+  private static int compare(Vector[] arguments, int row) {
+    var a = (BytesVector) arguments[0];
+    var b = (BytesVector) arguments[1];
+    int fromA = a.offsets()[row];
+    int fromB = b.offsets()[row];
+    if (isDigit(a.data()[fromA])
+        && isDigit(b.data()[fromB])
+        && !has(a, row, '.')
+        && !has(b, row, '.')) {
+      int longer = Integer.compare(a.lengths()[row], b.lengths()[row]);
+      return longer != 0 ? longer : Integer.signum(BytesVector.compare(a, row, b, row));
+    }
+    if (a.data()[fromA] == '"'
+        && b.data()[fromB] == '"'
+        && !has(a, row, '\\')
+        && !has(b, row, '\\')) {
+      return Integer.signum(
+          Arrays.compareUnsigned(
+              a.data(),
+              fromA,
+              fromA + a.lengths()[row] - 1,
+              b.data(),
+              fromB,
+              fromB + b.lengths()[row] - 1));
+    }
+    return compareRoots(Jsons.at(arguments, 0, row), Jsons.at(arguments, 1, row));
+  }
+
+  private static boolean isDigit(byte character) {
+    return character >= '0' && character <= '9';
+  }
+
+  private static boolean has(BytesVector texts, int row, char character) {
+    byte[] data = texts.data();
+    int from = texts.offsets()[row];
+    for (int at = from + texts.lengths()[row] - 1; at >= from; at--) {
+      if (data[at] == character) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

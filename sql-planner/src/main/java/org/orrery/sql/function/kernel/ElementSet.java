@@ -59,7 +59,12 @@ final class ElementSet {
   /** Whether an element of another array is in the set. */
   boolean hasAny(ArrayValue other) {
     Vector elements = other.elements();
-    return IntStream.range(0, other.count()).anyMatch(i -> !elements.isNull(i) && has(elements, i));
+    for (int i = other.count() - 1; i >= 0; i--) {
+      if (!elements.isNull(i) && has(elements, i)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether all elements of another array are in the set; NULL never is. */

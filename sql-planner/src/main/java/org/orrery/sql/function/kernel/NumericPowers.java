@@ -24,6 +24,7 @@ public final class NumericPowers {
   private static final int POW_EXPONENT_MAX = 999_999_999;
   private static final double LOG10_OF_E = 0.434294481903252;
   private static final double LN_10 = 2.302585092994046;
+  private static final BigDecimal EXACT_LN_10 = BinarySeries.ln(BigDecimal.TEN, 100);
   private static final BigDecimal NEAR_ONE_MIN = new BigDecimal("0.9");
   private static final BigDecimal NEAR_ONE_MAX = new BigDecimal("1.1");
 
@@ -58,20 +59,7 @@ public final class NumericPowers {
       return BigDecimal.ZERO.setScale(scale);
     }
     int digits = Math.max(0, scale + (int) (approximate * LOG10_OF_E) + 1) + GUARD_DIGITS;
-    // e^x = (e^(x / 2^n))^(2^n): each squaring doubles the error, so n bits more are kept.
-    int halvings = Math.max(0, Math.getExponent(approximate) + 6);
-    var context = new MathContext(digits + halvings / 3 + 4, RoundingMode.HALF_EVEN);
-    BigDecimal reduced = value.divide(new BigDecimal(BigInteger.TWO.pow(halvings)), context);
-    BigDecimal sum = BigDecimal.ONE;
-    BigDecimal term = BigDecimal.ONE;
-    for (int n = 1; term.signum() != 0 && weight(term) >= -context.getPrecision() - 1; n++) {
-      term = term.multiply(reduced, context).divide(BigDecimal.valueOf(n), context);
-      sum = sum.add(term, context);
-    }
-    for (int i = 0; i < halvings; i++) {
-      sum = sum.multiply(sum, context);
-    }
-    return sum.setScale(scale, RoundingMode.HALF_UP);
+    return BinarySeries.exp(value, digits, scale);
   }
 
   /** The power of ten of a number's first digit. */
@@ -117,35 +105,17 @@ public final class NumericPowers {
     }
     int shift = weight(value);
     int digits = Math.max(1, scale) + 8 + GUARD_DIGITS;
-    var context = new MathContext(digits, RoundingMode.HALF_EVEN);
-    BigDecimal result = lnOfDigits(value.movePointLeft(shift), context);
+    BigDecimal leading = value.movePointLeft(shift);
+    BigDecimal result =
+        leading.compareTo(BigDecimal.ONE) == 0 ? BigDecimal.ZERO : BinarySeries.ln(leading, digits);
     if (shift != 0) {
-      BigDecimal ln10 = lnOfDigits(BigDecimal.TEN, context);
-      result = result.add(ln10.multiply(BigDecimal.valueOf(shift), context), context);
+      BigDecimal ln10 =
+          digits <= EXACT_LN_10.scale()
+              ? EXACT_LN_10.setScale(digits, RoundingMode.DOWN)
+              : BinarySeries.ln(BigDecimal.TEN, digits);
+      result = result.add(ln10.multiply(BigDecimal.valueOf(shift)));
     }
     return result.setScale(scale, RoundingMode.HALF_UP);
-  }
-
-  /**
-   * The logarithm of a number from 1 to 10: 2^n × 2 × atanh((y - 1) / (y + 1)), y its 2^n-th root.
-   */
-  private static BigDecimal lnOfDigits(BigDecimal value, MathContext shown) {
-    var context = new MathContext(shown.getPrecision() + 4, RoundingMode.HALF_EVEN);
-    BigDecimal root = value;
-    int roots = 0;
-    while (root.compareTo(NEAR_ONE_MAX) > 0) {
-      root = root.sqrt(context);
-      roots++;
-    }
-    BigDecimal ratio = root.subtract(BigDecimal.ONE).divide(root.add(BigDecimal.ONE), context);
-    BigDecimal square = ratio.multiply(ratio, context);
-    BigDecimal power = ratio;
-    BigDecimal sum = ratio;
-    for (int n = 3; power.signum() != 0 && weight(power) >= -context.getPrecision() - 1; n += 2) {
-      power = power.multiply(square, context);
-      sum = sum.add(power.divide(BigDecimal.valueOf(n), context), context);
-    }
-    return sum.multiply(new BigDecimal(BigInteger.TWO.pow(roots + 1)), shown);
   }
 
   /** {@code log} of a number to a base. */
