@@ -8,6 +8,7 @@ import static org.orrery.cluster.TestTables.rows;
 import static org.orrery.cluster.TestTables.segmentFiles;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,7 @@ import org.orrery.cluster.SimFollowers.Fault;
 import org.orrery.cluster.log.LocalLogOptions;
 import org.orrery.cluster.owner.KeyFormatter;
 import org.orrery.cluster.shard.SealLimits;
+import org.orrery.data.Batch;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
@@ -60,13 +62,17 @@ class WorkshopsTest {
   }
 
   private static void run(Supplier<Fault> faults, Consumer<Lab> test) {
+    run(CrashWorkload.SMALL, faults, test);
+  }
+
+  private static void run(NodeOptions options, Supplier<Fault> faults, Consumer<Lab> test) {
     var disk = new SimFileStore();
     Simulation.run(
         SEED,
         (scheduler, clock) -> {
           var followers = new SimFollowers(disk, scheduler, clock, SEED, faults);
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, followers, _ -> {})) {
+              LocalNode.open(disk, scheduler, clock, options, followers, _ -> {})) {
             var lab = new Lab(node, disk, followers, clock);
             test.accept(lab);
             lab.pass(40);
@@ -209,6 +215,40 @@ class WorkshopsTest {
               .doesNotHaveDuplicates()
               .doesNotContain(7L, 607L);
           assertThat(lab.followers().seals()).isGreaterThanOrEqualTo(3);
+        });
+  }
+
+  @Test
+  void tightMemoryMakesNoSmallSegmentsWhileAnOrderIsOpen() {
+    NodeOptions usual = NodeOptions.DEFAULT;
+    var tight =
+        new NodeOptions(
+            usual.log(),
+            usual.limits(),
+            usual.compaction(),
+            8 << 20,
+            usual.writeBytesMax(),
+            3,
+            usual.maintenanceNanos(),
+            0,
+            0,
+            KeyFormatter.NONE);
+    run(
+        tight,
+        () -> Fault.SLOW,
+        lab -> {
+          Batch rows = range(0, 1000, "a");
+          for (int batches : new int[] {220, 70}) {
+            insert(
+                lab.node().tables(),
+                SERIES,
+                Collections.nCopies(batches, rows).toArray(Batch[]::new));
+            lab.pass(1);
+          }
+          lab.pass(20);
+
+          assertThat(lab.followers().seals()).isOne();
+          assertThat(segmentFiles(lab.disk(), ".oseg")).hasSize(1);
         });
   }
 

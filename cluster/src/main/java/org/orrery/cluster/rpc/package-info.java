@@ -7,6 +7,7 @@
  * orrery.Nodes/Agree      two streams    the messages of Raft, and their answers
  * orrery.Nodes/Relay      two streams    the bytes of one client, to the leader and back
  * orrery.Files/List, Read one request    copies of files
+ * orrery.Work/Segment     one request    a step of sealing or merging for the leader
  * </pre>
  *
  * <p>Threads: a few event loops, on which messages are handed over without a change of thread.

@@ -169,7 +169,8 @@ public final class ShardSealer {
       if (begun.contains(chunkId)
           || (shard.keepsBodies
               && entry.chunk.hotBytes() + entry.chunk.stagedBytes() >= bytesMin)) {
-        freezeFull(entry);
+        // Open orders are about to free memory, so tight memory is no reason for small segments.
+        freezeFull(entry, begun.contains(chunkId) ? this::isAtLimit : this::isFull);
         Frozen rows = frozen(chunkId);
         rows.hot().forEach(orders::order);
         rows.staged().forEach(orders::order);
@@ -181,12 +182,12 @@ public final class ShardSealer {
     return ordered;
   }
 
-  private void freezeFull(ShardChunk entry) {
+  private void freezeFull(ShardChunk entry, ToSeal wanted) {
     shard.lock.lock();
     try {
       if (shard.isPresent(entry)) {
-        entry.chunk.freezeStaged(shard.appliedIndex(), this::isFull);
-        if (hasFullTable(entry)) {
+        entry.chunk.freezeStaged(shard.appliedIndex(), wanted);
+        if (hasFullTable(entry, wanted)) {
           entry.rotate(shard.appliedIndex());
         }
       }
@@ -218,10 +219,12 @@ public final class ShardSealer {
     return orders.isRunning(key) && !memory.isFull();
   }
 
+  private boolean isAtLimit(int rows, long bytes) {
+    return rows >= limits.hotRowsMax() || bytes >= limits.hotBytesMax();
+  }
+
   private boolean isFull(int rows, long bytes) {
-    return rows >= limits.hotRowsMax()
-        || bytes >= limits.hotBytesMax()
-        || (rows >= TIGHT_ROWS_MIN && memory.isTight());
+    return isAtLimit(rows, bytes) || (rows >= TIGHT_ROWS_MIN && memory.isTight());
   }
 
   private boolean isFull(ShardChunk entry) {
@@ -229,15 +232,15 @@ public final class ShardSealer {
     try {
       // Reads make indexes of hot rows, which nobody else counts.
       entry.count();
-      return !entry.frozen.isEmpty() || hasFullTable(entry);
+      return !entry.frozen.isEmpty() || hasFullTable(entry, this::isFull);
     } finally {
       shard.lock.unlock();
     }
   }
 
-  private boolean hasFullTable(ShardChunk entry) {
+  private boolean hasFullTable(ShardChunk entry, ToSeal wanted) {
     int rows = entry.chunk.hotRows();
-    return isFull(rows, entry.chunk.hotBytes())
+    return wanted.isWanted(rows, entry.chunk.hotBytes())
         || (rows > 0 && clock.nanos() - entry.hotSinceNanos >= limits.hotNanosMax());
   }
 

@@ -25,7 +25,7 @@ class IngestIT {
   private static final String PACKED = "orrery_cluster_parsed_rows_total";
   private static final String WRITTEN = "orrery_cluster_written_segments_total";
 
-  private static final Pattern LATE = Pattern.compile("work.failed .*(too slow|in time)");
+  private static final Pattern LATE = Pattern.compile("work.failed .*(too slow|no answer)");
 
   @Test
   void copyThroughFollowersEndsAsAtTheLeaderAndSurvivesEitherNode() throws SQLException {

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
@@ -23,6 +24,9 @@ public final class RowPacker implements CopyPacker {
    * Of a batch, as text and packed. Longer rows are left to the session, which has their limits.
    */
   static final int BATCH_BYTES_MAX = 4 << 20;
+
+  /** A batch is in the heap so many times on its way: as text, as columns, and packed. */
+  private static final int COPIES = 6;
 
   private final LongConsumer counter;
 
@@ -85,6 +89,9 @@ public final class RowPacker implements CopyPacker {
     public byte @Nullable [] next() {
       if (bytes > BATCH_BYTES_MAX) {
         throw OrreryException.notSupported("such long rows are not packed");
+      }
+      if (bytes >= HeapGuard.REQUEST_BYTES_MIN) {
+        HeapGuard.require(COPIES * bytes);
       }
       byte[] piece = data.next();
       bytes += piece == null ? 0 : piece.length;
