@@ -18,14 +18,13 @@ import org.orrery.bench.report.Report;
 import org.orrery.bench.target.OrreryTarget;
 import org.orrery.bench.target.Target;
 import org.orrery.bench.target.UrlTarget;
+import org.orrery.bench.tpch.TpchData;
+import org.orrery.bench.tpch.TpchWorkload;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuWorkload;
 import org.orrery.it.harness.Oracle;
 
-/**
- * The workload driver on a few rows: all fifteen kinds of query, answers compared with
- * PostgreSQL's.
- */
+/** The workload driver on a few rows: every kind of query, answers compared with PostgreSQL's. */
 class BenchmarkSmokeIT {
 
   @Test
@@ -47,6 +46,26 @@ class BenchmarkSmokeIT {
       reporter.publishEntry("smoke", report.table());
     } finally {
       targets.forEach(Target::close);
+    }
+  }
+
+  @Test
+  void orreryAnswersTheTwentyTwoJoiningQueriesAsPostgresDoes() throws SQLException, IOException {
+    Oracle oracle = Oracle.require();
+    try (OrreryServer server = OrreryServer.start("1g")) {
+      List<Target> targets =
+          List.of(
+              new UrlTarget("orrery", server.url()),
+              new UrlTarget("postgres", oracle.url(oracle.createDatabase())));
+      var workload =
+          new TpchWorkload(
+              new TpchData(0.01),
+              new Repetition(1, Duration.ZERO),
+              new PrintWriter(Writer.nullWriter()));
+
+      Report report = workload.run(targets);
+
+      assertThat(report.table()).contains("q1 ", "q22 ", "sum ");
     }
   }
 
