@@ -7,7 +7,8 @@
  * replica that is new, or lacks changes that nobody keeps, copies the leader's files first.
  *
  * <p>Invariants: files are changed by agreed changes alone, in their order, or to become equal to
- * another replica's. An engine belongs to one term, and changes nothing once that is over.
+ * another replica's. Beneath that, {@link org.orrery.cluster.keepers} leaves segments to some of
+ * the nodes. An engine belongs to one term, and changes nothing once that is over.
  *
  * <p>Start with {@link org.orrery.cluster.replica.ClusterMember}, which has the threads.
  */

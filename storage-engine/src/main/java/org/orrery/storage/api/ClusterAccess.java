@@ -35,7 +35,8 @@ public interface ClusterAccess {
   default void requireUpgraded(String feature) {}
 
   /**
-   * Copies all data to nodes that were started with empty directories, and makes them members.
+   * Makes members of nodes that were started with empty directories. They vote when this returns,
+   * and fetch their share of the chunks afterwards.
    *
    * @param peers each {@code name=host:port}
    * @throws org.orrery.base.error.OrreryException {@code 22023} for a wrong name or address, {@code
@@ -44,10 +45,10 @@ public interface ClusterAccess {
   void addNodes(List<String> peers, Runnable checkCancel);
 
   /**
-   * Takes a node out of the cluster for good.
+   * Moves a node's chunks to other nodes, and takes it out of the cluster for good.
    *
    * @throws org.orrery.base.error.OrreryException {@code 42704} for an unknown name, {@code 55000}
-   *     when the node leads or too few would be left
+   *     when the node leads, too few would be left, or its chunks cannot be moved
    */
   void removeNode(String name, Runnable checkCancel);
 

@@ -22,9 +22,9 @@ public record NodeStatus(
     ALONE,
     /** Runs all statements. */
     LEADER,
-    /** Keeps all data, and votes. */
+    /** Makes all changes of files, and votes. */
     FOLLOWER,
-    /** Gets all data, and votes once it has them. */
+    /** Gets the leader's files, and votes once it has them. */
     LEARNER
   }
 
@@ -34,7 +34,7 @@ public record NodeStatus(
     STREAMING,
     /** Gets changes that it has missed. */
     CATCHUP,
-    /** Copies the leader's files. */
+    /** Copies the leader's files, or fetches chunks that it is to keep. */
     COPYING,
     /** Has no room for changes. */
     FULL,
