@@ -45,7 +45,20 @@ record ColumnSource(PhysicalPlan plan, int column) {
     if (kind == PhysicalPlan.JoinKind.RIGHT_SEMI || kind == PhysicalPlan.JoinKind.RIGHT_ANTI) {
       return of(sides.getLast(), column);
     }
-    int width = sides.getFirst().types().size();
+    int width = width(sides.getFirst());
     return column < width ? of(sides.getFirst(), column) : of(sides.getLast(), column - width);
+  }
+
+  /**
+   * A plan's columns, counted without listing their types, which in a long chain of joins adds up.
+   */
+  private static int width(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.HashJoin join when join.kind().givesPairs() ->
+          width(join.left()) + width(join.right());
+      case PhysicalPlan.Project project -> project.expressions().size();
+      case PhysicalPlan.Filter filter -> width(filter.input());
+      default -> plan.types().size();
+    };
   }
 }
