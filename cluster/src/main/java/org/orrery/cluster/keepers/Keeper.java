@@ -33,8 +33,8 @@ final class Keeper implements Runnable {
   /** Fetching and giving up take turns of this length, so that neither holds up the other. */
   private static final long TURN_NANOS = 5_000_000_000L;
 
-  /** A pause is so many times as long as the look at all files before it. */
-  private static final int LOOK_SHARE = 100;
+  /** A round looks at all files, so the pause after it is this long for each file. */
+  private static final long FILE_PAUSE_NANOS = 20_000;
 
   /** Between two rounds of scrubbing, and two lines of the log about copies. */
   private static final long MINUTE_NANOS = 60_000_000_000L;
@@ -160,7 +160,6 @@ final class Keeper implements Runnable {
   /** Does what can be done now; true when there was nothing to do. */
   private boolean round() throws IOException {
     findMissed();
-    long begin = clock.nanos();
     List<KeptFile> damaged = new ArrayList<>();
     List<KeptFile> lacking = new ArrayList<>();
     List<KeptFile> spare = new ArrayList<>();
@@ -171,7 +170,7 @@ final class Keeper implements Runnable {
         (file.away() != null ? lacking : spare).add(file);
       }
     }
-    long pauseNanos = LOOK_SHARE * (clock.nanos() - begin);
+    long pauseNanos = FILE_PAUSE_NANOS * files.all().size();
     isComplete = lacking.isEmpty();
     if (damaged.isEmpty() && lacking.isEmpty() && spare.isEmpty()) {
       complaint = null;
@@ -181,7 +180,8 @@ final class Keeper implements Runnable {
     repair(damaged);
     long shedNanos = clock.nanos();
     shed(spare);
-    pauseNanos = Math.max(pauseNanos, Math.max(RETRY_NANOS, clock.nanos() - shedNanos));
+    pauseNanos =
+        Math.max(pauseNanos, Math.clamp(clock.nanos() - shedNanos, RETRY_NANOS, TURN_NANOS));
     boolean hasFetched = fetch(lacking);
     roundNanos = clock.nanos() + (hasFetched ? 0 : pauseNanos);
     return false;

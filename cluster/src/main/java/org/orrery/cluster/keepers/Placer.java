@@ -41,8 +41,8 @@ public final class Placer implements Runnable {
   /** All chunks are looked at this often, and whenever nodes or rules change. */
   private static final long REVIEW_NANOS = 10_000_000_000L;
 
-  /** The pause between such reviews is at least so many times as long as one takes. */
-  private static final int REVIEW_SHARE = 500;
+  /** The pause between such reviews is at least this long for each chunk. */
+  private static final long CHUNK_PAUSE_NANOS = 1_000_000;
 
   /** Volumes count as equal when their sizes agree in so many leading bits. */
   private static final int WEIGHT_BITS = 4;
@@ -151,7 +151,8 @@ public final class Placer implements Runnable {
       long begin = clock.nanos();
       if (begin - reviewNanos >= 0 || !plan.isReviewed(rooms)) {
         plan.review(rooms, files.all().stream().map(KeptFile::chunkId).collect(Collectors.toSet()));
-        reviewNanos = begin + Math.max(REVIEW_NANOS, REVIEW_SHARE * (clock.nanos() - begin));
+        reviewNanos =
+            begin + Math.max(REVIEW_NANOS, CHUNK_PAUSE_NANOS * placement.chunkIds().size());
       }
       for (long last = tables.lastChunkId(); lastChunkId < last; ) {
         var _ = plan.place(++lastChunkId);
