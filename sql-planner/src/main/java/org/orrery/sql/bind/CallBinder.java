@@ -99,12 +99,7 @@ final class CallBinder {
     }
     return switch (resolved.function().implementation()) {
       case FunctionDef.Implementation.Aggregate _ -> aggregate(call, resolved);
-      case FunctionDef.Implementation.Window _ ->
-          throw OrreryException.of(
-                  SqlState.WRONG_OBJECT_TYPE,
-                  "window function %s requires an OVER clause",
-                  name(call))
-              .at(call.position());
+      case FunctionDef.Implementation.Window _ -> throw withoutWindow(call);
       case FunctionDef.Implementation.SetReturning _ -> {
         requireFunction(call);
         yield set(call, resolved);
@@ -178,7 +173,8 @@ final class CallBinder {
   /** The function of an item of FROM; null when the call is a conversion. */
   @Nullable Resolved inFrom(FunctionCall written) {
     FunctionCall call = withoutResults(written);
-    Resolved resolved = resolve(call, arguments(call), !isPlain(call));
+    List<Bound> arguments = arguments(call);
+    Resolved resolved = resolve(call, arguments, !isPlain(call));
     if (resolved != null
         && resolved.function().implementation() instanceof FunctionDef.Implementation.Aggregate) {
       throw OrreryException.of(
@@ -187,10 +183,20 @@ final class CallBinder {
               Clause.FROM_FUNCTION.label())
           .at(call.position());
     }
-    if (resolved != null) {
+    if (resolved != null && resolved.function().kind() == 'p') {
+      throw wrongKind(call, arguments, "a procedure", "To call a procedure, use CALL.");
+    } else if (resolved != null && resolved.function().kind() == 'w') {
+      throw withoutWindow(call);
+    } else if (resolved != null) {
       requireFunction(call);
     }
     return resolved;
+  }
+
+  private static OrreryException withoutWindow(FunctionCall call) {
+    return OrreryException.of(
+            SqlState.WRONG_OBJECT_TYPE, "window function %s requires an OVER clause", name(call))
+        .at(call.position());
   }
 
   /**

@@ -34,6 +34,7 @@ import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.pgcatalog.ViewText;
 import org.orrery.sql.plan.SharedResult;
 import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Variables;
 import org.orrery.storage.api.LockMode;
 
@@ -223,6 +224,13 @@ final class RelationBinder {
   Relation find(QualifiedName name) {
     Relation relation = lookUp(name);
     if (relation == null) {
+      NamedRelation other =
+          NamedRelation.withoutRows(analysis.catalog, analysis.searchPath(), name);
+      if (other != null) {
+        String kind = other.index() == null ? "a composite type" : "an index";
+        throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "\"%s\" is %s", name.name(), kind)
+            .at(name.position());
+      }
       throw OrreryException.of(
               SqlState.UNDEFINED_TABLE, "relation \"%s\" does not exist", name.display())
           .at(name.position());

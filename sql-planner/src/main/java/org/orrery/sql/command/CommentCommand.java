@@ -28,6 +28,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemClasses;
@@ -157,10 +158,7 @@ final class CommentCommand {
           named(SystemClasses.PG_EXTENSION, catalog.extension(name.name()), "extension", name);
       case ROLE -> named(SystemClasses.PG_AUTHID, catalog.role(name.name()), "role", name);
       case DATABASE -> database(name.name());
-      case TYPE, DOMAIN -> {
-        TypeEntry type = TypeFinder.findDefined(session, name, LockMode.SHARE_UPDATE_EXCLUSIVE);
-        yield named(SystemClasses.PG_TYPE, type, "type", name);
-      }
+      case TYPE, DOMAIN -> type(comment.kind(), name);
       case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE ->
           named(
               SystemClasses.PG_PROC,
@@ -204,6 +202,24 @@ final class CommentCommand {
       }
       default -> object(comment);
     };
+  }
+
+  /** A type of a user's, or the type of a relation's rows. */
+  private Target type(ObjectKind kind, QualifiedName name) {
+    TypeEntry type = TypeFinder.findDefined(session, name, LockMode.SHARE_UPDATE_EXCLUSIVE);
+    if (kind == ObjectKind.DOMAIN
+        && type != null
+        && !(type.definition() instanceof TypeEntry.Domain)) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a domain", name.display());
+    }
+    Relation ofRows =
+        type == null && kind == ObjectKind.TYPE
+            ? Names.findLocked(session, name, LockMode.SHARE_UPDATE_EXCLUSIVE)
+            : null;
+    return ofRows instanceof CatalogEntry entry && RowTypes.oid(ofRows) != 0
+        ? new Target(SystemClasses.PG_TYPE, RowTypes.oid(ofRows), 0, entry)
+        : named(SystemClasses.PG_TYPE, type, "type", name);
   }
 
   private static Target named(

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.operator.ScanBounds;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
@@ -44,7 +45,11 @@ final class PartitionPruning {
           if (bound.column() != range.column()) {
             continue;
           }
-          List<Object> values = values(bound.value());
+          List<Object> values =
+              bound.comparison() == Comparison.ANY
+                      && bound.value() instanceof Expr.Constant(byte[] array, SqlType type)
+                  ? ScanBounds.elements(type, array)
+                  : values(bound.value());
           if (values == null) {
             open.add(new Test(number(new Wanted(bound.comparison(), bound.value())), range));
           } else if (isExcluded(range, bound.comparison(), values)) {

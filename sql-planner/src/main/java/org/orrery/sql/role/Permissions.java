@@ -146,9 +146,15 @@ public final class Permissions {
     return hasAny(relation, ~0);
   }
 
-  /** The same for one column. */
+  /** The same for one column, which a privilege such as DELETE does not show. */
   public boolean sees(Relation relation, int column) {
-    return sees(SecuredObject.of(catalog, relation)) || ofColumn(relation.oid(), column) != 0;
+    return seesAllColumns(relation) || ofColumn(relation.oid(), column) != 0;
+  }
+
+  /** Whether the information schema shows it every column of a relation. */
+  public boolean seesAllColumns(Relation relation) {
+    SecuredObject whole = SecuredObject.of(catalog, relation);
+    return role.isSuperuser() || owns(whole) || (privileges(whole) & Grantable.COLUMN.all()) != 0;
   }
 
   /** Whether the information schema shows it what only matters for changes of a relation. */

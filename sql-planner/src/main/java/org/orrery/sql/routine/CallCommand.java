@@ -3,6 +3,8 @@ package org.orrery.sql.routine;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.ExecutionContext;
@@ -70,6 +72,10 @@ public final class CallCommand {
    */
   public @Nullable Row run(
       PlannedStatement plan, List<@Nullable Object> parameters, boolean isAtomic) {
+    if (plan.parameterTypes().size() > parameters.size()) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_PARAMETER, "there is no parameter $%d", parameters.size() + 1);
+    }
     session.authorize(plan);
     RoutineEntry procedure = procedure(plan);
     if (procedure == null

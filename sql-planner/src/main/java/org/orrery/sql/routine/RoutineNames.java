@@ -75,6 +75,12 @@ public final class RoutineNames {
     }
     String shownKind = kind.display();
     if (found.isEmpty()) {
+      String schema = name.schema();
+      if (!isOptional
+          && schema != null
+          && session.searchPath().schema(session.catalog(), schema) == null) {
+        throw SchemaEntry.undefined(schema);
+      }
       refuseBuiltin(name, types, noun);
       String message =
           types == null

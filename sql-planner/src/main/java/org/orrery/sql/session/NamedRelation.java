@@ -12,6 +12,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.ast.ObjectKind;
@@ -44,9 +45,15 @@ public record NamedRelation(
           null,
           null);
     }
-    List<Integer> schemas = session.searchPath().schemaOids();
+    return withoutRows(catalog, session.searchPath(), name);
+  }
+
+  /** The index or composite type that a name means; null for neither. */
+  public static @Nullable NamedRelation withoutRows(
+      Catalog catalog, SearchPath path, QualifiedName name) {
+    List<Integer> schemas = path.schemaOids();
     if (name.schema() != null) {
-      SchemaEntry schema = session.searchPath().schema(catalog, name.schema());
+      SchemaEntry schema = path.schema(catalog, name.schema());
       schemas = schema == null ? List.of() : List.of(schema.oid());
     }
     for (int schema : schemas) {

@@ -418,6 +418,13 @@ public final class AggregateCommands {
                 name == null ? List.of(text) : name.names(),
                 arguments.stream().map(SqlType::base).toList(),
                 session.planning());
+    if (found.function().kind() != 'f') {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_FUNCTION,
+          "function %s(%s) does not exist",
+          text,
+          String.join(", ", arguments.stream().map(each -> TypeNames.format(each, -1)).toList()));
+    }
     if (found.function().returnsSet()) {
       throw OrreryException.of(
           SqlState.DATATYPE_MISMATCH, "function %s returns a set", found.function().name());

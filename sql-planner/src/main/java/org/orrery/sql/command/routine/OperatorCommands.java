@@ -204,6 +204,7 @@ public final class OperatorCommands {
               : each.schema().equals(schema);
       RoutineEntry routine = session.catalog().routine(each.oid());
       if (isMeant
+          && each.kind() != 'p'
           && (routine == null ? each.argumentTypes() : routine.inputTypes()).equals(types)) {
         return each;
       }

@@ -9,6 +9,7 @@ import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.cagg.AggregateColumns;
 import org.orrery.sql.cagg.AggregateCreation;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
@@ -112,6 +113,12 @@ public final class MaterializedViewCommands {
                   + " aggregate.");
     }
     MaterializedViewEntry view = session.catalog().materializedView(relation.oid());
+    if (!(relation instanceof TableEntry) || ForeignTableEntry.isOne(session.catalog(), relation)) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"%s\" is not a table or materialized view",
+          relation.name());
+    }
     if (view == null || !(relation instanceof TableEntry table)) {
       throw OrreryException.notSupported("\"%s\" is not a materialized view", relation.name());
     }

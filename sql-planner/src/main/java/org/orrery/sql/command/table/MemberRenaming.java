@@ -49,11 +49,17 @@ public final class MemberRenaming {
 
   /** Runs the statement; returns its tag. */
   public String run(AlterStatement.RenameMember rename) {
-    if (rename.kind() == ObjectKind.TYPE) {
-      return new AttributeCommands(session).rename(rename);
+    // Whatever word the statement has, it renames a column of anything that has columns.
+    NamedRelation named = NamedRelation.find(session, rename.name());
+    if (named == null
+        ? rename.kind() == ObjectKind.TYPE
+        : named.type() != null && !rename.constraint()) {
+      String _ = new AttributeCommands(session).rename(rename);
+      return "ALTER " + rename.kind().sql();
     }
     boolean isSupported =
         rename.kind() == ObjectKind.TABLE
+            || rename.kind() == ObjectKind.TYPE
             || rename.kind() == ObjectKind.VIEW
             || rename.kind() == ObjectKind.FOREIGN_TABLE
             || rename.kind() == ObjectKind.MATERIALIZED_VIEW;

@@ -24,6 +24,8 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.ObjectDescriptions;
 import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.NamedRelation;
+import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner.TypeReference;
 import org.orrery.sql.session.TypeFinder;
@@ -46,6 +48,13 @@ public final class AttributeCommands {
   }
 
   private TypeEntry find(QualifiedName name) {
+    NamedRelation named = NamedRelation.find(session, name);
+    if (named == null && TypeFinder.find(session.catalog(), session.searchPath(), name) == null) {
+      throw Names.missing(session, name);
+    } else if (named != null && named.type() == null) {
+      session.permissions().requireOwner(named.secured(session.catalog()));
+      throw named.isNot("a composite type");
+    }
     TypeEntry type = TypeFinder.defined(session, name, LockMode.ACCESS_EXCLUSIVE);
     // PostgreSQL keeps attributes as a table's columns, and says so.
     session.permissions().requireOwner(SecuredObject.of(type).as(ObjectKind.TABLE, type.name()));

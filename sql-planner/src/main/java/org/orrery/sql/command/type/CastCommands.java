@@ -41,6 +41,8 @@ public final class CastCommands {
   public String create(CreateCast create) {
     SqlType source = type(create.source());
     SqlType target = type(create.target());
+    refusePseudo("source", source);
+    refusePseudo("target", target);
     requireOwner(source, target);
     TypeFinder.use(session, source);
     TypeFinder.use(session, target);
@@ -71,6 +73,16 @@ public final class CastCommands {
                     create.context(),
                     create.method())));
     return "CREATE CAST";
+  }
+
+  private static void refusePseudo(String side, SqlType type) {
+    if (type.variety() == SqlType.Variety.PSEUDO) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          "%s data type %s is a pseudo-type",
+          side,
+          TypeNames.format(type, -1));
+    }
   }
 
   private SqlType type(TypeName name) {
@@ -126,7 +138,10 @@ public final class CastCommands {
     for (FunctionDef each : session.catalog().functionsNamed(called.name().name())) {
       boolean isMeant =
           (written == null || each.argumentTypes().equals(types))
-              && (called.name().schema() == null || each.schema().equals(called.name().schema()));
+              && (called.name().schema() == null
+                  ? SqlNames.isVisible(
+                      session.catalog(), session.searchPath().withoutTemporary(), each)
+                  : each.schema().equals(called.name().schema()));
       if (isMeant && written == null && found != null) {
         throw OrreryException.of(
                 SqlState.AMBIGUOUS_FUNCTION,
@@ -142,6 +157,15 @@ public final class CastCommands {
           "function %s(%s) does not exist",
           called.name().display(),
           String.join(", ", types.stream().map(each -> TypeNames.format(each, -1)).toList()));
+    }
+    if (found.kind() == 'p') {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          "%s(%s) is not a function",
+          called.name().display(),
+          String.join(
+              ", ",
+              found.argumentTypes().stream().map(each -> TypeNames.format(each, -1)).toList()));
     }
     if (found.argumentTypes().isEmpty() || found.argumentTypes().size() > ARGUMENTS_MAX) {
       throw invalid("cast function must take one to three arguments");

@@ -16,7 +16,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /** Turns the bounds of a scan into ranges when execution starts. */
-final class ScanBounds {
+public final class ScanBounds {
 
   private ScanBounds() {}
 
@@ -87,7 +87,7 @@ final class ScanBounds {
   }
 
   /** What of an array is not NULL. */
-  static List<Object> elements(SqlType type, byte[] array) {
+  public static List<Object> elements(SqlType type, byte[] array) {
     SqlType element = Objects.requireNonNull(type.element());
     ArrayValue value = ArrayValue.read(element, array, 0, array.length);
     List<Object> elements = new ArrayList<>();

@@ -81,12 +81,7 @@ final class KeyWatch implements AutoCloseable {
 
   /** Adds the changes, once the statement has written all rows. */
   void addTo(List<KeyChanges> changes) {
-    for (Watcher each : watchers) {
-      KeyChanges found = each.changes();
-      if (found != null) {
-        changes.add(found);
-      }
-    }
+    watchers.forEach(each -> each.addTo(changes));
   }
 
   /** The selected rows go to another partition, where the partitioned table still has them. */
@@ -109,7 +104,13 @@ final class KeyWatch implements AutoCloseable {
     private final WatchedKey key;
     private final List<SqlType> types;
     private final @Nullable KeyTable added;
+
+    /** The keys of deleted rows. One statement can both delete and update, as MERGE does. */
+    private final RowStore removed;
+
+    /** The keys of updated rows, each beside its successor in {@link #after}. */
     private final RowStore before;
+
     private final RowStore after;
     private int[] numbers = {};
 
@@ -118,6 +119,7 @@ final class KeyWatch implements AutoCloseable {
       this.types = new ArrayList<>(key.columns().size());
       key.columns().forEach(column -> types.add(tableTypes.get(column)));
       this.added = key.isReferenced() ? null : new KeyTable(types);
+      this.removed = new RowStore(types);
       this.before = new RowStore(types);
       this.after = new RowStore(types);
     }
@@ -140,7 +142,7 @@ final class KeyWatch implements AutoCloseable {
     }
 
     void removed(Batch rows) {
-      before.append(keys(rows));
+      removed.append(keys(rows));
     }
 
     void changed(Batch old, Batch rows) {
@@ -187,17 +189,22 @@ final class KeyWatch implements AutoCloseable {
       return Objects.deepEquals(a.get(rowA), b.get(rowB));
     }
 
-    @Nullable KeyChanges changes() {
-      if (added != null) {
-        return added.count() == 0 ? null : new KeyChanges(key, null, added.keys());
+    /** Deletions come first, since an update may take a deleted row's key. */
+    void addTo(List<KeyChanges> changes) {
+      if (added != null && added.count() > 0) {
+        changes.add(new KeyChanges(key, null, added.keys()));
       }
-      return before.rowCount() == 0
-          ? null
-          : new KeyChanges(key, before, after.rowCount() == 0 ? null : after);
+      if (removed.rowCount() > 0) {
+        changes.add(new KeyChanges(key, removed, null));
+      }
+      if (before.rowCount() > 0) {
+        changes.add(new KeyChanges(key, before, after));
+      }
     }
 
     long retainedBytes() {
-      return before.retainedBytes()
+      return removed.retainedBytes()
+          + before.retainedBytes()
           + after.retainedBytes()
           + (added == null ? 0 : added.retainedBytes());
     }

@@ -19,7 +19,6 @@ import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.pgcatalog.StoredText;
 import org.orrery.sql.pgcatalog.UpdatableViews;
 import org.orrery.sql.role.Permissions;
-import org.orrery.sql.role.SecuredObject;
 
 /** {@code columns} and {@code element_types}. */
 final class ColumnViews {
@@ -40,7 +39,7 @@ final class ColumnViews {
         continue;
       }
       boolean isSystem = relation instanceof SystemRelation;
-      boolean isWhole = permissions.sees(SecuredObject.of(catalog, relation));
+      boolean isWhole = permissions.seesAllColumns(relation);
       for (ColumnEntry column : relation.columns()) {
         if (!isWhole && permissions.ofColumn(relation.oid(), column.number()) == 0) {
           continue;
