@@ -9,7 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.it.harness.OrreryCluster;
@@ -135,32 +138,65 @@ class IngestIT {
     }
   }
 
-  /** On a machine that is busy enough, the leader gives an order up and does the work itself. */
-  private static void awaitWritten(OrreryCluster cluster, String leader, int count) {
-    OrreryCluster.eventually(
-        count + " segments of followers",
+  /**
+   * Repeats work until a follower has done it: the leader passes over followers that are behind. On
+   * a machine that is busy enough, it also gives an order up and does the work itself.
+   */
+  private static void untilOrdered(OrreryCluster cluster, String leader, Callable<?> work) {
+    DoubleSupplier written =
         () ->
             cluster.others(leader).stream()
-                        .mapToDouble(node -> metric(cluster, node, WRITTEN))
-                        .sum()
-                    >= count
-                || LATE.matcher(cluster.log(leader)).find());
+                .mapToDouble(node -> metric(cluster, node, WRITTEN))
+                .sum();
+    double before = written.getAsDouble();
+    OrreryCluster.eventually(
+        "a segment of a follower",
+        () -> {
+          var _ = cluster.ask(leader, "TRUNCATE readings");
+          var _ = work.call();
+          return written.getAsDouble() > before || LATE.matcher(cluster.log(leader)).find();
+        });
+  }
+
+  private static List<String> segments(OrreryCluster cluster, String node) {
+    return Stream.of(cluster.node(node).data().resolve("segments").toFile().listFiles())
+        .flatMap(shard -> Stream.of(shard.list()))
+        .filter(name -> name.endsWith(".oseg"))
+        .toList();
+  }
+
+  /** Loads more rows than stay in memory, and commits when some are in a segment. */
+  private static long loadPending(OrreryCluster cluster, String leader, String follower)
+      throws SQLException {
+    List<String> before = segments(cluster, leader);
+    try (Connection session = cluster.connect(follower)) {
+      session.setAutoCommit(false);
+      long count = begin(session, rows(1_000_000)).endCopy();
+      OrreryCluster.eventually("a segment", () -> !before.containsAll(segments(cluster, leader)));
+      session.commit();
+      return count;
+    }
   }
 
   private static void followersSealAndMerge(OrreryCluster cluster, String leader, String follower)
       throws SQLException {
-    try (Connection session = cluster.connect(follower)) {
-      assertThat(begin(session, rows(1_000_000)).endCopy()).isEqualTo(1_000_000);
-      awaitWritten(cluster, leader, 1);
-      assertThat(begin(session, rows(1_000)).endCopy()).isEqualTo(1_000);
-    }
+    String sum = "SELECT sum(n) || ' ' || count(DISTINCT note) FROM readings";
+    untilOrdered(cluster, leader, () -> loadPending(cluster, leader, follower));
+    assertThat(cluster.ask(follower, sum)).containsExactly("499999500000 97");
 
     var _ = cluster.ask(leader, "ALTER TABLE readings SET (timescaledb.compress)");
-    var _ = cluster.ask(leader, "SELECT compress_chunk(c) FROM show_chunks('readings') c");
-    awaitWritten(cluster, leader, 2);
-
-    assertThat(cluster.ask(follower, "SELECT sum(n) || ' ' || count(DISTINCT note) FROM readings"))
-        .containsExactly("499999999500 97");
+    untilOrdered(
+        cluster,
+        leader,
+        () -> {
+          try (Connection session = cluster.connect(follower)) {
+            var _ = begin(session, rows(200_000)).endCopy();
+            var _ = cluster.ask(leader, "CHECKPOINT");
+            var _ = begin(session, rows(1_000)).endCopy();
+          }
+          return cluster.ask(leader, "SELECT compress_chunk(c) FROM show_chunks('readings') c");
+        });
+    assertThat(cluster.ask(follower, sum)).containsExactly("20000399500 97");
   }
 
   private static void aKilledNodeEndsOnlyTheOpenCopy(
@@ -175,7 +211,7 @@ class IngestIT {
       session.abort(Runnable::run);
       cluster.node(killed).start();
       cluster.awaitWhole();
-      assertThat(cluster.answer(follower, COUNT)).containsExactly("1001000");
+      assertThat(cluster.answer(follower, COUNT)).containsExactly("201000");
     }
   }
 }

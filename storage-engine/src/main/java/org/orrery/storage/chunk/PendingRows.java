@@ -21,7 +21,7 @@ final class PendingRows {
   private volatile List<SealedRows> dropped = List.of();
 
   /** The numbers of the segments that frozen parts become; they last from round to round. */
-  private final Map<Plan, Integer> planned = new HashMap<>(0);
+  private Map<Plan, Integer> planned = Map.of();
 
   private record Plan(long transactionId, int firstRow, boolean isSorted) {}
 
@@ -93,6 +93,8 @@ final class PendingRows {
         if (part.isFrozen()) {
           long id = staged.transactionId();
           boolean isSorted = !part.schema().sortColumnIds().isEmpty() && staged.isSortable(part);
+          // Most of a node's many chunks never need a map.
+          planned = planned.isEmpty() ? new HashMap<>() : planned;
           int container =
               planned.computeIfAbsent(
                   new Plan(id, part.first(), isSorted), _ -> containers.getAsInt());
