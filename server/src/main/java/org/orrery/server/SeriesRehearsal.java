@@ -67,7 +67,7 @@ final class SeriesRehearsal {
               + " host_id IN (SELECT id FROM rehearsal.hosts WHERE host IN ('%1$s'))",
           "INSERT INTO rehearsal.cpu VALUES ('%2$s'::timestamptz + interval '1 ms', '%1$s', 1.5, 2,"
               + " NULL)",
-          "UPDATE rehearsal.hosts SET rack = rack + 1 WHERE host = '%1$s'");
+          "UPDATE rehearsal.hosts SET rack = rack + 1 WHERE host = '%1$s' AND id > 0");
 
   private static final List<String> LONG =
       List.of(
