@@ -50,7 +50,7 @@ final class ShortCommand extends BenchCommand {
       description = "Time for each figure, and for each warm-up (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Mixin private HeapOption heap = new HeapOption("2g");
+  @Mixin private HeapOption heap = new HeapOption("4g");
 
   @Override
   void run(PrintWriter out) throws Exception {

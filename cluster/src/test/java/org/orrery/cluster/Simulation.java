@@ -29,7 +29,9 @@ interface Simulation {
           }
         });
     scheduler.run();
-    assertThat(result).as("seed %d ended in a deadlock", seed).isDone();
+    assertThat(result)
+        .as(() -> "seed " + seed + " ended in a deadlock:\n" + scheduler.stacks())
+        .isDone();
     return result.join();
   }
 }

@@ -219,7 +219,8 @@ final class InboundBytes implements ByteSource {
       } finally {
         lock.unlock();
       }
-      int count = socket.poll();
+      // Only between requests: in the middle of a COPY others need the processor.
+      int count = isWakeable ? socket.poll() : 0;
       if (count == 0) {
         count = awaitBytes(socket);
       }

@@ -109,6 +109,22 @@ public final class SimScheduler implements Scheduler {
     }
   }
 
+  /** Where the threads are that have not ended, for the report of a deadlock. */
+  public String stacks() {
+    var text = new StringBuilder();
+    synchronized (alive) {
+      for (Thread thread : alive) {
+        text.append(thread.getName()).append(":\n");
+        for (StackTraceElement frame : thread.getStackTrace()) {
+          if (frame.getClassName().startsWith("org.orrery.")) {
+            text.append("  in ").append(frame).append('\n');
+          }
+        }
+      }
+    }
+    return text.toString();
+  }
+
   private void rethrow() {
     synchronized (uncaught) {
       if (!uncaught.isEmpty()) {
