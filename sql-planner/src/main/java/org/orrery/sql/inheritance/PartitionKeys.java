@@ -15,9 +15,11 @@ import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.HashShare;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.kernel.PartitionHash;
 
 /**
  * What bounds of partitions say about single columns, as values to compare with. It is less than
@@ -85,17 +87,34 @@ public final class PartitionKeys {
       int column) {
     return switch (bound) {
       case PartitionBound.In(List<String> literals) ->
-          new KeyRange(column, false, literals.contains("NULL"), values(type, literals));
+          new KeyRange(column, false, values(type, literals), null);
       case PartitionBound.Range(List<String> from, List<String> to) ->
           new KeyRange(
               column,
               false,
-              false,
-              List.of(range(type, from.getFirst(), to.getFirst(), isWhole, column)));
+              List.of(range(type, from.getFirst(), to.getFirst(), isWhole, column)),
+              null);
       case PartitionBound.Default _ ->
-          isWhole ? new KeyRange(column, true, true, others(catalog, parent, type)) : null;
-      case PartitionBound.Hash _ -> null;
+          isWhole ? new KeyRange(column, true, others(catalog, parent, type), null) : null;
+      case PartitionBound.Hash hash -> isWhole ? share(catalog, parent, hash, type, column) : null;
     };
+  }
+
+  /** Null when an operator class computes the hash, which may be a user's function. */
+  private static @Nullable KeyRange share(
+      Catalog catalog, TableEntry parent, PartitionBound.Hash bound, SqlType type, int column) {
+    PartitionKey key = catalog.partitionKey(parent.oid());
+    PartitionHash hash = PartitionHash.of(type.base());
+    if (key == null
+        || hash == null
+        || key.comparings().stream().anyMatch(each -> each.classOid() != 0)) {
+      return null;
+    }
+    return new KeyRange(
+        column,
+        false,
+        List.of(new ColumnRange(column, null, null)),
+        new HashShare(hash, bound.modulus(), bound.remainder()));
   }
 
   /** What other partitions have for sure. */

@@ -82,13 +82,17 @@ public enum PartitionHash {
 
   /** The hash of a value as of {@link Vector#get}; 0 for null. */
   public int of(@Nullable Object value) {
+    return value == null ? 0 : (int) extended(value, 0) & POSITIVE;
+  }
+
+  /** PostgreSQL's extended hash of a value as of {@link Vector#get}. */
+  public long extended(Object value, long seed) {
     return switch (value) {
-      case null -> 0;
-      case Long number -> (int) of(number.longValue(), 0) & POSITIVE;
-      case Double number -> (int) of(number.doubleValue(), 0) & POSITIVE;
-      case byte[] bytes -> (int) of(bytes, 0, bytes.length, 0) & POSITIVE;
-      case Numeric number -> (int) of(number, 0) & POSITIVE;
-      case Interval span -> (int) span(span.months(), span.days(), span.micros(), 0) & POSITIVE;
+      case Long number -> of(number.longValue(), seed);
+      case Double number -> of(number.doubleValue(), seed);
+      case byte[] bytes -> of(bytes, 0, bytes.length, seed);
+      case Numeric number -> of(number, seed);
+      case Interval span -> span(span.months(), span.days(), span.micros(), seed);
       default -> throw Invariant.broken("a hash of a kind without one");
     };
   }

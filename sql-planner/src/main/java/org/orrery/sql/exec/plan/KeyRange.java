@@ -2,6 +2,7 @@ package org.orrery.sql.exec.plan;
 
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -11,22 +12,21 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  *
  * @param column position in the table whose rows are looked at
  * @param isDefault whether the partition has none of these values, and not only them
- * @param mayBeNull whether rows in which the column is NULL can be of the partition
  * @param values ranges of values, a row's value being in one of them
+ * @param share which of these values a partition by hash has
  */
-public record KeyRange(int column, boolean isDefault, boolean mayBeNull, List<ColumnRange> values) {
+public record KeyRange(
+    int column, boolean isDefault, List<ColumnRange> values, @Nullable HashShare share) {
 
   public KeyRange {
     values = List.copyOf(values);
   }
 
-  /** The same of a table that has the column elsewhere. */
-  public KeyRange at(int position) {
-    return new KeyRange(position, isDefault, mayBeNull, values);
-  }
-
   /** Whether no row of the partition has a value that compares to {@code value} like this. */
   public boolean excludes(Comparison comparison, Object value) {
+    if (share != null) {
+      return comparison == Comparison.EQUAL && !share.has(value);
+    }
     if (isDefault) {
       return comparison == Comparison.EQUAL && values.stream().anyMatch(each -> has(each, value));
     }

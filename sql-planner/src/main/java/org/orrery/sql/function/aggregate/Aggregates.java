@@ -151,8 +151,8 @@ public final class Aggregates {
     to.aggregate((_, _, _) -> new DoubleSumAccumulator(false, true), "sum(float4)");
     to.aggregate((_, _, _) -> new DoubleSumAccumulator(false, false), "sum(float8)");
     to.aggregate((_, _, _) -> new DoubleSumAccumulator(true, false), "avg(float4)", "avg(float8)");
-    to.aggregate((_, _, _) -> new NumericSumAccumulator(false), "sum(numeric)");
-    to.aggregate((_, _, _) -> new NumericSumAccumulator(true), "avg(numeric)");
+    to.aggregate(MovingNumericSum.function(false), "sum(numeric)");
+    to.aggregate(MovingNumericSum.function(true), "avg(numeric)");
   }
 
   private static void bindExtremes(Bindings to, boolean isMax) {

@@ -2,8 +2,8 @@ package org.orrery.sql.function.aggregate;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.Arrays;
-import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
@@ -32,9 +32,6 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
 
   /** For each group a sum and a count of the current batch; zeros between batches. */
   private long[] partial = new long[0];
-
-  /** Groups that have had values of several scales. */
-  private final BitSet mixed = new BitSet(0);
 
   NumericSumAccumulator(boolean isAverage) {
     this.isAverage = isAverage;
@@ -145,7 +142,7 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
       scales[group] = wider;
     }
     sums.add(group, value);
-    mixed.set(group);
+
     return true;
   }
 
@@ -154,21 +151,36 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
     others[group] = before == null ? value : Numerics.add(before, value);
   }
 
-  @Override
-  boolean removeRows(Vector[] arguments, int[] selection, int count, int group) {
-    if (others[group] != null || mixed.get(group)) {
-      // Its scale may come from a value that is taken out.
-      return false;
+  /** Takes a finite value out of a group. The sum keeps its scale. */
+  void subtract(NumericVector input, int row, int group) {
+    if (input.isBig(row) || input.mantissas()[row] == Long.MIN_VALUE) {
+      counts[group]--;
+      addOther(group, Numeric.of(input.getNumeric(row).value().negate()));
+    } else {
+      addSum(group, -input.mantissas()[row], input.scales()[row], -1);
     }
-    long[] mantissas = ((NumericVector) arguments[0]).mantissas();
-    for (int i = 0; i < count; i++) {
-      sums.addProduct(group, mantissas[selection[i]], -1);
+  }
+
+  /** Lowers the scale of a group's sum, whose further digits are zeros. */
+  void narrow(int group, int scale) {
+    Numeric total = total(group);
+    if (!total.isFinite()) {
+      return;
     }
-    counts[group] -= count;
-    if (counts[group] == 0) {
-      scales[group] = NO_SCALE;
-    }
-    return true;
+    BigDecimal sum = total.value().setScale(scale, RoundingMode.UNNECESSARY);
+    boolean isSmall = sum.unscaledValue().bitLength() < Long.SIZE;
+    sums.set(group, isSmall ? sum.unscaledValue() : BigInteger.ZERO);
+    scales[group] = isSmall ? scale : NO_SCALE;
+    others[group] = isSmall ? null : Numeric.of(sum);
+  }
+
+  private Numeric total(int group) {
+    Numeric sum =
+        scales[group] == NO_SCALE
+            ? Numeric.ZERO
+            : Numeric.of(new BigDecimal(sums.get(group), scales[group]));
+    Numeric rest = others[group];
+    return rest == null ? sum : Numerics.add(sum, rest);
   }
 
   @Override
@@ -212,12 +224,7 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
         ((NumericVector) target).setSmall(row, sums.asLong(group), scales[group]);
         continue;
       }
-      Numeric sum =
-          scales[group] == NO_SCALE
-              ? Numeric.ZERO
-              : Numeric.of(new BigDecimal(sums.get(group), scales[group]));
-      Numeric rest = others[group];
-      Numeric total = rest == null ? sum : Numerics.add(sum, rest);
+      Numeric total = total(group);
       ((NumericVector) target)
           .setNumeric(row, isAverage ? Numerics.divide(total, Numeric.of(counts[group])) : total);
     }

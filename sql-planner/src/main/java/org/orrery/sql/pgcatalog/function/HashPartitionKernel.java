@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.HashShare;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
@@ -33,12 +34,6 @@ import org.orrery.storage.kernel.PartitionHash;
 record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
 
   private static final int FIRST_VALUE = 3;
-
-  /** PostgreSQL's seed for the hashes of partition keys. */
-  private static final long SEED = 0x7a5b22367996dcfdL;
-
-  /** What PostgreSQL's {@code hash_combine64} adds to the hash of each column. */
-  private static final long COMBINING = 0x49a0f4dd15e5a8e3L;
 
   /** The hash of one part of a key, which is not NULL. */
   private interface Hasher {
@@ -82,7 +77,7 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
       for (int part = 0; part < hashers.length; part++) {
         Vector values = arguments[FIRST_VALUE + part];
         if (!values.isNull(row)) {
-          hash ^= hashers[part].of(values, row) + COMBINING + (hash << 54) + (hash >>> 7);
+          hash = HashShare.combined(hash, hashers[part].of(values, row));
         }
       }
       ((LongVector) result)
@@ -146,7 +141,7 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
         && function.implementation() instanceof FunctionDef.Implementation.Scalar(var generic)) {
       ScalarKernel kernel = generic.forTypes(List.of(type, BuiltinTypes.INT8), BuiltinTypes.INT8);
       Vector[] arguments = {Vector.allocate(type.kind(), 1), Vector.allocate(PhysicalKind.LONG, 1)};
-      arguments[1].set(0, SEED);
+      arguments[1].set(0, HashShare.SEED);
       return (values, row) -> {
         arguments[0].set(0, values.get(row));
         Vector hash = Vector.allocate(PhysicalKind.LONG, 1);
@@ -161,8 +156,8 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
     PartitionHash plain =
         type.variety() == SqlType.Variety.ENUM ? PartitionHash.BIGINT : PartitionHash.of(type);
     return plain == null
-        ? (values, row) -> NestedHashes.of(type, values, row, SEED)
-        : (values, row) -> plain.of(values, row, SEED);
+        ? (values, row) -> NestedHashes.of(type, values, row, HashShare.SEED)
+        : (values, row) -> plain.of(values, row, HashShare.SEED);
   }
 
   private static OrreryException invalid(String message) {
