@@ -39,9 +39,6 @@ public final class GoldenFile {
     List<Outcome> run(List<String> statements) throws Exception;
   }
 
-  /** A statement, with the line that ends it. */
-  private record Statement(String sql, int line) {}
-
   /** A resource below {@code org/orrery/it}. */
   public static GoldenFile of(String name) {
     return new GoldenFile(name, SqlFile.text(name).lines().toList(), true);
@@ -54,20 +51,20 @@ public final class GoldenFile {
 
   /** Runs all statements; returns what was answered otherwise than the file says. */
   public List<String> differences(Server server) throws Exception {
-    List<Statement> statements = statements();
-    List<Outcome> outcomes = server.run(statements.stream().map(Statement::sql).toList());
+    List<SqlFile.Question> statements = SqlFile.read(name);
+    List<Outcome> outcomes = server.run(statements.stream().map(SqlFile.Question::sql).toList());
     var differences = new ArrayList<String>();
     var answers = new HashMap<Integer, List<String>>();
     for (int i = 0; i < statements.size(); i++) {
-      Statement statement = statements.get(i);
+      SqlFile.Question statement = statements.get(i);
       List<String> actual = answer(outcomes.get(i));
-      List<String> expected = answerBelow(statement.line());
-      answers.put(statement.line(), actual);
+      List<String> expected = answerBelow(statement.lastLine());
+      answers.put(statement.lastLine(), actual);
       if (!actual.equals(expected)) {
         differences.add(
             "line %d: %s%n%s%ninstead of%n%s"
                 .formatted(
-                    statement.line() + 1,
+                    statement.lastLine() + 1,
                     statement.sql(),
                     String.join("\n", actual),
                     String.join("\n", expected)));
@@ -78,23 +75,6 @@ public final class GoldenFile {
       return List.of();
     }
     return differences;
-  }
-
-  private List<Statement> statements() {
-    var statements = new ArrayList<Statement>();
-    var statement = new StringBuilder();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      if (statement.isEmpty() && (line.isBlank() || line.startsWith("--"))) {
-        continue;
-      }
-      statement.append(line).append('\n');
-      if (line.endsWith(";")) {
-        statements.add(new Statement(statement.substring(0, statement.length() - 2), i));
-        statement.setLength(0);
-      }
-    }
-    return statements;
   }
 
   private List<String> answerBelow(int statement) {

@@ -1,0 +1,605 @@
+-- Conditions find the same rows through indexes and partitions as in a plain table.
+
+create table layouts as select unnest(array['indexed', 'listed', 'ranged', 'hashed', 'nested']) as layout;
+--> 5 rows
+
+-- The rows of a table that meet a condition, by their numbers; the argument is the condition's $1.
+create function found(relation text, condition text, argument anyelement) returns text language plpgsql as $$
+declare
+  result text;
+begin
+  execute format('select string_agg(id::text, %L order by id) from %I t where %s', '', relation, condition) into result using argument;
+  return coalesce(result, 'none');
+end $$;
+
+-- What a plain table answers, and the tables of its type that answer otherwise.
+create function compared(type text, condition text, argument anyelement) returns text language sql as $$
+  select found(type || '_plain', condition, argument) || coalesce(' but ' || string_agg(relname, ', ' order by relname), '')
+  from (select type || '_' || layout as relname from layouts) l
+  where found(relname, condition, argument) <> found(type || '_plain', condition, argument)
+$$;
+
+-- int4.
+create table int4_plain (id int not null, k int4);
+insert into int4_plain values (1, '-5'), (2, '0'), (3, '7'), (4, '8'), (5, '2147483647'), (6, null);
+--> 6 rows
+create table int4_indexed (like int4_plain, unique (k));
+create index on int4_indexed (k desc, id) where id > 2;
+create table int4_listed (like int4_plain) partition by list (k);
+create table int4_ranged (like int4_plain) partition by range (k);
+create table int4_hashed (like int4_plain) partition by hash (k);
+create table int4_nested (like int4_plain) partition by range (k, id);
+create table int4_listed_1 partition of int4_listed for values in ('0', '2147483647');
+create table int4_listed_2 partition of int4_listed for values in ('7', null);
+create table int4_listed_3 partition of int4_listed default;
+create table int4_ranged_1 partition of int4_ranged for values from (minvalue) to ('0');
+create table int4_ranged_2 partition of int4_ranged for values from ('0') to ('8');
+create table int4_ranged_3 partition of int4_ranged default;
+create table int4_hashed_1 partition of int4_hashed for values with (modulus 2, remainder 0);
+create table int4_hashed_2 partition of int4_hashed for values with (modulus 2, remainder 1);
+create table int4_nested_1 partition of int4_nested for values from ('0', 2) to ('7', 4);
+create table int4_nested_2 partition of int4_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into int4_%s table int4_plain', name); end loop;
+end $$;
+select x, compared('int4', x, '0'::int4) as rows
+from unnest(array[
+  'k = ''7''', 'k < ''7''', 'k >= ''7''', 'k <> ''7''', 'k <= $1', 'k > $1', 'k = $1', 'k = any (array[$1, null])',
+  'k = any (''{"-5","7",null}'')', 'k <> all (''{"0","8"}'')', 'k < any (''{"0","7"}'')',
+  'k in (''0'', ''2147483647'')', 'k between ''0'' and ''8''', 'k < ''0'' or k >= ''2147483647''',
+  'k = ''-5'' or k is null', 'k = ''2147483647'' or id = 2', 'not k > ''7''', 'k is not distinct from $1',
+  '(k, id) > (''0'', 2)', 'k = (select max(k) from int4_plain)', 'k in (select k from int4_plain where id in (2, 3))',
+  'exists (select from int4_plain p where p.k < t.k and p.id = 3)', 'k = 7::int8', 'k < 7::int8', 'k > 7::int8',
+  'k = 7.0', 'k < 7.0', 'k > 7.0', 'k = 7.5', 'k < 7.5', 'k > 7.5', 'k = 7::float8', 'k < 7::float8', 'k > 7::float8',
+  'k = 5000000000', 'k < 5000000000', 'k > 5000000000', 'k = any (array[7::int8])', 'k = any (array[7::float8])']) x;
+--> (x text, rows text)
+--> k = '7' | 3
+--> k < '7' | 12
+--> k >= '7' | 345
+--> k <> '7' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"-5","7",null}') | 13
+--> k <> all ('{"0","8"}') | 135
+--> k < any ('{"0","7"}') | 12
+--> k in ('0', '2147483647') | 25
+--> k between '0' and '8' | 234
+--> k < '0' or k >= '2147483647' | 15
+--> k = '-5' or k is null | 16
+--> k = '2147483647' or id = 2 | 25
+--> not k > '7' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('0', 2) | 345
+--> k = (select max(k) from int4_plain) | 5
+--> k in (select k from int4_plain where id in (2, 3)) | 23
+--> exists (select from int4_plain p where p.k < t.k and p.id = 3) | 45
+--> k = 7::int8 | 3
+--> k < 7::int8 | 12
+--> k > 7::int8 | 45
+--> k = 7.0 | 3
+--> k < 7.0 | 12
+--> k > 7.0 | 45
+--> k = 7.5 | none
+--> k < 7.5 | 123
+--> k > 7.5 | 45
+--> k = 7::float8 | 3
+--> k < 7::float8 | 12
+--> k > 7::float8 | 45
+--> k = 5000000000 | none
+--> k < 5000000000 | 12345
+--> k > 5000000000 | none
+--> k = any (array[7::int8]) | 3
+--> k = any (array[7::float8]) | 3
+
+-- text.
+create table text_plain (id int not null, k text);
+insert into text_plain values (1, ''), (2, 'a'), (3, 'a '), (4, 'ab'), (5, 'ä'), (6, null);
+--> 6 rows
+create table text_indexed (like text_plain, unique (k));
+create index on text_indexed (k desc, id) where id > 2;
+create table text_listed (like text_plain) partition by list (k);
+create table text_ranged (like text_plain) partition by range (k);
+create table text_hashed (like text_plain) partition by hash (k);
+create table text_nested (like text_plain) partition by range (k, id);
+create table text_listed_1 partition of text_listed for values in ('a', 'ä');
+create table text_listed_2 partition of text_listed for values in ('a ', null);
+create table text_listed_3 partition of text_listed default;
+create table text_ranged_1 partition of text_ranged for values from (minvalue) to ('a');
+create table text_ranged_2 partition of text_ranged for values from ('a') to ('ab');
+create table text_ranged_3 partition of text_ranged default;
+create table text_hashed_1 partition of text_hashed for values with (modulus 2, remainder 0);
+create table text_hashed_2 partition of text_hashed for values with (modulus 2, remainder 1);
+create table text_nested_1 partition of text_nested for values from ('a', 2) to ('a ', 4);
+create table text_nested_2 partition of text_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into text_%s table text_plain', name); end loop;
+end $$;
+select x, compared('text', x, 'a'::text) as rows
+from unnest(array[
+  'k = ''a ''', 'k < ''a ''', 'k >= ''a ''', 'k <> ''a ''', 'k <= $1', 'k > $1', 'k = $1', 'k = any (array[$1, null])',
+  'k = any (''{"","a ",null}'')', 'k <> all (''{"a","ab"}'')', 'k < any (''{"a","a "}'')', 'k in (''a'', ''ä'')',
+  'k between ''a'' and ''ab''', 'k < ''a'' or k >= ''ä''', 'k = '''' or k is null', 'k = ''ä'' or id = 2',
+  'not k > ''a ''', 'k is not distinct from $1', '(k, id) > (''a'', 2)', 'k = (select max(k) from text_plain)',
+  'k in (select k from text_plain where id in (2, 3))',
+  'exists (select from text_plain p where p.k < t.k and p.id = 3)', 'k = ''a''::varchar', 'k < ''a''::varchar',
+  'k > ''a''::varchar', 'k = ''a ''::char(2)', 'k < ''a ''::char(2)', 'k > ''a ''::char(2)', 'k = ''a''::name',
+  'k < ''a''::name', 'k > ''a''::name', 'k = ''a'' collate "C"', 'k < ''a'' collate "C"', 'k > ''a'' collate "C"',
+  'k = ''aa''', 'k < ''aa''', 'k > ''aa''', 'k = any (array[''a''::varchar])', 'k = any (array[''a ''::char(2)])',
+  'k = any (array[''a''::name])']) x;
+--> (x text, rows text)
+--> k = 'a ' | 3
+--> k < 'a ' | 12
+--> k >= 'a ' | 345
+--> k <> 'a ' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"","a ",null}') | 13
+--> k <> all ('{"a","ab"}') | 135
+--> k < any ('{"a","a "}') | 12
+--> k in ('a', 'ä') | 25
+--> k between 'a' and 'ab' | 234
+--> k < 'a' or k >= 'ä' | 15
+--> k = '' or k is null | 16
+--> k = 'ä' or id = 2 | 25
+--> not k > 'a ' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('a', 2) | 345
+--> k = (select max(k) from text_plain) | 5
+--> k in (select k from text_plain where id in (2, 3)) | 23
+--> exists (select from text_plain p where p.k < t.k and p.id = 3) | 45
+--> k = 'a'::varchar | 2
+--> k < 'a'::varchar | 1
+--> k > 'a'::varchar | 345
+--> k = 'a '::char(2) | 2
+--> k < 'a '::char(2) | 1
+--> k > 'a '::char(2) | 345
+--> k = 'a'::name | 2
+--> k < 'a'::name | 1
+--> k > 'a'::name | 345
+--> k = 'a' collate "C" | 2
+--> k < 'a' collate "C" | 1
+--> k > 'a' collate "C" | 345
+--> k = 'aa' | none
+--> k < 'aa' | 123
+--> k > 'aa' | 45
+--> k = any (array['a'::varchar]) | 2
+--> k = any (array['a '::char(2)]) | 2
+--> k = any (array['a'::name]) | 2
+
+-- char(3).
+create table char_plain (id int not null, k char(3));
+insert into char_plain values (1, ''), (2, 'a'), (3, 'a b'), (4, 'ab'), (5, 'ä'), (6, null);
+--> 6 rows
+create table char_indexed (like char_plain, unique (k));
+create index on char_indexed (k desc, id) where id > 2;
+create table char_listed (like char_plain) partition by list (k);
+create table char_ranged (like char_plain) partition by range (k);
+create table char_hashed (like char_plain) partition by hash (k);
+create table char_nested (like char_plain) partition by range (k, id);
+create table char_listed_1 partition of char_listed for values in ('a', 'ä');
+create table char_listed_2 partition of char_listed for values in ('a b', null);
+create table char_listed_3 partition of char_listed default;
+create table char_ranged_1 partition of char_ranged for values from (minvalue) to ('a');
+create table char_ranged_2 partition of char_ranged for values from ('a') to ('ab');
+create table char_ranged_3 partition of char_ranged default;
+create table char_hashed_1 partition of char_hashed for values with (modulus 2, remainder 0);
+create table char_hashed_2 partition of char_hashed for values with (modulus 2, remainder 1);
+create table char_nested_1 partition of char_nested for values from ('a', 2) to ('a b', 4);
+create table char_nested_2 partition of char_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into char_%s table char_plain', name); end loop;
+end $$;
+select x, compared('char', x, 'a'::char(3)) as rows
+from unnest(array[
+  'k = ''a b''', 'k < ''a b''', 'k >= ''a b''', 'k <> ''a b''', 'k <= $1', 'k > $1', 'k = $1',
+  'k = any (array[$1, null])', 'k = any (''{"","a b",null}'')', 'k <> all (''{"a","ab"}'')',
+  'k < any (''{"a","a b"}'')', 'k in (''a'', ''ä'')', 'k between ''a'' and ''ab''', 'k < ''a'' or k >= ''ä''',
+  'k = '''' or k is null', 'k = ''ä'' or id = 2', 'not k > ''a b''', 'k is not distinct from $1',
+  '(k, id) > (''a'', 2)', 'k = (select max(k) from char_plain)', 'k in (select k from char_plain where id in (2, 3))',
+  'exists (select from char_plain p where p.k < t.k and p.id = 3)', 'k = ''a  ''', 'k < ''a  ''', 'k > ''a  ''',
+  'k = ''a ''::text', 'k < ''a ''::text', 'k > ''a ''::text', 'k = ''ab ''::varchar', 'k < ''ab ''::varchar',
+  'k > ''ab ''::varchar', 'k = ''a b ''::char(9)', 'k < ''a b ''::char(9)', 'k > ''a b ''::char(9)',
+  'k = any (array[''a ''::text])', 'k = any (array[''ab ''::varchar])', 'k = any (array[''a b ''::char(9)])']) x;
+--> (x text, rows text)
+--> k = 'a b' | 3
+--> k < 'a b' | 12
+--> k >= 'a b' | 345
+--> k <> 'a b' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"","a b",null}') | 13
+--> k <> all ('{"a","ab"}') | 135
+--> k < any ('{"a","a b"}') | 12
+--> k in ('a', 'ä') | 25
+--> k between 'a' and 'ab' | 234
+--> k < 'a' or k >= 'ä' | 15
+--> k = '' or k is null | 16
+--> k = 'ä' or id = 2 | 25
+--> not k > 'a b' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('a', 2) | 345
+--> k = (select max(k) from char_plain) | 5
+--> k in (select k from char_plain where id in (2, 3)) | 23
+--> exists (select from char_plain p where p.k < t.k and p.id = 3) | 45
+--> k = 'a  ' | 2
+--> k < 'a  ' | 1
+--> k > 'a  ' | 345
+--> k = 'a '::text | none
+--> k < 'a '::text | 12
+--> k > 'a '::text | 345
+--> k = 'ab '::varchar | 4
+--> k < 'ab '::varchar | 123
+--> k > 'ab '::varchar | 5
+--> k = 'a b '::char(9) | 3
+--> k < 'a b '::char(9) | 12
+--> k > 'a b '::char(9) | 45
+--> k = any (array['a '::text]) | none
+--> k = any (array['ab '::varchar]) | 4
+--> k = any (array['a b '::char(9)]) | 3
+
+-- numeric.
+create table numeric_plain (id int not null, k numeric);
+insert into numeric_plain values (1, '-1.5'), (2, '0'), (3, '1.00'), (4, '1.001'), (5, 'NaN'), (6, null);
+--> 6 rows
+create table numeric_indexed (like numeric_plain, unique (k));
+create index on numeric_indexed (k desc, id) where id > 2;
+create table numeric_listed (like numeric_plain) partition by list (k);
+create table numeric_ranged (like numeric_plain) partition by range (k);
+create table numeric_hashed (like numeric_plain) partition by hash (k);
+create table numeric_nested (like numeric_plain) partition by range (k, id);
+create table numeric_listed_1 partition of numeric_listed for values in ('0', 'NaN');
+create table numeric_listed_2 partition of numeric_listed for values in ('1.00', null);
+create table numeric_listed_3 partition of numeric_listed default;
+create table numeric_ranged_1 partition of numeric_ranged for values from (minvalue) to ('0');
+create table numeric_ranged_2 partition of numeric_ranged for values from ('0') to ('1.001');
+create table numeric_ranged_3 partition of numeric_ranged default;
+create table numeric_hashed_1 partition of numeric_hashed for values with (modulus 2, remainder 0);
+create table numeric_hashed_2 partition of numeric_hashed for values with (modulus 2, remainder 1);
+create table numeric_nested_1 partition of numeric_nested for values from ('0', 2) to ('1.00', 4);
+create table numeric_nested_2 partition of numeric_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into numeric_%s table numeric_plain', name); end loop;
+end $$;
+select x, compared('numeric', x, '0'::numeric) as rows
+from unnest(array[
+  'k = ''1.00''', 'k < ''1.00''', 'k >= ''1.00''', 'k <> ''1.00''', 'k <= $1', 'k > $1', 'k = $1',
+  'k = any (array[$1, null])', 'k = any (''{"-1.5","1.00",null}'')', 'k <> all (''{"0","1.001"}'')',
+  'k < any (''{"0","1.00"}'')', 'k in (''0'', ''NaN'')', 'k between ''0'' and ''1.001''', 'k < ''0'' or k >= ''NaN''',
+  'k = ''-1.5'' or k is null', 'k = ''NaN'' or id = 2', 'not k > ''1.00''', 'k is not distinct from $1',
+  '(k, id) > (''0'', 2)', 'k = (select max(k) from numeric_plain)',
+  'k in (select k from numeric_plain where id in (2, 3))',
+  'exists (select from numeric_plain p where p.k < t.k and p.id = 3)', 'k = 1', 'k < 1', 'k > 1', 'k = 1.0000',
+  'k < 1.0000', 'k > 1.0000', 'k = 1::float8', 'k < 1::float8', 'k > 1::float8', 'k = ''Infinity''::numeric',
+  'k < ''Infinity''::numeric', 'k > ''Infinity''::numeric', 'k = any (array[1::float8])',
+  'k = any (array[''Infinity''::numeric])']) x;
+--> (x text, rows text)
+--> k = '1.00' | 3
+--> k < '1.00' | 12
+--> k >= '1.00' | 345
+--> k <> '1.00' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"-1.5","1.00",null}') | 13
+--> k <> all ('{"0","1.001"}') | 135
+--> k < any ('{"0","1.00"}') | 12
+--> k in ('0', 'NaN') | 25
+--> k between '0' and '1.001' | 234
+--> k < '0' or k >= 'NaN' | 15
+--> k = '-1.5' or k is null | 16
+--> k = 'NaN' or id = 2 | 25
+--> not k > '1.00' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('0', 2) | 345
+--> k = (select max(k) from numeric_plain) | 5
+--> k in (select k from numeric_plain where id in (2, 3)) | 23
+--> exists (select from numeric_plain p where p.k < t.k and p.id = 3) | 45
+--> k = 1 | 3
+--> k < 1 | 12
+--> k > 1 | 45
+--> k = 1.0000 | 3
+--> k < 1.0000 | 12
+--> k > 1.0000 | 45
+--> k = 1::float8 | 3
+--> k < 1::float8 | 12
+--> k > 1::float8 | 45
+--> k = 'Infinity'::numeric | none
+--> k < 'Infinity'::numeric | 1234
+--> k > 'Infinity'::numeric | 5
+--> k = any (array[1::float8]) | 3
+--> k = any (array['Infinity'::numeric]) | none
+
+-- float8.
+create table float8_plain (id int not null, k float8);
+insert into float8_plain values (1, '-Infinity'), (2, '-0'), (3, '0.1'), (4, '1e300'), (5, 'NaN'), (6, null);
+--> 6 rows
+create table float8_indexed (like float8_plain, unique (k));
+create index on float8_indexed (k desc, id) where id > 2;
+create table float8_listed (like float8_plain) partition by list (k);
+create table float8_ranged (like float8_plain) partition by range (k);
+create table float8_hashed (like float8_plain) partition by hash (k);
+create table float8_nested (like float8_plain) partition by range (k, id);
+create table float8_listed_1 partition of float8_listed for values in ('-0', 'NaN');
+create table float8_listed_2 partition of float8_listed for values in ('0.1', null);
+create table float8_listed_3 partition of float8_listed default;
+create table float8_ranged_1 partition of float8_ranged for values from (minvalue) to ('-0');
+create table float8_ranged_2 partition of float8_ranged for values from ('-0') to ('1e300');
+create table float8_ranged_3 partition of float8_ranged default;
+create table float8_hashed_1 partition of float8_hashed for values with (modulus 2, remainder 0);
+create table float8_hashed_2 partition of float8_hashed for values with (modulus 2, remainder 1);
+create table float8_nested_1 partition of float8_nested for values from ('-0', 2) to ('0.1', 4);
+create table float8_nested_2 partition of float8_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into float8_%s table float8_plain', name); end loop;
+end $$;
+select x, compared('float8', x, '-0'::float8) as rows
+from unnest(array[
+  'k = ''0.1''', 'k < ''0.1''', 'k >= ''0.1''', 'k <> ''0.1''', 'k <= $1', 'k > $1', 'k = $1',
+  'k = any (array[$1, null])', 'k = any (''{"-Infinity","0.1",null}'')', 'k <> all (''{"-0","1e300"}'')',
+  'k < any (''{"-0","0.1"}'')', 'k in (''-0'', ''NaN'')', 'k between ''-0'' and ''1e300''',
+  'k < ''-0'' or k >= ''NaN''', 'k = ''-Infinity'' or k is null', 'k = ''NaN'' or id = 2', 'not k > ''0.1''',
+  'k is not distinct from $1', '(k, id) > (''-0'', 2)', 'k = (select max(k) from float8_plain)',
+  'k in (select k from float8_plain where id in (2, 3))',
+  'exists (select from float8_plain p where p.k < t.k and p.id = 3)', 'k = 0', 'k < 0', 'k > 0', 'k = 0.1::float4',
+  'k < 0.1::float4', 'k > 0.1::float4', 'k = 0.1', 'k < 0.1', 'k > 0.1', 'k = ''Infinity''::float4',
+  'k < ''Infinity''::float4', 'k > ''Infinity''::float4', 'k = any (array[0.1::float4])',
+  'k = any (array[''Infinity''::float4])']) x;
+--> (x text, rows text)
+--> k = '0.1' | 3
+--> k < '0.1' | 12
+--> k >= '0.1' | 345
+--> k <> '0.1' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"-Infinity","0.1",null}') | 13
+--> k <> all ('{"-0","1e300"}') | 135
+--> k < any ('{"-0","0.1"}') | 12
+--> k in ('-0', 'NaN') | 25
+--> k between '-0' and '1e300' | 234
+--> k < '-0' or k >= 'NaN' | 15
+--> k = '-Infinity' or k is null | 16
+--> k = 'NaN' or id = 2 | 25
+--> not k > '0.1' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('-0', 2) | 345
+--> k = (select max(k) from float8_plain) | 5
+--> k in (select k from float8_plain where id in (2, 3)) | 23
+--> exists (select from float8_plain p where p.k < t.k and p.id = 3) | 45
+--> k = 0 | 2
+--> k < 0 | 1
+--> k > 0 | 345
+--> k = 0.1::float4 | none
+--> k < 0.1::float4 | 123
+--> k > 0.1::float4 | 45
+--> k = 0.1 | 3
+--> k < 0.1 | 12
+--> k > 0.1 | 45
+--> k = 'Infinity'::float4 | none
+--> k < 'Infinity'::float4 | 1234
+--> k > 'Infinity'::float4 | 5
+--> k = any (array[0.1::float4]) | none
+--> k = any (array['Infinity'::float4]) | none
+
+-- date.
+create table date_plain (id int not null, k date);
+insert into date_plain values (1, '-infinity'), (2, '1969-12-31'), (3, '2024-01-01'), (4, '2024-01-02'), (5, 'infinity'), (6, null);
+--> 6 rows
+create table date_indexed (like date_plain, unique (k));
+create index on date_indexed (k desc, id) where id > 2;
+create table date_listed (like date_plain) partition by list (k);
+create table date_ranged (like date_plain) partition by range (k);
+create table date_hashed (like date_plain) partition by hash (k);
+create table date_nested (like date_plain) partition by range (k, id);
+create table date_listed_1 partition of date_listed for values in ('1969-12-31', 'infinity');
+create table date_listed_2 partition of date_listed for values in ('2024-01-01', null);
+create table date_listed_3 partition of date_listed default;
+create table date_ranged_1 partition of date_ranged for values from (minvalue) to ('1969-12-31');
+create table date_ranged_2 partition of date_ranged for values from ('1969-12-31') to ('2024-01-02');
+create table date_ranged_3 partition of date_ranged default;
+create table date_hashed_1 partition of date_hashed for values with (modulus 2, remainder 0);
+create table date_hashed_2 partition of date_hashed for values with (modulus 2, remainder 1);
+create table date_nested_1 partition of date_nested for values from ('1969-12-31', 2) to ('2024-01-01', 4);
+create table date_nested_2 partition of date_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into date_%s table date_plain', name); end loop;
+end $$;
+select x, compared('date', x, '1969-12-31'::date) as rows
+from unnest(array[
+  'k = ''2024-01-01''', 'k < ''2024-01-01''', 'k >= ''2024-01-01''', 'k <> ''2024-01-01''', 'k <= $1', 'k > $1',
+  'k = $1', 'k = any (array[$1, null])', 'k = any (''{"-infinity","2024-01-01",null}'')',
+  'k <> all (''{"1969-12-31","2024-01-02"}'')', 'k < any (''{"1969-12-31","2024-01-01"}'')',
+  'k in (''1969-12-31'', ''infinity'')', 'k between ''1969-12-31'' and ''2024-01-02''',
+  'k < ''1969-12-31'' or k >= ''infinity''', 'k = ''-infinity'' or k is null', 'k = ''infinity'' or id = 2',
+  'not k > ''2024-01-01''', 'k is not distinct from $1', '(k, id) > (''1969-12-31'', 2)',
+  'k = (select max(k) from date_plain)', 'k in (select k from date_plain where id in (2, 3))',
+  'exists (select from date_plain p where p.k < t.k and p.id = 3)', 'k = timestamp ''2024-01-01''',
+  'k < timestamp ''2024-01-01''', 'k > timestamp ''2024-01-01''', 'k = timestamp ''2024-01-01 12:00''',
+  'k < timestamp ''2024-01-01 12:00''', 'k > timestamp ''2024-01-01 12:00''',
+  'k = timestamptz ''2024-01-01 23:00-01''', 'k < timestamptz ''2024-01-01 23:00-01''',
+  'k > timestamptz ''2024-01-01 23:00-01''', 'k = any (array[timestamp ''2024-01-01''])',
+  'k = any (array[timestamp ''2024-01-01 12:00''])', 'k = any (array[timestamptz ''2024-01-01 23:00-01''])']) x;
+--> (x text, rows text)
+--> k = '2024-01-01' | 3
+--> k < '2024-01-01' | 12
+--> k >= '2024-01-01' | 345
+--> k <> '2024-01-01' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"-infinity","2024-01-01",null}') | 13
+--> k <> all ('{"1969-12-31","2024-01-02"}') | 135
+--> k < any ('{"1969-12-31","2024-01-01"}') | 12
+--> k in ('1969-12-31', 'infinity') | 25
+--> k between '1969-12-31' and '2024-01-02' | 234
+--> k < '1969-12-31' or k >= 'infinity' | 15
+--> k = '-infinity' or k is null | 16
+--> k = 'infinity' or id = 2 | 25
+--> not k > '2024-01-01' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('1969-12-31', 2) | 345
+--> k = (select max(k) from date_plain) | 5
+--> k in (select k from date_plain where id in (2, 3)) | 23
+--> exists (select from date_plain p where p.k < t.k and p.id = 3) | 45
+--> k = timestamp '2024-01-01' | 3
+--> k < timestamp '2024-01-01' | 12
+--> k > timestamp '2024-01-01' | 45
+--> k = timestamp '2024-01-01 12:00' | none
+--> k < timestamp '2024-01-01 12:00' | 123
+--> k > timestamp '2024-01-01 12:00' | 45
+--> k = timestamptz '2024-01-01 23:00-01' | 4
+--> k < timestamptz '2024-01-01 23:00-01' | 123
+--> k > timestamptz '2024-01-01 23:00-01' | 5
+--> k = any (array[timestamp '2024-01-01']) | 3
+--> k = any (array[timestamp '2024-01-01 12:00']) | none
+--> k = any (array[timestamptz '2024-01-01 23:00-01']) | 4
+
+-- timestamptz.
+create table timestamptz_plain (id int not null, k timestamptz);
+insert into timestamptz_plain values (1, '1969-12-31 23:59:59.999999'), (2, '2024-01-01'), (3, '2024-01-01 00:00:00.000001'), (4, '2024-01-08'), (5, '2100-01-01'), (6, null);
+--> 6 rows
+create table timestamptz_indexed (like timestamptz_plain, unique (k));
+create index on timestamptz_indexed (k desc, id) where id > 2;
+create table timestamptz_listed (like timestamptz_plain) partition by list (k);
+create table timestamptz_ranged (like timestamptz_plain) partition by range (k);
+create table timestamptz_hashed (like timestamptz_plain) partition by hash (k);
+create table timestamptz_nested (like timestamptz_plain) partition by range (k, id);
+create table timestamptz_listed_1 partition of timestamptz_listed for values in ('2024-01-01', '2100-01-01');
+create table timestamptz_listed_2 partition of timestamptz_listed for values in ('2024-01-01 00:00:00.000001', null);
+create table timestamptz_listed_3 partition of timestamptz_listed default;
+create table timestamptz_ranged_1 partition of timestamptz_ranged for values from (minvalue) to ('2024-01-01');
+create table timestamptz_ranged_2 partition of timestamptz_ranged for values from ('2024-01-01') to ('2024-01-08');
+create table timestamptz_ranged_3 partition of timestamptz_ranged default;
+create table timestamptz_hashed_1 partition of timestamptz_hashed for values with (modulus 2, remainder 0);
+create table timestamptz_hashed_2 partition of timestamptz_hashed for values with (modulus 2, remainder 1);
+create table timestamptz_nested_1 partition of timestamptz_nested for values from ('2024-01-01', 2) to ('2024-01-01 00:00:00.000001', 4);
+create table timestamptz_nested_2 partition of timestamptz_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into timestamptz_%s table timestamptz_plain', name); end loop;
+end $$;
+select x, compared('timestamptz', x, '2024-01-01'::timestamptz) as rows
+from unnest(array[
+  'k = ''2024-01-01 00:00:00.000001''', 'k < ''2024-01-01 00:00:00.000001''', 'k >= ''2024-01-01 00:00:00.000001''',
+  'k <> ''2024-01-01 00:00:00.000001''', 'k <= $1', 'k > $1', 'k = $1', 'k = any (array[$1, null])',
+  'k = any (''{"1969-12-31 23:59:59.999999","2024-01-01 00:00:00.000001",null}'')',
+  'k <> all (''{"2024-01-01","2024-01-08"}'')', 'k < any (''{"2024-01-01","2024-01-01 00:00:00.000001"}'')',
+  'k in (''2024-01-01'', ''2100-01-01'')', 'k between ''2024-01-01'' and ''2024-01-08''',
+  'k < ''2024-01-01'' or k >= ''2100-01-01''', 'k = ''1969-12-31 23:59:59.999999'' or k is null',
+  'k = ''2100-01-01'' or id = 2', 'not k > ''2024-01-01 00:00:00.000001''', 'k is not distinct from $1',
+  '(k, id) > (''2024-01-01'', 2)', 'k = (select max(k) from timestamptz_plain)',
+  'k in (select k from timestamptz_plain where id in (2, 3))',
+  'exists (select from timestamptz_plain p where p.k < t.k and p.id = 3)', 'k = date ''2024-01-01''',
+  'k < date ''2024-01-01''', 'k > date ''2024-01-01''', 'k = timestamp ''2024-01-08''', 'k < timestamp ''2024-01-08''',
+  'k > timestamp ''2024-01-08''', 'k = timestamptz ''infinity''', 'k < timestamptz ''infinity''',
+  'k > timestamptz ''infinity''', 'k = any (array[date ''2024-01-01''])', 'k = any (array[timestamp ''2024-01-08''])',
+  'k = any (array[timestamptz ''infinity''])']) x;
+--> (x text, rows text)
+--> k = '2024-01-01 00:00:00.000001' | 3
+--> k < '2024-01-01 00:00:00.000001' | 12
+--> k >= '2024-01-01 00:00:00.000001' | 345
+--> k <> '2024-01-01 00:00:00.000001' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"1969-12-31 23:59:59.999999","2024-01-01 00:00:00.000001",null}') | 13
+--> k <> all ('{"2024-01-01","2024-01-08"}') | 135
+--> k < any ('{"2024-01-01","2024-01-01 00:00:00.000001"}') | 12
+--> k in ('2024-01-01', '2100-01-01') | 25
+--> k between '2024-01-01' and '2024-01-08' | 234
+--> k < '2024-01-01' or k >= '2100-01-01' | 15
+--> k = '1969-12-31 23:59:59.999999' or k is null | 16
+--> k = '2100-01-01' or id = 2 | 25
+--> not k > '2024-01-01 00:00:00.000001' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('2024-01-01', 2) | 345
+--> k = (select max(k) from timestamptz_plain) | 5
+--> k in (select k from timestamptz_plain where id in (2, 3)) | 23
+--> exists (select from timestamptz_plain p where p.k < t.k and p.id = 3) | 45
+--> k = date '2024-01-01' | 2
+--> k < date '2024-01-01' | 1
+--> k > date '2024-01-01' | 345
+--> k = timestamp '2024-01-08' | 4
+--> k < timestamp '2024-01-08' | 123
+--> k > timestamp '2024-01-08' | 5
+--> k = timestamptz 'infinity' | none
+--> k < timestamptz 'infinity' | 12345
+--> k > timestamptz 'infinity' | none
+--> k = any (array[date '2024-01-01']) | 2
+--> k = any (array[timestamp '2024-01-08']) | 4
+--> k = any (array[timestamptz 'infinity']) | none
+
+-- interval.
+create table interval_plain (id int not null, k interval);
+insert into interval_plain values (1, '-1 day'), (2, '24 hours'), (3, '1 day 1 s'), (4, '1 month'), (5, '1 year'), (6, null);
+--> 6 rows
+create table interval_indexed (like interval_plain, unique (k));
+create index on interval_indexed (k desc, id) where id > 2;
+create table interval_listed (like interval_plain) partition by list (k);
+create table interval_ranged (like interval_plain) partition by range (k);
+create table interval_hashed (like interval_plain) partition by hash (k);
+create table interval_nested (like interval_plain) partition by range (k, id);
+create table interval_listed_1 partition of interval_listed for values in ('24 hours', '1 year');
+create table interval_listed_2 partition of interval_listed for values in ('1 day 1 s', null);
+create table interval_listed_3 partition of interval_listed default;
+create table interval_ranged_1 partition of interval_ranged for values from (minvalue) to ('24 hours');
+create table interval_ranged_2 partition of interval_ranged for values from ('24 hours') to ('1 month');
+create table interval_ranged_3 partition of interval_ranged default;
+create table interval_hashed_1 partition of interval_hashed for values with (modulus 2, remainder 0);
+create table interval_hashed_2 partition of interval_hashed for values with (modulus 2, remainder 1);
+create table interval_nested_1 partition of interval_nested for values from ('24 hours', 2) to ('1 day 1 s', 4);
+create table interval_nested_2 partition of interval_nested default;
+do $$ declare name text; begin
+  for name in table layouts loop execute format('insert into interval_%s table interval_plain', name); end loop;
+end $$;
+select x, compared('interval', x, '24 hours'::interval) as rows
+from unnest(array[
+  'k = ''1 day 1 s''', 'k < ''1 day 1 s''', 'k >= ''1 day 1 s''', 'k <> ''1 day 1 s''', 'k <= $1', 'k > $1', 'k = $1',
+  'k = any (array[$1, null])', 'k = any (''{"-1 day","1 day 1 s",null}'')', 'k <> all (''{"24 hours","1 month"}'')',
+  'k < any (''{"24 hours","1 day 1 s"}'')', 'k in (''24 hours'', ''1 year'')',
+  'k between ''24 hours'' and ''1 month''', 'k < ''24 hours'' or k >= ''1 year''', 'k = ''-1 day'' or k is null',
+  'k = ''1 year'' or id = 2', 'not k > ''1 day 1 s''', 'k is not distinct from $1', '(k, id) > (''24 hours'', 2)',
+  'k = (select max(k) from interval_plain)', 'k in (select k from interval_plain where id in (2, 3))',
+  'exists (select from interval_plain p where p.k < t.k and p.id = 3)', 'k = interval ''1 day''',
+  'k < interval ''1 day''', 'k > interval ''1 day''', 'k = interval ''30 days''', 'k < interval ''30 days''',
+  'k > interval ''30 days''', 'k = any (array[interval ''1 day''])', 'k = any (array[interval ''30 days''])']) x;
+--> (x text, rows text)
+--> k = '1 day 1 s' | 3
+--> k < '1 day 1 s' | 12
+--> k >= '1 day 1 s' | 345
+--> k <> '1 day 1 s' | 1245
+--> k <= $1 | 12
+--> k > $1 | 345
+--> k = $1 | 2
+--> k = any (array[$1, null]) | 2
+--> k = any ('{"-1 day","1 day 1 s",null}') | 13
+--> k <> all ('{"24 hours","1 month"}') | 135
+--> k < any ('{"24 hours","1 day 1 s"}') | 12
+--> k in ('24 hours', '1 year') | 25
+--> k between '24 hours' and '1 month' | 234
+--> k < '24 hours' or k >= '1 year' | 15
+--> k = '-1 day' or k is null | 16
+--> k = '1 year' or id = 2 | 25
+--> not k > '1 day 1 s' | 123
+--> k is not distinct from $1 | 2
+--> (k, id) > ('24 hours', 2) | 345
+--> k = (select max(k) from interval_plain) | 5
+--> k in (select k from interval_plain where id in (2, 3)) | 23
+--> exists (select from interval_plain p where p.k < t.k and p.id = 3) | 45
+--> k = interval '1 day' | 2
+--> k < interval '1 day' | 1
+--> k > interval '1 day' | 345
+--> k = interval '30 days' | 4
+--> k < interval '30 days' | 123
+--> k > interval '30 days' | 5
+--> k = any (array[interval '1 day']) | 2
+--> k = any (array[interval '30 days']) | 4
