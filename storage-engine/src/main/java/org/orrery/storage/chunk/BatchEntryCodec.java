@@ -37,6 +37,9 @@ public final class BatchEntryCodec {
   private static final int COLUMNS_MAX = 1 << 14;
   private static final int KIND_CODE_MAX = 5;
 
+  /** What a reader's vector may hold while no body needs it. */
+  private static final int UNUSED_BYTES_MAX = 64 << 10;
+
   private BatchEntryCodec() {}
 
   /** Most bytes that the selected rows of a batch may take in a body. */
@@ -237,6 +240,7 @@ public final class BatchEntryCodec {
           columns[position] = targets[i];
         }
       }
+      dropLarge(taken);
       addMissing(schema.columns());
       at = end - cursor.remaining();
     }
@@ -254,6 +258,16 @@ public final class BatchEntryCodec {
         vectors[code][number] = Vector.allocate(kind, Batch.ROWS_MAX);
       }
       return vectors[code][number];
+    }
+
+    /** Lets go of long strings of an earlier body in vectors that the open body does not use. */
+    private void dropLarge(int[] taken) {
+      int code = kindCode(PhysicalKind.BYTES);
+      for (int i = taken[code]; i < vectors[code].length; i++) {
+        if (vectors[code][i].retainedBytes() > UNUSED_BYTES_MAX) {
+          vectors[code] = Arrays.copyOf(vectors[code], i);
+        }
+      }
     }
 
     private void addMissing(List<ColumnSchema> schema) {
