@@ -24,29 +24,32 @@ final class LeftRowsFirst implements Operator {
   private final QueryMemory.Share memory;
   private boolean isComplete;
 
-  LeftRowsFirst(HashJoin join, OperatorFactory factory, List<KeyFilter> filters) {
+  LeftRowsFirst(HashJoin join, OperatorFactory factory, Operator input) {
     this.join = join;
-    this.input = SharedInput.alone(join.left(), factory, filters);
+    this.input = input;
     this.rows = new RowStore(join.left().types());
     this.reader = rows.reader();
     this.memory = factory.context().memory().share("A hash join");
   }
 
-  /** Whether the left rows are likely to be few, and the right ones many. */
-  static boolean isWorth(HashJoin join, JoinFilters filters, OperatorFactory factory) {
+  /** Whether right rows matter only if they have the keys of left ones. */
+  static boolean isPossible(HashJoin join) {
     boolean dropsRight =
         switch (join.kind()) {
           case INNER, LEFT, SEMI, ANTI, RIGHT_SEMI -> true;
           case RIGHT, FULL, RIGHT_ANTI -> false;
         };
+    return dropsRight && !join.nullsMatch() && join.alternatives().size() == 1;
+  }
+
+  /** Whether the left rows are likely to be few, and the right ones many. */
+  static boolean isWorth(HashJoin join, JoinFilters filters, OperatorFactory factory) {
     // A work table has no scan to narrow, and a fragment no tables to ask.
     if (join.right() instanceof PhysicalPlan.WorkTable) {
       return false;
     }
     var few = new FewRows(factory.context().access(), List.of());
-    return dropsRight
-        && !join.nullsMatch()
-        && join.alternatives().size() == 1
+    return isPossible(join)
         && few.of(join.left(), filters.left())
         && !few.of(join.right(), filters.right())
         && join.alternatives().getFirst().right().stream()

@@ -224,6 +224,10 @@ public final class OperatorFactory implements Subplans {
       return new LimitOperator(
           limit, expressions, needed -> sliced(limit.input(), needed, List.of()));
     }
+    if (limit.fetch() != null && JoinInRounds.suits(limit.input(), this)) {
+      return new LimitOperator(
+          limit, expressions, needed -> JoinInRounds.of(limit.input(), needed.getAsLong(), this));
+    }
     return new LimitOperator(create(limit.input()), limit, expressions);
   }
 

@@ -219,7 +219,7 @@ final class SharedInput implements AutoCloseable {
     JoinFilters handed = JoinFilters.of(join, filters);
     LeftRowsFirst first =
         LeftRowsFirst.isWorth(join, handed, factory)
-            ? new LeftRowsFirst(join, factory, handed.left())
+            ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
             : null;
     early = first == null ? early : first;
     List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());

@@ -1,0 +1,224 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+
+/**
+ * A hash join of large tables of which a limit wants any few rows. Each round takes some more left
+ * rows and looks their partners up by an index. The last round joins the rest with all right rows.
+ */
+final class JoinInRounds implements Operator {
+  private static final int GROWTH = 8;
+
+  /** The right table must have so many rows for each left row of a round. */
+  private static final int TABLE_ROWS_A_KEY = 8;
+
+  private static final long ALL = Long.MAX_VALUE;
+
+  private final HashJoin join;
+  private final OperatorFactory factory;
+  private final Operator left;
+  private final double roundRowsMax;
+  private long roundRows;
+  private boolean isLast;
+  private @Nullable LeftRowsFirst first;
+  private @Nullable JoinBuild build;
+  private @Nullable Operator round;
+
+  /** How many more left rows this round may take. */
+  private long allowed;
+
+  private JoinInRounds(HashJoin join, long rows, OperatorFactory factory) {
+    this.join = join;
+    this.factory = factory;
+    this.left = new SliceOperator(of(join.left(), rows, factory), () -> allowed);
+    this.roundRows = Math.max(1, rows);
+    this.roundRowsMax = roundRowsMax(join, factory);
+  }
+
+  private static double roundRowsMax(HashJoin join, OperatorFactory factory) {
+    return Math.min(KeyFilter.LISTED_MAX, indexedRows(join, factory) / TABLE_ROWS_A_KEY);
+  }
+
+  /** A right join as a left one, whose first round gives enough rows; other joins as they are. */
+  private static HashJoin turned(HashJoin join) {
+    if (join.kind() != JoinKind.RIGHT || join.residual() != null) {
+      return join;
+    }
+    List<HashJoin.Keys> keys =
+        join.alternatives().stream()
+            .map(each -> new HashJoin.Keys(/* left= */ each.right(), /* right= */ each.left()))
+            .toList();
+    return new HashJoin(
+        JoinKind.LEFT,
+        /* left= */ join.right(),
+        /* right= */ join.left(),
+        keys,
+        join.nullsMatch(),
+        null);
+  }
+
+  /** Whether a plan is such a join, maybe below projections. */
+  static boolean suits(PhysicalPlan plan, OperatorFactory factory) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> suits(project.input(), factory) && isPure(project);
+      case HashJoin join -> suits(turned(join), factory);
+      default -> false;
+    };
+  }
+
+  private static boolean suits(HashJoin join, OperatorFactory factory) {
+    if (!LeftRowsFirst.isPossible(join)
+        || join.kind() == JoinKind.RIGHT_SEMI
+        || !isRead(join.right(), join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI)) {
+      return false;
+    }
+    // A right table of few rows is read at once, and its keys may find the left rows.
+    return indexedRows(join, factory) > KeyFilter.LISTED_MAX && isPure(join);
+  }
+
+  private static boolean isPure(PhysicalPlan plan) {
+    return Plans.isRepeatable(plan) && !Plans.hasEffects(plan);
+  }
+
+  /** Whether a plan only reads and joins tables. */
+  private static boolean isRead(PhysicalPlan plan, boolean mayFilter) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan ->
+          mayFilter || (scan.filter() == null && scan.bounds().isEmpty());
+      case PhysicalPlan.Project project -> isRead(project.input(), mayFilter);
+      case HashJoin join -> isRead(join.left(), mayFilter) && isRead(join.right(), mayFilter);
+      default -> false;
+    };
+  }
+
+  /** The rows of the right table that has an index on a key of the join; 0 when none has. */
+  private static double indexedRows(HashJoin join, OperatorFactory factory) {
+    HashJoin.Keys keys = join.alternatives().getFirst();
+    for (int key = 0; key < keys.right().size(); key++) {
+      for (KeySources.Source source : KeySources.of(join.right(), keys.right().get(key))) {
+        if (source.scan() instanceof PhysicalPlan.TableScan scan
+            && source.column() < scan.columns().size()
+            && ScanOrder.isKept(join.left().types().get(keys.left().get(key)))
+            && FewRows.isIndexed(scan.table(), scan.columns().get(source.column()))) {
+          return factory.context().access().rowsEstimate(scan.table().storageId());
+        }
+      }
+    }
+    return 0;
+  }
+
+  /** All rows of a plan, of which the first {@code rows} are likely to be enough. */
+  static Operator of(PhysicalPlan plan, long rows, OperatorFactory factory) {
+    if (!suits(plan, factory)
+        || (plan instanceof HashJoin join && rows > roundRowsMax(turned(join), factory))) {
+      return factory.create(plan);
+    }
+    Operator operator =
+        plan instanceof PhysicalPlan.Project project
+            ? new ProjectOperator(
+                of(project.input(), rows, factory), project.expressions(), factory.expressions())
+            : joined((HashJoin) plan, rows, factory);
+    return MeasuredOperator.of(plan, operator, factory.context(), null);
+  }
+
+  private static Operator joined(HashJoin join, long rows, OperatorFactory factory) {
+    HashJoin turned = turned(join);
+    var rounds = new JoinInRounds(turned, rows, factory);
+    if (turned.kind() == join.kind()) {
+      return rounds;
+    }
+    List<SqlType> types = join.types();
+    int shift = join.right().types().size();
+    List<Expr> columns =
+        IntStream.range(0, types.size())
+            .<Expr>mapToObj(i -> new Expr.Input((i + shift) % types.size(), types.get(i)))
+            .toList();
+    return new ProjectOperator(rounds, columns, factory.expressions());
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    while (round != null || !isLast) {
+      round = round == null ? startRound() : round;
+      Batch batch = round.next();
+      if (batch != null) {
+        return batch;
+      }
+      endRound();
+    }
+    return null;
+  }
+
+  private Operator startRound() {
+    isLast = roundRows > roundRowsMax;
+    allowed = isLast ? ALL : roundRows;
+    roundRows *= GROWTH;
+    var rows = new LeftRowsFirst(join, factory, new RoundRows());
+    first = rows;
+    List<KeyFilter> keys = rows.narrow(List.of());
+    build =
+        JoinBuild.of(
+            join,
+            factory,
+            0,
+            reader -> ParallelParts.read(join.right(), factory, keys, true, reader));
+    PartitionedJoin files = build.partitioned();
+    if (files == null) {
+      return new HashJoinOperator(build, factory, _ -> rows, false, null);
+    }
+    files.withLeft(rows);
+    return files;
+  }
+
+  private void endRound() {
+    if (round != null) {
+      round.close();
+    }
+    if (first != null) {
+      first.close();
+    }
+    if (build != null) {
+      build.close();
+    }
+    round = null;
+    first = null;
+    build = null;
+  }
+
+  @Override
+  public void close() {
+    isLast = true;
+    endRound();
+    left.close();
+  }
+
+  /** The left rows of one round. */
+  private final class RoundRows implements Operator {
+    @Override
+    public @Nullable Batch next() {
+      if (allowed == 0) {
+        return null;
+      }
+      Batch batch = left.next();
+      isLast |= batch == null;
+      allowed = batch == null ? 0 : allowed - batch.size();
+      return batch;
+    }
+
+    @Override
+    public void close() {
+      // The next round reads on.
+    }
+  }
+}
