@@ -96,7 +96,8 @@ final class SimFollowers implements Workshops, NodeWorkshops.Calls {
   private void restart(String name) {
     disks.put(name, new SimFileStore());
     nodes.put(
-        name, new Workshop(data, Objects.requireNonNull(disks.get(name)), clock, scheduler, rng));
+        name,
+        new Workshop(() -> data, Objects.requireNonNull(disks.get(name)), clock, scheduler, rng));
   }
 
   void keepOn(List<String> names) {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -53,7 +54,7 @@ public final class Workshop implements NodeCalls.Handler {
 
   private static final int READ_BYTES = 1 << 20;
 
-  private final FileStore data;
+  private final Supplier<FileStore> data;
   private final FileStore own;
   private final Clock clock;
   private final Scheduler scheduler;
@@ -65,10 +66,11 @@ public final class Workshop implements NodeCalls.Handler {
   /**
    * A workshop without jobs.
    *
-   * @param data reads the segments that are to be merged
+   * @param data gives the segments that are to be merged, once this node has joined its cluster
    * @param own this node's data directory
    */
-  public Workshop(FileStore data, FileStore own, Clock clock, Scheduler scheduler, Rng rng) {
+  public Workshop(
+      Supplier<FileStore> data, FileStore own, Clock clock, Scheduler scheduler, Rng rng) {
     this.data = data;
     this.own = own;
     this.clock = clock;
@@ -120,7 +122,7 @@ public final class Workshop implements NodeCalls.Handler {
     Job job = null;
     try {
       own.createDirectories(directory);
-      job = new Job(new SegmentJob(head, data, own, directory), directory, heapBytes);
+      job = new Job(new SegmentJob(head, data.get(), own, directory), directory, heapBytes);
     } finally {
       if (job == null) {
         freeDirectories.add(directory);

@@ -81,7 +81,12 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.relay = new Relay(network, this::view, this::serving, signal, setup);
     this.passwords = new PasswordWatch(this, setup);
     this.workshop =
-        new Workshop(setup.files(), setup.files(), setup.clock(), setup.scheduler(), setup.rng());
+        new Workshop(
+            () -> Objects.requireNonNull(member).keeping().readOnlyFiles(),
+            setup.files(),
+            setup.clock(),
+            setup.scheduler(),
+            setup.rng());
     network.serve(NodeCalls.Service.WRITE_SEGMENT, workshop);
     this.followers =
         new NodeWorkshops(
