@@ -3,12 +3,12 @@
 create table layouts as select unnest(array['indexed', 'listed', 'ranged', 'hashed', 'nested']) as layout;
 --> 5 rows
 
--- The rows of a table that meet a condition, by their numbers; the argument is the condition's $1.
+-- The rows of a table that meet a condition, by their numbers; the argument is the condition's $1, and @ the table.
 create function found(relation text, condition text, argument anyelement) returns text language plpgsql as $$
 declare
   result text;
 begin
-  execute format('select string_agg(id::text, %L order by id) from %I t where %s', '', relation, condition) into result using argument;
+  execute format('select string_agg(id::text, %L order by id) from %I t where %s', '', relation, replace(condition, '@', relation)) into result using argument;
   return coalesce(result, 'none');
 end $$;
 
@@ -18,6 +18,23 @@ create function compared(type text, condition text, argument anyelement) returns
   from (select type || '_' || layout as relname from layouts) l
   where found(relname, condition, argument) <> found(type || '_plain', condition, argument)
 $$;
+
+-- Queries that may read rows in the order of an index, of partitions or of chunks, or only some of them.
+create table orders as select x from unnest(array[
+  'select id from @ order by k limit 2', 'select id from @ order by k desc limit 2',
+  'select id from @ order by k nulls first limit 1 offset 1', 'select id from @ order by k desc nulls last limit 2',
+  'select id from @ where k > $1 order by k limit 1', 'select id from @ where k <= $1 order by k desc, id limit 1',
+  'select id from @ where id > 2 order by k desc, id limit 2', 'select id from @ order by id desc limit 1',
+  'select id from @ where k = (select min(k) from @)',
+  'select id from @ where k = (select max(k) from @ where id < 5)',
+  'select distinct on (k > $1) id from @ order by k > $1, k desc',
+  'select distinct on (k) id from @ where k <> $1 order by k, id desc', 'select count(distinct k) from @',
+  'select min(id) from @ group by k having k >= $1 or k is null',
+  'select rank() over (order by k desc) from @ where id > 3',
+  'select a.id from @ a join @ b on a.k = b.k where b.id < 3',
+  'select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6)',
+  'select id from @ a where not exists (select from @ b where b.k > a.k)']) x;
+--> 18 rows
 
 -- int4.
 create table int4_plain (id int not null, k int4);
@@ -92,6 +109,26 @@ from unnest(array[
 --> k > 5000000000 | none
 --> k = any (array[7::int8]) | 3
 --> k = any (array[7::float8]) | 3
+select x, compared('int4', 'id in (' || x || ')', '0'::int4) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- text.
 create table text_plain (id int not null, k text);
@@ -169,6 +206,26 @@ from unnest(array[
 --> k = any (array['a'::varchar]) | 2
 --> k = any (array['a '::char(2)]) | 2
 --> k = any (array['a'::name]) | 2
+select x, compared('text', 'id in (' || x || ')', 'a'::text) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- char(3).
 create table char_plain (id int not null, k char(3));
@@ -242,6 +299,26 @@ from unnest(array[
 --> k = any (array['a '::text]) | none
 --> k = any (array['ab '::varchar]) | 4
 --> k = any (array['a b '::char(9)]) | 3
+select x, compared('char', 'id in (' || x || ')', 'a'::char(3)) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- numeric.
 create table numeric_plain (id int not null, k numeric);
@@ -315,6 +392,26 @@ from unnest(array[
 --> k > 'Infinity'::numeric | 5
 --> k = any (array[1::float8]) | 3
 --> k = any (array['Infinity'::numeric]) | none
+select x, compared('numeric', 'id in (' || x || ')', '0'::numeric) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- float8.
 create table float8_plain (id int not null, k float8);
@@ -388,6 +485,26 @@ from unnest(array[
 --> k > 'Infinity'::float4 | 5
 --> k = any (array[0.1::float4]) | none
 --> k = any (array['Infinity'::float4]) | none
+select x, compared('float8', 'id in (' || x || ')', '-0'::float8) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- date.
 create table date_plain (id int not null, k date);
@@ -462,6 +579,26 @@ from unnest(array[
 --> k = any (array[timestamp '2024-01-01']) | 3
 --> k = any (array[timestamp '2024-01-01 12:00']) | none
 --> k = any (array[timestamptz '2024-01-01 23:00-01']) | 4
+select x, compared('date', 'id in (' || x || ')', '1969-12-31'::date) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- timestamptz.
 create table timestamptz_plain (id int not null, k timestamptz);
@@ -537,6 +674,26 @@ from unnest(array[
 --> k = any (array[date '2024-01-01']) | 2
 --> k = any (array[timestamp '2024-01-08']) | 4
 --> k = any (array[timestamptz 'infinity']) | none
+select x, compared('timestamptz', 'id in (' || x || ')', '2024-01-01'::timestamptz) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56
 
 -- interval.
 create table interval_plain (id int not null, k interval);
@@ -603,3 +760,23 @@ from unnest(array[
 --> k > interval '30 days' | 5
 --> k = any (array[interval '1 day']) | 2
 --> k = any (array[interval '30 days']) | 4
+select x, compared('interval', 'id in (' || x || ')', '24 hours'::interval) as rows from orders;
+--> (x text, rows text)
+--> select id from @ order by k limit 2 | 12
+--> select id from @ order by k desc limit 2 | 56
+--> select id from @ order by k nulls first limit 1 offset 1 | 1
+--> select id from @ order by k desc nulls last limit 2 | 45
+--> select id from @ where k > $1 order by k limit 1 | 3
+--> select id from @ where k <= $1 order by k desc, id limit 1 | 2
+--> select id from @ where id > 2 order by k desc, id limit 2 | 56
+--> select id from @ order by id desc limit 1 | 6
+--> select id from @ where k = (select min(k) from @) | 1
+--> select id from @ where k = (select max(k) from @ where id < 5) | 4
+--> select distinct on (k > $1) id from @ order by k > $1, k desc | 256
+--> select distinct on (k) id from @ where k <> $1 order by k, id desc | 1345
+--> select count(distinct k) from @ | 5
+--> select min(id) from @ group by k having k >= $1 or k is null | 23456
+--> select rank() over (order by k desc) from @ where id > 3 | 123
+--> select a.id from @ a join @ b on a.k = b.k where b.id < 3 | 12
+--> select b.id from @ a, lateral (select id from @ where k > a.k order by k limit 1) b where a.id in (1, 4, 6) | 25
+--> select id from @ a where not exists (select from @ b where b.k > a.k) | 56

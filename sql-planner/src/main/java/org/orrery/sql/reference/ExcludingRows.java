@@ -137,8 +137,8 @@ final class ExcludingRows {
     }
   }
 
-  /** Two rows in each other's way: texts of their keys, and the name of the older one. */
-  private record Pair(List<String> later, List<String> earlier, long earlierId) {}
+  /** Two rows in each other's way: texts of their keys, and their ctids. */
+  private record Pair(List<String> later, List<String> earlier, long laterId, long earlierId) {}
 
   private static String list(int count, String separator, IntFunction<String> each) {
     return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
@@ -198,12 +198,13 @@ final class ExcludingRows {
       }
     }
     if (others.size() > SINGLE_MAX) {
-      refuse(constraint, "", List.of(), List.of());
+      refuse(constraint, lasting(constraint, "", List.of(), List.of()));
       return;
     }
+    var pairs = new ArrayList<Pair>();
     if (complete.size() == 1) {
       if (!isAlone(constraint, columns, written, complete.row(0))) {
-        checkOne(constraint, columns, written, complete.row(0));
+        pairs.addAll(ofOne(constraint, columns, written, complete.row(0)));
       }
     } else if (!complete.isEmpty()) {
       String among =
@@ -213,9 +214,22 @@ final class ExcludingRows {
               + list(columns.size(), ", ", i -> "pg_catalog.unnest($" + (i + 1) + ")")
               + ") AS k)";
       List<SqlType> types = complete.types().stream().map(KeySet::arrayOf).toList();
-      refuse(constraint, among, types, complete.arrays(written));
+      pairs.addAll(lasting(constraint, among, types, complete.arrays(written)));
     }
-    others.forEach(row -> checkOne(constraint, columns, written, row));
+    others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
+    refuse(constraint, pairs);
+  }
+
+  /** Throws for one of the pairs, if any. Of two written rows the message blames the later. */
+  private void refuse(Constraint constraint, List<Pair> pairs) {
+    if (!pairs.isEmpty()) {
+      throw violation(
+          constraint,
+          pairs.stream()
+              .filter(each -> each.laterId > each.earlierId)
+              .findFirst()
+              .orElse(pairs.getFirst()));
+    }
   }
 
   /** Whether a stored row is in the way of one that is not written yet. */
@@ -300,7 +314,8 @@ final class ExcludingRows {
     return found[0] < 2;
   }
 
-  private void checkOne(Constraint constraint, List<Integer> columns, RowStore written, int row) {
+  private List<Pair> ofOne(
+      Constraint constraint, List<Integer> columns, RowStore written, int row) {
     var conditions = new ArrayList<String>();
     for (int i = 0; i < columns.size(); i++) {
       boolean isNull = written.columnOf(row, i).isNull(RowStore.positionOf(row));
@@ -314,20 +329,21 @@ final class ExcludingRows {
         conditions.add("b.k" + key + " " + operator + " $" + (column + 1));
       }
     }
-    refuse(
+    return lasting(
         constraint, String.join(" AND ", conditions), written.types(), KeySet.values(written, row));
   }
 
-  /** Throws when a pair is found of which no transaction is about to delete a row. */
-  private void refuse(
+  /** The first pair of which no transaction is about to delete a row; empty for none. */
+  private List<Pair> lasting(
       Constraint constraint, String condition, List<SqlType> types, List<Object> values) {
     for (Pair pair = find(constraint, condition, types, values);
         pair != null;
         pair = find(constraint, condition, types, values)) {
-      if (isThere(constraint, pair.earlierId)) {
-        throw violation(constraint, pair);
+      if (isThere(constraint, pair.earlierId) && isThere(constraint, pair.laterId)) {
+        return List.of(pair);
       }
     }
+    return List.of();
   }
 
   private @Nullable Pair find(
@@ -335,7 +351,7 @@ final class ExcludingRows {
     int keys = constraint.index.keys().size();
     String rows = constraint.rows(columns(constraint.table, constraint.index));
     String sql =
-        "SELECT b.id, "
+        "SELECT a.id, b.id, "
             + list(keys, ", ", i -> "a.k" + i + "::text")
             + ", "
             + list(keys, ", ", i -> "b.k" + i + "::text")
@@ -346,7 +362,9 @@ final class ExcludingRows {
             + " WHERE "
             + (condition.isEmpty() ? "" : condition + " AND ")
             + list(keys, " AND ", constraint::comparison)
-            + " AND a.id > b.id ORDER BY a.id LIMIT 1";
+            // A written row is mostly the later one, but the other may have been updated since.
+            + (condition.isEmpty() ? " AND a.id > b.id" : " AND a.id <> b.id")
+            + " ORDER BY a.id < b.id, a.id LIMIT 1";
     var found = new ArrayList<Pair>();
     statements.run(
         sql,
@@ -357,12 +375,15 @@ final class ExcludingRows {
           if (batch.size() > 0) {
             int row = batch.position(0);
             var texts = new ArrayList<String>();
-            for (int i = 1; i <= 2 * keys; i++) {
+            for (int i = 2; i < 2 + 2 * keys; i++) {
               Object text = batch.column(i).get(row);
               texts.add(text instanceof byte[] bytes ? new String(bytes, UTF_8) : "null");
             }
-            long id = ((LongVector) batch.column(0)).getLong(row);
-            found.add(new Pair(texts.subList(0, keys), texts.subList(keys, 2 * keys), id));
+            long laterId = ((LongVector) batch.column(0)).getLong(row);
+            long earlierId = ((LongVector) batch.column(1)).getLong(row);
+            found.add(
+                new Pair(
+                    texts.subList(0, keys), texts.subList(keys, 2 * keys), laterId, earlierId));
           }
         });
     return found.isEmpty() ? null : found.getFirst();
