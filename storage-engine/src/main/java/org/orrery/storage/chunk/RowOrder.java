@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -27,6 +28,9 @@ final class RowOrder {
   private static final int MANY_ROWS = 4_096;
 
   private static final int WIDE_DIGIT_BITS = 11;
+
+  /** The greatest rank. */
+  private static final long OF_NULL = -1L;
 
   private RowOrder() {}
 
@@ -89,7 +93,13 @@ final class RowOrder {
     }
     int[] order = rows;
     for (Column column : columns.reversed()) {
-      order = sort(order, ranks(column, rowCount));
+      var greatest = new BitSet(0);
+      long[] ranks = ranks(column, rowCount, greatest);
+      order = sort(order, ranks);
+      if (!greatest.isEmpty()) {
+        Arrays.setAll(ranks, row -> ranks[row] == OF_NULL && !greatest.get(row) ? 1 : 0);
+        order = sort(order, ranks);
+      }
     }
     return order;
   }
@@ -139,16 +149,21 @@ final class RowOrder {
     }
   }
 
-  /** A number for each row that orders unsigned as the values do. */
-  private static long[] ranks(Column column, int rowCount) {
+  /**
+   * A number for each row that orders unsigned as the values do.
+   *
+   * @param greatest takes the rows with the greatest long, such as an infinite time. That value has
+   *     the rank of NULL, so one more pass must put the NULLs behind it
+   */
+  private static long[] ranks(Column column, int rowCount, BitSet greatest) {
     return switch (column.kind()) {
-      case LONG, DOUBLE -> numberRanks(column, rowCount);
+      case LONG, DOUBLE -> numberRanks(column, rowCount, greatest);
       case BYTES -> textRanks(column, rowCount);
       case NUMERIC, INTERVAL -> objectRanks(column, rowCount);
     };
   }
 
-  private static long[] numberRanks(Column column, int rowCount) {
+  private static long[] numberRanks(Column column, int rowCount, BitSet greatest) {
     var ranks = new long[rowCount];
     Vector vector = Vector.allocate(column.kind(), Math.min(Batch.ROWS_MAX, rowCount));
     for (int from = 0; from < rowCount; from += Batch.ROWS_MAX) {
@@ -161,7 +176,10 @@ final class RowOrder {
               case DoubleVector v -> sortable(v.getDouble(i));
               default -> throw Invariant.broken("kind of a number");
             };
-        ranks[from + i] = vector.isNull(i) ? -1L : signed ^ Long.MIN_VALUE;
+        ranks[from + i] = vector.isNull(i) ? OF_NULL : signed ^ Long.MIN_VALUE;
+        if (signed == Long.MAX_VALUE && !vector.isNull(i)) {
+          greatest.set(from + i);
+        }
       }
     }
     return ranks;
@@ -182,7 +200,7 @@ final class RowOrder {
       for (int i = 0; i < count; i++) {
         ranks[from + i] =
             vector.isNull(i)
-                ? -1L
+                ? OF_NULL
                 : dictionary.codeOf(vector.data(), vector.offsets()[i], vector.lengths()[i]);
       }
     }
@@ -196,7 +214,7 @@ final class RowOrder {
       rankOf[codes[i]] = i;
     }
     for (int row = 0; row < rowCount; row++) {
-      ranks[row] = ranks[row] < 0 ? -1L : rankOf[(int) ranks[row]];
+      ranks[row] = ranks[row] < 0 ? OF_NULL : rankOf[(int) ranks[row]];
     }
     return ranks;
   }
@@ -218,7 +236,7 @@ final class RowOrder {
         column.read(row, Math.min(Batch.ROWS_MAX, rowCount - row), vector);
       }
       Object value = vector.get(row % Batch.ROWS_MAX);
-      ranks[row] = -1L;
+      ranks[row] = OF_NULL;
       if (value != null) {
         values[row] = value;
         order[present++] = row;

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
@@ -14,6 +15,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
@@ -206,11 +208,17 @@ final class SharedInput implements AutoCloseable {
         .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }
 
-  /** The input column that an expression is; -1 when it computes something. */
+  /**
+   * The input column that an expression is; -1 when it computes something, or gives a column a type
+   * with another equality, as a cast between {@code citext} and {@code text} does.
+   */
   static int input(Expr expression) {
     return switch (expression) {
       case Expr.Input(int index, var _) -> index;
-      case Expr.Relabel(Expr operand, var _) -> input(operand);
+      case Expr.Relabel(Expr operand, var type)
+          when type.kind() != PhysicalKind.BYTES
+              || ScanOrder.isSame(operand.type().base(), type.base()) ->
+          input(operand);
       default -> -1;
     };
   }
