@@ -101,10 +101,14 @@ final class SubqueryRewriter {
           : call;
     }
 
-    /** The rows of an EXISTS without a LIMIT that cannot change its answer, as ORMs write one. */
+    /**
+     * The rows of an EXISTS without a LIMIT that cannot change its answer, as ORMs write one. A
+     * LIMIT over FOR UPDATE stays, because it says how many rows are locked.
+     */
     private static RelNode unlimited(RelNode plan) {
       RelNode rows = plan instanceof LogicalProject project ? project.getInput() : plan;
       if (!(rows instanceof Rels.Limit limit)
+          || limit.getInput() instanceof Rels.LockRows
           || limit.offset() != null
           || !isPositive(limit.fetch())) {
         return plan;
