@@ -114,7 +114,7 @@ class KeepersIT {
             cluster.ask(
                 other,
                 ("INSERT INTO notes SELECT n * 3000 FROM generate_series(0, %d) n ON CONFLICT DO"
-                     + " NOTHING RETURNING n")
+                        + " NOTHING RETURNING n")
                     .formatted(CHUNKS - 1)))
         .isEmpty();
     assertThat(cluster.ask(other, "SELECT count(*) FROM notes WHERE note = md5('20000')"))
