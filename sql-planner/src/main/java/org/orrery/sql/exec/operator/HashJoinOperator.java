@@ -160,7 +160,9 @@ final class HashJoinOperator implements Operator {
       JoinTable.Finder finder = finders[table];
       while (chain != JoinTable.NONE || ++index < foundCounts[table]) {
         int position = finder.positions()[index];
-        chain = chain == JoinTable.NONE ? finder.first(index) : chain;
+        if (chain == JoinTable.NONE && !pairs.isKeyDecided(finder.first(index))) {
+          chain = finder.first(index);
+        }
         for (; chain != JoinTable.NONE && !pairs.isDecided(position); chain = of.next(chain)) {
           if (pairs.isFull()) {
             return false;

@@ -76,6 +76,11 @@ final class JoinPairs {
     return (kind == JoinKind.SEMI || kind == JoinKind.ANTI) && leftMatched.get(leftPosition);
   }
 
+  /** Whether further partners change nothing for the right rows with the key of this one. */
+  boolean isKeyDecided(int rightRow) {
+    return condition == null && !kind.givesPairs() && rightMatched.get(rightRow);
+  }
+
   /** Whether {@link #flush} must be called before the next {@link #add}. */
   boolean isFull() {
     return count == Batch.ROWS_MAX;
