@@ -26,7 +26,6 @@ import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.Wire;
 import org.orrery.cluster.replica.NodeCalls;
 import org.orrery.data.ByteSink;
-import org.orrery.sql.job.Job;
 import org.orrery.storage.api.NodeStatus;
 import org.orrery.storage.api.Workshops;
 import org.slf4j.Logger;
