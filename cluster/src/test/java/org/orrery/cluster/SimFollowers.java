@@ -23,7 +23,6 @@ import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.Wire;
 import org.orrery.cluster.work.NodeWorkshops;
 import org.orrery.cluster.work.Workshop;
-import org.orrery.sql.job.Job;
 import org.orrery.storage.api.NodeStatus;
 import org.orrery.storage.api.Workshops;
 
