@@ -292,7 +292,9 @@ public final class KeptFiles implements FileStore {
   @GuardedBy("lock")
   private void renameStub(Stub from, Path to) throws IOException {
     boolean _ = delete(to);
-    syncAll(parents(List.of(to)));
+    // Giving the file up may have failed to remove it.
+    boolean _ = disk.delete(from.file());
+    syncAll(parents(List.of(from.file(), to)));
     var renamed = new Stub(to, from.print());
     disk.rename(from.path(), renamed.path());
     stubs.put(to, renamed);

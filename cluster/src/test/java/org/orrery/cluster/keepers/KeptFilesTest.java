@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.FileStore;
@@ -50,9 +52,9 @@ class KeptFilesTest {
     return count;
   }
 
-  @Test
-  void namesAndBytesAreTheSameWhereverFilesAre() throws IOException {
-    var random = new SplittableRandom(Long.getLong("orrery.seed", 1));
+  @RepeatedTest(20)
+  void namesAndBytesAreTheSameWhereverFilesAre(RepetitionInfo run) throws IOException {
+    var random = new SplittableRandom(Long.getLong("orrery.seed", run.getCurrentRepetition()));
     KeptFiles files = start();
     int cuts = 0;
     for (int step = 0; step < 3_000; step++) {
