@@ -109,6 +109,14 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
         peers.stream().filter(peer -> !peer.equals(self)).toList(), network, setup.clock());
   }
 
+  /**
+   * A process's first calls may spend their time on loading classes, so silence gets a second try.
+   */
+  private Survey firstSurvey(List<Peer> peers) {
+    Survey survey = survey(peers);
+    return survey.silent().isEmpty() ? survey : survey(peers);
+  }
+
   /** Opens the port for other nodes. */
   void listen(Peer own, List<Peer> peers) {
     self = own;
@@ -154,7 +162,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     listen(ballot.self(), members);
     List<Peer> known = Stream.concat(members.stream(), peers.stream()).distinct().toList();
     requireReachable(known, SqlState.CONFIG_FILE_ERROR);
-    Survey survey = survey(members);
+    Survey survey = firstSurvey(members);
     new Admission(setup, self, peers).checkMember(ballot, members, survey);
     if (!peers.isEmpty() && !peers.equals(setup.directory().namedPeers())) {
       setup.directory().setNamedPeers(peers);
@@ -195,7 +203,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   boolean arrive(Peer own, List<Peer> peers) throws IOException {
     requireReachable(peers, SqlState.CONFIG_FILE_ERROR);
     listen(own, peers);
-    Survey survey = survey(peers);
+    Survey survey = firstSurvey(peers);
     new Admission(setup, own, peers).checkNewcomer(survey);
     return survey.find(each -> each.node().cluster() != 0) != null;
   }
