@@ -2,6 +2,7 @@ package org.orrery.it;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -257,10 +258,15 @@ class MixedIngestIT {
         Statement statement = connection.createStatement()) {
       statement.execute("CHECKPOINT");
     }
-    long after = server.liveHeapBytes();
+    // A merge that is still under way holds its buffers.
+    long after =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .pollDelay(Duration.ZERO)
+            .pollInterval(Duration.ofSeconds(2))
+            .until(server::liveHeapBytes, bytes -> bytes < before + HEAP_GROWTH_MAX);
     reporter.publishEntry(
         "heap in use, MB", "%d before, %d after".formatted(before >> 20, after >> 20));
-    assertThat(after).isLessThan(before + HEAP_GROWTH_MAX);
   }
 
   private void verifyFiles(TestReporter reporter) throws SQLException {
