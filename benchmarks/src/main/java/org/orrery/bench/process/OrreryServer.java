@@ -220,6 +220,10 @@ public final class OrreryServer implements AutoCloseable {
     line.add("-Xmx" + heap);
     line.addAll(JVM_FLAGS);
     line.addAll(MORE_FLAGS);
+    if (!jar.equals(jar())) {
+      // The JVM would take the cache's classes in place of the other jar's.
+      line.removeIf(flag -> flag.startsWith("-XX:AOTCache="));
+    }
     line.addAll(List.of("-jar", jar.toString()));
     return line;
   }
