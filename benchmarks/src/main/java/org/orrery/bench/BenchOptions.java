@@ -22,7 +22,8 @@ final class BenchOptions {
       defaultValue = "orrery,postgres,duckdb,questdb",
       description =
           "What to run against, the first being what the others are compared with: orrery,"
-              + " postgres, duckdb, questdb or a JDBC address (default: ${DEFAULT-VALUE}).")
+              + " postgres, duckdb, questdb, a JDBC address, or orrery@ and a commit or a jar"
+              + " (default: ${DEFAULT-VALUE}).")
   List<String> targets = List.of();
 
   @Option(

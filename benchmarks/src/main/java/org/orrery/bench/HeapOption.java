@@ -5,7 +5,11 @@ import picocli.CommandLine.Option;
 /** How much memory Orrery gets. */
 final class HeapOption {
 
-  @Option(names = "--heap", description = "Orrery's heap (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--heap",
+      description =
+          "Orrery's heap, such as 4g, or auto for the launcher's choice (default:"
+              + " ${DEFAULT-VALUE}).")
   String size;
 
   HeapOption(String size) {

@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
       AggregatesCommand.class,
       ShortCommand.class,
       SharingCommand.class,
+      MixedCommand.class,
       SurvivalCommand.class
     })
 public final class Main {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.bench.report.Measurement;
 import org.orrery.bench.report.Repetition;
 import org.orrery.bench.report.Report;
 import org.orrery.bench.target.OrreryTarget;
@@ -22,6 +25,7 @@ import org.orrery.bench.tpch.TpchData;
 import org.orrery.bench.tpch.TpchWorkload;
 import org.orrery.bench.tsbs.CpuData;
 import org.orrery.bench.tsbs.CpuWorkload;
+import org.orrery.bench.tsbs.MixedLoad;
 import org.orrery.it.harness.Oracle;
 
 /** The workload driver on a few rows: every kind of query, answers compared with PostgreSQL's. */
@@ -66,6 +70,22 @@ class BenchmarkSmokeIT {
       Report report = workload.run(targets);
 
       assertThat(report.table()).contains("q1 ", "q22 ", "sum ");
+    }
+  }
+
+  @Test
+  void theMixedLoadKeepsASteadyAmountOfData() throws SQLException, IOException {
+    try (OrreryServer server = OrreryServer.start("512m");
+        var load = new MixedLoad(server.url(), new CpuData(3, Duration.ofMinutes(30), 1));
+        Connection connection = DriverManager.getConnection(server.url())) {
+      for (int round = 0; round < 5; round++) {
+        load.round();
+      }
+
+      assertThat(
+              Measurement.answer(connection, "SELECT count(*) FROM show_chunks('cpu')")
+                  .differenceFrom(Measurement.answer(connection, "SELECT 1::bigint")))
+          .isEmpty();
     }
   }
 

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +33,15 @@ class AllocationBudgetTest {
   private static final int ROWS = 5_000;
   private static final short[] TEXT = {};
 
+  private static final List<String> FIGURES = new CopyOnWriteArrayList<>();
+
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+  /** Continuous integration prints the file. */
+  @AfterAll
+  static void writeFigures() throws IOException {
+    Files.write(Files.createDirectories(Path.of("target")).resolve("allocations.txt"), FIGURES);
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -62,6 +74,7 @@ class AllocationBudgetTest {
 
       // The median leaves out the runs that load classes, decode a block or let an array grow.
       Arrays.sort(bytes);
+      FIGURES.add(String.format(Locale.ROOT, "%,9d bytes  %s", bytes[RUNS / 2], sql));
       assertThat(bytes[RUNS / 2]).isLessThan(bytesMax);
     }
   }

@@ -9,9 +9,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +28,11 @@ public final class Commands {
    * @throws CommandFailed when it exits with something else than 0 or takes longer than a minute
    */
   public static String run(List<String> command) {
+    return run(command, Duration.ofMinutes(1));
+  }
+
+  /** As {@link #run(List)}, with another limit on the time. */
+  static String run(List<String> command, Duration limit) {
     try {
       Path output = Files.createTempFile("orrery-command", ".log");
       try {
@@ -37,7 +42,7 @@ public final class Commands {
                 .redirectOutput(output.toFile())
                 .start();
         process.getOutputStream().close();
-        boolean ended = process.waitFor(1, TimeUnit.MINUTES);
+        boolean ended = process.waitFor(limit);
         if (!ended) {
           process.destroyForcibly();
         }

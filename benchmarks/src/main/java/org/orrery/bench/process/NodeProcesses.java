@@ -54,7 +54,7 @@ public final class NodeProcesses implements AutoCloseable {
     nodes.put(
         name,
         options.usesLauncher()
-            ? OrreryServer.launchWith(options.heap(), arguments)
+            ? OrreryServer.launch(options.heap(), arguments)
             : OrreryServer.start(options.heap(), arguments));
   }
 

@@ -29,11 +29,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrreryServer implements AutoCloseable {
 
+  /** In place of a size, leaves the heap to the launcher. */
+  public static final String DEFAULT_HEAP = "auto";
+
   /** First line on standard output, once clients may connect. */
   private static final Pattern READY = Pattern.compile("orrery ready on .*:(\\d+) \\(.*\\)");
 
   private static final Pattern HEAP_USED = Pattern.compile("used (\\d+)K");
 
+  private static final Duration BUILD_MAX = Duration.ofMinutes(15);
   private static final Duration START_MAX = Duration.ofMinutes(3);
   private static final Duration STOP_MAX = Duration.ofMinutes(3);
   private static final List<String> JVM_FLAGS =
@@ -62,7 +66,7 @@ public final class OrreryServer implements AutoCloseable {
   private final Map<String, String> environment = new HashMap<>();
   private final Thread endAtExit = new Thread(this::end, "end-orrery");
   private List<String> command = List.of();
-  private boolean isLaunched;
+  private @Nullable Path launcher;
   private Path jar = jar();
   private @Nullable Process process;
   private CompletableFuture<String> output = new CompletableFuture<>();
@@ -114,20 +118,18 @@ public final class OrreryServer implements AutoCloseable {
   /**
    * Starts a server as {@link #start(String, String...)} does, but as people do, by the checkout's
    * launcher, which first gets time to make its cache for the JVM.
+   *
+   * @param heap as {@code -Xmx} takes it, or {@link #DEFAULT_HEAP}
    */
-  public static OrreryServer launch(String heap) {
-    Commands.run(List.of(launcher(), "--version"));
-    OrreryServer server = create(heap, List.of());
-    server.isLaunched = true;
-    server.start();
-    return server;
+  public static OrreryServer launch(String heap, String... options) {
+    return launchBy(Checkout.launcher(), heap, options);
   }
 
-  /** As {@link #launch}, with more of the command line. */
-  public static OrreryServer launchWith(String heap, String... options) {
-    Commands.run(List.of(launcher(), "--version"));
+  /** As {@link #launch}, by the launcher of any version. */
+  public static OrreryServer launchBy(Path launcher, String heap, String... options) {
+    Commands.run(List.of(launcher.toString(), "--version"), BUILD_MAX);
     OrreryServer server = create(heap, List.of(options));
-    server.isLaunched = true;
+    server.launcher = launcher;
     server.start();
     return server;
   }
@@ -187,12 +189,13 @@ public final class OrreryServer implements AutoCloseable {
     }
     long begin = System.nanoTime();
     try {
-      List<String> line = new ArrayList<>(isLaunched ? List.of(launcher()) : javaLine(heap, jar));
+      List<String> line =
+          new ArrayList<>(launcher != null ? List.of(launcher.toString()) : javaLine(heap, jar));
       line.addAll(command);
       line.addAll(List.of("-D", data.toString(), "-p", "0", "-c", "unix_socket_directories="));
       line.addAll(options);
       var builder = new ProcessBuilder(line);
-      builder.environment().put("ORRERY_JAVA_OPTS", "-Xmx" + heap);
+      builder.environment().put("ORRERY_JAVA_OPTS", heap.equals(DEFAULT_HEAP) ? "" : "-Xmx" + heap);
       builder.environment().putAll(environment);
       Process started =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
@@ -208,10 +211,6 @@ public final class OrreryServer implements AutoCloseable {
   public void startFrom(Path otherJar) {
     jar = otherJar;
     start();
-  }
-
-  private static String launcher() {
-    return Checkout.root().resolve("orrery").toString();
   }
 
   private static List<String> javaLine(String heap, Path jar) {

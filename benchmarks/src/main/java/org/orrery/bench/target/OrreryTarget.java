@@ -16,6 +16,7 @@ public final class OrreryTarget implements Target {
   private static final Duration SETTLE_MAX = Duration.ofMinutes(2);
   private static final long QUIET_MILLIS = 5_000;
 
+  private final String name;
   private final OrreryServer server;
   private final Duration start;
 
@@ -25,6 +26,12 @@ public final class OrreryTarget implements Target {
    * @param server ends with the target
    */
   public OrreryTarget(OrreryServer server) throws SQLException {
+    this("orrery", server);
+  }
+
+  /** A target that has just started, under a name that tells it from other versions. */
+  OrreryTarget(String name, OrreryServer server) throws SQLException {
+    this.name = name;
     this.server = server;
     long begin = System.nanoTime();
     PostgresWire.text(server.url(), "SELECT 1");
@@ -33,7 +40,7 @@ public final class OrreryTarget implements Target {
 
   @Override
   public String name() {
-    return "orrery";
+    return name;
   }
 
   @Override

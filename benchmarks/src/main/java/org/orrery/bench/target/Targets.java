@@ -1,20 +1,24 @@
 package org.orrery.bench.target;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.bench.process.Checkout;
 import org.orrery.bench.process.CommandFailed;
 import org.orrery.bench.process.OrreryServer;
 
 /** The targets of one sitting, started in order and closed together. */
 public final class Targets implements AutoCloseable {
 
+  private static final String OTHER_VERSION = "orrery@";
+
   private final List<Target> targets = new ArrayList<>();
 
   /**
    * Starts targets by name ({@code orrery}, {@code postgres}, {@code duckdb}, {@code questdb}) or
-   * JDBC address.
+   * JDBC address. {@code orrery@} and a commit or the path of a jar names another version.
    *
    * @param log where it says which of the peers cannot run here, and why
    * @throws CommandFailed when Orrery does not start, or nothing does
@@ -25,7 +29,7 @@ public final class Targets implements AutoCloseable {
       try {
         opened.targets.add(open(name, heap));
       } catch (CommandFailed | SQLException e) {
-        if (name.equals("orrery") || name.startsWith("jdbc:")) {
+        if (name.startsWith("orrery") || name.startsWith("jdbc:")) {
           opened.close();
           throw e;
         }
@@ -45,6 +49,10 @@ public final class Targets implements AutoCloseable {
       case "duckdb" -> new DuckDbTarget();
       case "questdb" -> new QuestDbTarget();
       default -> {
+        if (name.startsWith(OTHER_VERSION)) {
+          Path launcher = Checkout.launcherOf(name.substring(OTHER_VERSION.length()));
+          yield new OrreryTarget(name, OrreryServer.launchBy(launcher, heap));
+        }
         if (!name.startsWith("jdbc:")) {
           throw new CommandFailed("no such target: " + name);
         }

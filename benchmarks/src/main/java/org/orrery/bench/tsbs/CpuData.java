@@ -19,12 +19,13 @@ import java.util.SplittableRandom;
  * and 100 whose values are written as integers. The same arguments give the same bytes.
  *
  * @param hosts how many hosts, named {@code host_0} and so on
- * @param duration how long they are watched, from {@link #START}
+ * @param start the first instant
+ * @param duration how long the hosts are watched
  * @param seed of all randomness
  */
-public record CpuData(int hosts, Duration duration, long seed) {
+public record CpuData(int hosts, Instant start, Duration duration, long seed) {
 
-  /** The first instant. */
+  /** The suite's first instant. */
   public static final Instant START = Instant.parse("2016-01-01T00:00:00Z");
 
   /** Between two measurements of a host. */
@@ -79,6 +80,11 @@ public record CpuData(int hosts, Duration duration, long seed) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'+00'").withZone(ZoneOffset.UTC);
 
+  /** A data set that begins at {@link #START}. */
+  public CpuData(int hosts, Duration duration, long seed) {
+    this(hosts, START, duration, seed);
+  }
+
   /** Rows of table {@code cpu}. */
   public long rowCount() {
     return hosts * (duration.toSeconds() / INTERVAL.toSeconds());
@@ -86,7 +92,7 @@ public record CpuData(int hosts, Duration duration, long seed) {
 
   /** One past the last instant. */
   public Instant end() {
-    return START.plus(duration);
+    return start.plus(duration);
   }
 
   /** Writes table {@code tags}: id, hostname, then {@link #TAGS}; tab-separated. */
@@ -137,7 +143,7 @@ public record CpuData(int hosts, Duration duration, long seed) {
       numbers[value] = ("\t" + value).getBytes(US_ASCII);
     }
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {
-      for (Instant at = START; at.isBefore(end()); at = at.plus(INTERVAL)) {
+      for (Instant at = start; at.isBefore(end()); at = at.plus(INTERVAL)) {
         byte[] time = TIME.format(at).getBytes(US_ASCII);
         for (int host = 0; host < hosts; host++) {
           out.write(time);

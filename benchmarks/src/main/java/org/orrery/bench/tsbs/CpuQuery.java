@@ -113,7 +113,7 @@ public enum CpuQuery {
     Duration window = window(data);
     long slackMillis = data.duration().minus(window).toMillis();
     long offset = slackMillis == 0 ? 0 : random.nextLong(slackMillis);
-    return CpuData.START.plusMillis(offset).plus(window);
+    return data.start().plusMillis(offset).plus(window);
   }
 
   /** The window is cut to the data's duration. */
