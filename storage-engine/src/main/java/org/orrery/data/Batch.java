@@ -1,5 +1,6 @@
 package org.orrery.data;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,11 @@ public final class Batch {
     this.selectedCount = rowCount;
   }
 
+  /** A batch without columns, the input of expressions that read none. */
+  public static Batch withoutColumns(int rowCount) {
+    return new Batch(new Vector[0], rowCount);
+  }
+
   /** The column vectors; each has room for at least {@link #rowCount()} rows. */
   public Vector[] columns() {
     return columns;
@@ -31,6 +37,15 @@ public final class Batch {
   /** One column. */
   public Vector column(int index) {
     return columns[index];
+  }
+
+  /** The columns at some indexes, in a new array. */
+  public Vector[] columns(List<Integer> indexes) {
+    var chosen = new Vector[indexes.size()];
+    for (int i = 0; i < chosen.length; i++) {
+      chosen[i] = columns[indexes.get(i)];
+    }
+    return chosen;
   }
 
   /** Rows that lie in the vectors, selected or not. */

@@ -4,7 +4,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.kernel.ComparedTimes;
+import org.orrery.sql.function.time.ComparedTimes;
 
 /**
  * Two values as keys of one hash table, which are equal exactly when PostgreSQL's {@code =} holds

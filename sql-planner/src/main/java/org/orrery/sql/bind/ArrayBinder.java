@@ -14,10 +14,10 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.array.ArraySlices;
 import org.orrery.sql.function.geometry.ShapeParts;
-import org.orrery.sql.function.kernel.ArraySlices;
-import org.orrery.sql.function.kernel.HstoreParts;
-import org.orrery.sql.function.kernel.NameBytes;
+import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.text.NameBytes;
 import org.orrery.sql.parser.ast.Expression;
 
 /** ARRAY[…] and subscripts. */

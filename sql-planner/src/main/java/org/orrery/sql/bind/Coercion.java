@@ -18,7 +18,7 @@ import org.orrery.sql.catalog.TypedTableEntry;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.kernel.OidCasts;
+import org.orrery.sql.function.scalar.OidCasts;
 import org.orrery.sql.inheritance.TableTree;
 
 /**

@@ -23,7 +23,7 @@ import org.orrery.sql.function.aggregate.Aggregates;
 import org.orrery.sql.function.format.Formatting;
 import org.orrery.sql.function.geometry.GeometryFunctions;
 import org.orrery.sql.function.json.JsonFunctions;
-import org.orrery.sql.function.kernel.ScalarFunctions;
+import org.orrery.sql.function.scalar.ScalarFunctions;
 import org.orrery.sql.function.search.SearchFunctions;
 import org.orrery.sql.function.set.SetFunctions;
 import org.orrery.sql.function.xml.XmlFunctions;

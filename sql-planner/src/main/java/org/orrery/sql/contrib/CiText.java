@@ -25,8 +25,8 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.Aggregates;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.RegexFunctions;
-import org.orrery.sql.function.kernel.RegexKernel;
+import org.orrery.sql.function.text.RegexFunctions;
+import org.orrery.sql.function.text.RegexKernel;
 
 /**
  * {@code citext}: texts that compare, and are searched, whatever their case. The functions of its

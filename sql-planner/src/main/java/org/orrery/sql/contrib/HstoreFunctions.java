@@ -34,9 +34,9 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.HstoreParts;
+import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.TextArrays;
+import org.orrery.sql.function.scalar.HstoreParts;
 import org.orrery.sql.pgcatalog.RowsOf;
 
 /**

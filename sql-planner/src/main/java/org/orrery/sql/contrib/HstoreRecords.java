@@ -13,7 +13,7 @@ import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreParts;
 
 /** Rows as {@code hstore} and back. */
 final class HstoreRecords {

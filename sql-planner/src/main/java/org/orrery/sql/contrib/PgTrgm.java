@@ -19,7 +19,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.SimilarityLimit;
+import org.orrery.sql.function.text.SimilarityLimit;
 
 /**
  * {@code pg_trgm}: likeness of texts. The functions of its operators come first: {@code

@@ -14,7 +14,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.operator.BlockSummaries;
+import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;

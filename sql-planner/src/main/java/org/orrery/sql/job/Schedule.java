@@ -2,8 +2,8 @@ package org.orrery.sql.job;
 
 import org.orrery.base.seam.Rng;
 import org.orrery.data.Interval;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** When a job runs next. Times are µs of the wall clock. */
 public final class Schedule {

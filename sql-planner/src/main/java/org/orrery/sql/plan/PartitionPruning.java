@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.exec.operator.ScanBounds;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
@@ -15,6 +14,7 @@ import org.orrery.sql.exec.plan.PartitionChoice.Wanted;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.scan.ScanBounds;
 import org.orrery.sql.inheritance.PartitionKeys;
 
 /**

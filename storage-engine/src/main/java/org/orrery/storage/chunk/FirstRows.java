@@ -38,7 +38,7 @@ final class FirstRows {
    *
    * @param rows ascending
    */
-  FirstRows(long readTimestamp, int[] rows) {
+  public FirstRows(long readTimestamp, int[] rows) {
     this.readTimestamp = readTimestamp;
     this.rows = rows;
   }

@@ -14,7 +14,7 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.RoleEntry.Attribute;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.command.role.Ownership;
-import org.orrery.sql.function.kernel.Waiting;
+import org.orrery.sql.function.time.Waiting;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement.CreateDatabase;
 import org.orrery.sql.parser.ast.DdlStatement.DropDatabase;

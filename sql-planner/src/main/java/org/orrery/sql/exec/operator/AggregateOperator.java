@@ -10,10 +10,19 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
+import org.orrery.sql.exec.group.BlockSummaries;
+import org.orrery.sql.exec.group.GroupedCall;
+import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.spool.SpillScanOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
 
 /**
  * Groups and aggregates by hash tables. Over a large table scan, parts of the input are aggregated

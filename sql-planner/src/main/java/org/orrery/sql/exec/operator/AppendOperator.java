@@ -13,6 +13,9 @@ import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanBounds;
 
 /** All rows of one input after the other. An input starts when the one before it has ended. */
 final class AppendOperator implements Operator {

@@ -13,6 +13,10 @@ import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.top.OrderedScanOperator;
 
 /**
  * The rows with the least or greatest value of columns, which are all that {@code min}, {@code

@@ -11,6 +11,10 @@ import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.FirstRows;
 
 /**
  * DISTINCT ON over a sort: the first row of each key, in order. Keeps one row a key instead of
@@ -22,7 +26,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
   private final PhysicalPlan.Sort sort;
   private final OperatorFactory factory;
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
-  private SortOperator.@Nullable SortedRows sorted;
+  private @Nullable SortedRows sorted;
 
   FirstOfKeyOperator(
       PhysicalPlan.DistinctOn distinct, PhysicalPlan.Sort sort, OperatorFactory factory) {
@@ -35,7 +39,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
   public @Nullable Batch next() {
     if (sorted == null) {
       FirstRows all = readAll();
-      sorted = SortOperator.SortedRows.sort(all.rows(), new RowOrder(sort.keys(), sort.types()));
+      sorted = SortedRows.sort(all.rows(), new RowOrder(sort.keys(), sort.types()));
     }
     return sorted.next();
   }

@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.storage.api.ScanRequest;

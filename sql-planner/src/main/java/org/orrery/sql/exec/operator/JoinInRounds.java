@@ -6,12 +6,22 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.HashJoinOperator;
+import org.orrery.sql.exec.join.JoinBuild;
+import org.orrery.sql.exec.join.LeftRowsFirst;
+import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.SliceOperator;
 
 /**
  * A hash join of large tables of which a limit wants any few rows. Each round takes some more left

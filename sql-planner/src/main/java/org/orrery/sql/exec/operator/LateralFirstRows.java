@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.top.RepeatedOrder;
 
 /**
  * The right side of a lateral join that is the first row with the left row's keys, such as the
@@ -118,7 +119,7 @@ final class LateralFirstRows {
     if (firsts == null) {
       return null;
     }
-    Vector[] keys = OperatorFactory.columns(left, leftKeys);
+    Vector[] keys = left.columns(leftKeys);
     var found = new int[left.size()];
     firsts.keys().find(keys, left.selection(), left.size(), found);
     for (Vector key : keys) {

@@ -5,10 +5,13 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.JoinPairs;
+import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.spool.SpoolOperator;
 
 /**
  * Joins each left row with all right rows: kept ones when the right input is independent, else

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.SealedPiece;
 

@@ -13,22 +13,51 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
-import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.gapfill.GapFillOperator;
+import org.orrery.sql.exec.group.DistinctOnOperator;
+import org.orrery.sql.exec.group.SetOperationOperator;
+import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.ScanBound;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.SystemScanOperator;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.spool.KeptInputOperator;
+import org.orrery.sql.exec.spool.RecursiveUnionOperator;
+import org.orrery.sql.exec.spool.SharedRecursion;
+import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.spool.WithWritesOperator;
+import org.orrery.sql.exec.spool.WorkTableOperator;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.FunctionScanOperator;
+import org.orrery.sql.exec.stream.LimitOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.ProjectSetOperator;
+import org.orrery.sql.exec.stream.SliceOperator;
+import org.orrery.sql.exec.stream.ValuesOperator;
+import org.orrery.sql.exec.top.OrderedScanOperator;
+import org.orrery.sql.exec.top.RepeatedOrder;
+import org.orrery.sql.exec.top.TimedGroups;
+import org.orrery.sql.exec.top.TopOfParts;
+import org.orrery.sql.exec.top.TopOperator;
+import org.orrery.sql.exec.window.WindowOperator;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
 
 /** Makes the operators of a plan for one execution. */
-public final class OperatorFactory implements Subplans {
+public final class OperatorFactory implements Operators {
 
   private final ExecutionContext context;
   private final ExpressionCompiler expressions;
@@ -72,12 +101,12 @@ public final class OperatorFactory implements Subplans {
         : TableScanOperator.splits(scan, this, bound);
   }
 
-  /** The execution. */
+  @Override
   public ExecutionContext context() {
     return context;
   }
 
-  /** The compiler of the plan's expressions. */
+  @Override
   public ExpressionCompiler expressions() {
     return expressions;
   }
@@ -334,19 +363,5 @@ public final class OperatorFactory implements Subplans {
       return new TopOperator(create(parts.plan()), sort, rows, context, null);
     }
     return new ParallelTopOperator(sort, rows, this);
-  }
-
-  /** A batch without columns, the input of expressions that read none. */
-  static Batch noColumns(int rowCount) {
-    return new Batch(new Vector[0], rowCount);
-  }
-
-  /** All columns of a batch from {@code first} on. */
-  static Vector[] columns(Batch batch, List<Integer> indexes) {
-    var columns = new Vector[indexes.size()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = batch.column(indexes.get(i));
-    }
-    return columns;
   }
 }

@@ -13,6 +13,9 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
+import org.orrery.sql.exec.top.TopOperator;
 
 /**
  * The first rows of a sort: each part of a large input keeps its own, and the best of these count.

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanNodes;
 import org.orrery.storage.api.ScanRequest;

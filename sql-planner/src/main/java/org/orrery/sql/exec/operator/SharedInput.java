@@ -7,16 +7,31 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.PhysicalKind;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.HashJoinOperator;
+import org.orrery.sql.exec.join.JoinBuild;
+import org.orrery.sql.exec.join.JoinFilters;
+import org.orrery.sql.exec.join.JoinTable;
+import org.orrery.sql.exec.join.LeftRowsFirst;
+import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.SystemScanOperator;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
@@ -204,23 +219,9 @@ final class SharedInput implements AutoCloseable {
         Exprs.inputs(output).forEach(wanted::set);
       }
     }
-    return chain(project.input(), KeyFilter.moved(filters, i -> input(outputs.get(i))), wanted)
+    return chain(
+            project.input(), KeyFilter.moved(filters, i -> Pipelines.input(outputs.get(i))), wanted)
         .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
-  }
-
-  /**
-   * The input column that an expression is; -1 when it computes something, or gives a column a type
-   * with another equality, as a cast between {@code citext} and {@code text} does.
-   */
-  static int input(Expr expression) {
-    return switch (expression) {
-      case Expr.Input(int index, var _) -> index;
-      case Expr.Relabel(Expr operand, var type)
-          when type.kind() != PhysicalKind.BYTES
-              || ScanOrder.isSame(operand.type().base(), type.base()) ->
-          input(operand);
-      default -> -1;
-    };
   }
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {

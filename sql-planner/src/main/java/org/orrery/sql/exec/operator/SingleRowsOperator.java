@@ -9,6 +9,11 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.spool.KeptInputOperator;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.write.BatchViews;
 
 /**

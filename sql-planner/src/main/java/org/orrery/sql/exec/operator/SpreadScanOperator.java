@@ -16,6 +16,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.spool.StoredRowsOperator;
 
 /**
  * A table scan on a cluster whose rows are passed on. When its filter has kept few of many rows,

@@ -10,12 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.top.OrderedScanOperator;
+import org.orrery.sql.exec.top.TopOperator;
 
 /**
  * The first rows of a sort over joins or groups, when an index has the order of the first key. The

@@ -368,6 +368,14 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
       };
     }
 
+    /** Whether the join gives rows after it has read all left rows. */
+    public boolean keepsRight() {
+      return switch (this) {
+        case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> true;
+        case INNER, LEFT, SEMI, ANTI -> false;
+      };
+    }
+
     /** Whether a join that gives no pairs gives left rows. */
     boolean givesLeft() {
       return this == SEMI || this == ANTI;

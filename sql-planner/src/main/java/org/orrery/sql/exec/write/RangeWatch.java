@@ -8,7 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.exec.plan.TrackedTime;
-import org.orrery.sql.function.kernel.UuidV7;
+import org.orrery.sql.function.time.UuidV7;
 
 /** Tells the session in which ranges of time a statement changes rows of a hypertable. */
 final class RangeWatch {

@@ -10,9 +10,9 @@ import org.orrery.data.type.FoldedText;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
-import org.orrery.sql.function.kernel.ArrayElements;
-import org.orrery.sql.function.kernel.MoneyFunctions;
-import org.orrery.sql.function.kernel.TimetzFunctions;
+import org.orrery.sql.function.array.ArrayElements;
+import org.orrery.sql.function.math.MoneyFunctions;
+import org.orrery.sql.function.time.TimetzFunctions;
 
 /** Binds the aggregates. */
 public final class Aggregates {

@@ -7,7 +7,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.aggregate.StateAccumulator.State;
-import org.orrery.sql.function.kernel.BitFunctions;
+import org.orrery.sql.function.text.BitFunctions;
 
 /** {@code bit_and}, {@code bit_or} and {@code bit_xor} of bit strings. */
 final class BitAggregates {

@@ -8,7 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
-import org.orrery.sql.function.kernel.TimeArithmetic;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** {@code sum} and {@code avg} of intervals, part by part. */
 final class IntervalSumAccumulator extends ColumnAccumulator implements PortableAccumulator {

@@ -16,8 +16,8 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
-import org.orrery.sql.function.kernel.ArrayElements;
-import org.orrery.sql.function.kernel.TimeArithmetic;
+import org.orrery.sql.function.array.ArrayElements;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
  * Ordered-set aggregates: {@code percentile_cont}, {@code percentile_disc} and {@code mode}. Rows

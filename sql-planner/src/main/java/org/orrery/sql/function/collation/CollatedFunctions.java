@@ -18,9 +18,9 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.Aggregates;
 import org.orrery.sql.function.collation.Collation.Letters;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.LikeMatcher;
-import org.orrery.sql.function.kernel.RegexFunctions;
-import org.orrery.sql.function.kernel.RegexKernel;
+import org.orrery.sql.function.text.LikeMatcher;
+import org.orrery.sql.function.text.RegexFunctions;
+import org.orrery.sql.function.text.RegexKernel;
 
 /**
  * The built-in functions whose results depend on the collation of their arguments. Each has a

@@ -16,10 +16,10 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.NumericPowers;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
+import org.orrery.sql.function.math.NumericPowers;
 
 /** Binds {@code to_char}, {@code to_date}, {@code to_timestamp} and {@code to_number}. */
 public final class Formatting {

@@ -15,7 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.ArrayElements;
+import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Functions that make JSON of SQL values. */

@@ -18,7 +18,7 @@ import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreParts;
 
 /** Writes SQL values as JSON, as {@code to_json} does. */
 final class JsonPrinter {

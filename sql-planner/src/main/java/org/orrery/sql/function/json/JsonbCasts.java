@@ -10,9 +10,9 @@ import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.sql.function.Bindings;
-import org.orrery.sql.function.kernel.Casts;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.scalar.Casts;
 
 /** Casts from jsonb to boolean and to numbers. */
 final class JsonbCasts {

@@ -9,7 +9,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 
 /** The six comparisons, with loops of their own for longs and doubles. */
-enum Comparison {
+public enum Comparison {
   EQ("eq"),
   NE("ne"),
   LT("lt"),
@@ -19,7 +19,7 @@ enum Comparison {
 
   /** Orders the values of two vectors at a row. */
   @FunctionalInterface
-  interface RowOrder {
+  public interface RowOrder {
     int compare(EvaluationContext context, Vector left, Vector right, int row);
   }
 
@@ -30,12 +30,12 @@ enum Comparison {
   }
 
   /** How PostgreSQL's function names end. */
-  String suffix() {
+  public String suffix() {
     return suffix;
   }
 
   /** Whether an order of the operands makes this comparison true. */
-  boolean holds(int order) {
+  public boolean holds(int order) {
     return switch (this) {
       case EQ -> order == 0;
       case NE -> order != 0;
@@ -47,7 +47,7 @@ enum Comparison {
   }
 
   /** Compares values of any type by an order. */
-  ScalarKernel by(RowOrder order) {
+  public ScalarKernel by(RowOrder order) {
     int truths = truths();
     return (context, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
@@ -60,7 +60,7 @@ enum Comparison {
   }
 
   /** Compares longs. */
-  ScalarKernel longs() {
+  public ScalarKernel longs() {
     return (_, arguments, selection, count, result) -> {
       long[] a = ((LongVector) arguments[0]).values();
       long[] b = ((LongVector) arguments[1]).values();
@@ -77,7 +77,7 @@ enum Comparison {
   }
 
   /** Compares doubles as PostgreSQL does: NaN equals itself and is above all numbers. */
-  ScalarKernel doubles() {
+  public ScalarKernel doubles() {
     return (_, arguments, selection, count, result) -> {
       double[] a = ((DoubleVector) arguments[0]).values();
       double[] b = ((DoubleVector) arguments[1]).values();
@@ -94,7 +94,7 @@ enum Comparison {
   }
 
   /** Compares byte strings, which for text is code-point order. */
-  ScalarKernel bytes() {
+  public ScalarKernel bytes() {
     if (this == EQ || this == NE) {
       return Kernels.test(
           (_, arguments, row) ->
@@ -105,7 +105,7 @@ enum Comparison {
   }
 
   /** Compares numerics. */
-  ScalarKernel numerics() {
+  public ScalarKernel numerics() {
     int truths = truths();
     return (_, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();
@@ -148,7 +148,7 @@ enum Comparison {
   }
 
   /** PostgreSQL's order of floats; zeros of both signs are equal. */
-  static int compare(double a, double b) {
+  public static int compare(double a, double b) {
     if (a < b) {
       return -1;
     }

@@ -8,7 +8,7 @@ public final class Errors {
 
   private Errors() {}
 
-  static OrreryException outOfRange(String type) {
+  public static OrreryException outOfRange(String type) {
     return OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "%s out of range", type);
   }
 
@@ -24,7 +24,7 @@ public final class Errors {
     return OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value out of range: underflow");
   }
 
-  static OrreryException intervalOutOfRange() {
+  public static OrreryException intervalOutOfRange() {
     return OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range");
   }
 
@@ -33,7 +33,7 @@ public final class Errors {
   }
 
   /** A part of an interval as an int; {@code 22008} when it does not fit. */
-  static int intervalPart(long value) {
+  public static int intervalPart(long value) {
     if (value != (int) value) {
       throw intervalOutOfRange();
     }

@@ -16,10 +16,10 @@ import org.orrery.data.Numeric.Kind;
 public final class Numerics {
 
   /** Significant digits that a quotient has at least. */
-  static final int SIGNIFICANT_DIGITS_MIN = 16;
+  public static final int SIGNIFICANT_DIGITS_MIN = 16;
 
   /** Digits after the point that a computed (not exact) result has at most. */
-  static final int DISPLAY_SCALE_MAX = 1000;
+  public static final int DISPLAY_SCALE_MAX = 1000;
 
   /** Digits after the point that any result has at most. */
   static final int SCALE_MAX = 16_383;
@@ -35,7 +35,7 @@ public final class Numerics {
   private Numerics() {}
 
   /** The number with PostgreSQL's limits checked. */
-  static Numeric of(BigDecimal value) {
+  public static Numeric of(BigDecimal value) {
     BigDecimal result =
         value.scale() > SCALE_MAX ? value.setScale(SCALE_MAX, RoundingMode.HALF_UP) : value;
     if (result.signum() != 0 && result.precision() - result.scale() > INTEGER_DIGITS_MAX) {
@@ -44,7 +44,7 @@ public final class Numerics {
     return Numeric.of(result);
   }
 
-  static OrreryException overflow() {
+  public static OrreryException overflow() {
     return OrreryException.of(
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
   }
@@ -79,7 +79,7 @@ public final class Numerics {
   }
 
   /** -1, 0 or 1; not for NaN. */
-  static int sign(Numeric a) {
+  public static int sign(Numeric a) {
     return switch (a.kind()) {
       case NAN -> throw new IllegalArgumentException("NaN has no sign");
       case INFINITY -> 1;
@@ -126,7 +126,7 @@ public final class Numerics {
     return infinity(sign(a) * sign(b));
   }
 
-  static BigDecimal divide(BigDecimal a, BigDecimal b) {
+  public static BigDecimal divide(BigDecimal a, BigDecimal b) {
     return a.divide(b, divisionScale(a, b), RoundingMode.HALF_UP);
   }
 
@@ -144,7 +144,7 @@ public final class Numerics {
   }
 
   /** The power of 10,000 of the first digit in that base; 0 for zero. */
-  static int weight(BigDecimal value) {
+  public static int weight(BigDecimal value) {
     return value.signum() == 0
         ? 0
         : Math.floorDiv(value.precision() - value.scale() - 1, BASE_DIGITS);
@@ -183,7 +183,7 @@ public final class Numerics {
   }
 
   /** The quotient cut to a whole number. */
-  static Numeric divideTruncated(Numeric a, Numeric b) {
+  public static Numeric divideTruncated(Numeric a, Numeric b) {
     if (!a.isFinite() || !b.isFinite()) {
       return divide(a, b);
     }
@@ -194,7 +194,7 @@ public final class Numerics {
   }
 
   /** Rounds half away from zero. */
-  static Numeric round(Numeric a, int scale) {
+  public static Numeric round(Numeric a, int scale) {
     return scaled(a, scale, RoundingMode.HALF_UP);
   }
 

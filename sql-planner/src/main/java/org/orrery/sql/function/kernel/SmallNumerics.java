@@ -50,7 +50,7 @@ public final class SmallNumerics {
   }
 
   /** {@code a + b}, or {@code a - b}. */
-  static ScalarKernel sum(boolean isDifference) {
+  public static ScalarKernel sum(boolean isDifference) {
     return (_, arguments, selection, count, result) -> {
       var a = (NumericVector) arguments[0];
       var b = (NumericVector) arguments[1];
@@ -191,7 +191,7 @@ public final class SmallNumerics {
   }
 
   /** {@code a × b}. */
-  static ScalarKernel product() {
+  public static ScalarKernel product() {
     return (_, arguments, selection, count, result) -> {
       var a = (NumericVector) arguments[0];
       var b = (NumericVector) arguments[1];
@@ -216,7 +216,7 @@ public final class SmallNumerics {
   }
 
   /** An integer as numeric. */
-  static ScalarKernel ofInteger() {
+  public static ScalarKernel ofInteger() {
     return (_, arguments, selection, count, result) -> {
       long[] values = ((LongVector) arguments[0]).values();
       for (int i = 0; i < count; i++) {
@@ -242,7 +242,7 @@ public final class SmallNumerics {
   }
 
   /** A numeric as the nearest double. */
-  static ScalarKernel toDouble() {
+  public static ScalarKernel toDouble() {
     return (_, arguments, selection, count, result) -> {
       var values = (NumericVector) arguments[0];
       double[] target = ((DoubleVector) result).values();
@@ -257,7 +257,7 @@ public final class SmallNumerics {
   }
 
   /** The double nearest to {@code mantissa × 10^-scale}. */
-  static double toDouble(long mantissa, int scale) {
+  public static double toDouble(long mantissa, int scale) {
     if (scale <= DIGITS_MAX && mantissa < EXACT_MAX && mantissa > -EXACT_MAX) {
       // Both operands are exact doubles, so the division rounds once.
       return (double) mantissa / (double) POWERS[scale];
@@ -266,7 +266,7 @@ public final class SmallNumerics {
   }
 
   /** {@code round(a, scale)}: half away from zero. */
-  static ScalarKernel round() {
+  public static ScalarKernel round() {
     return (_, arguments, selection, count, result) -> {
       var values = (NumericVector) arguments[0];
       var target = (NumericVector) result;

@@ -88,7 +88,7 @@ public final class Timestamps {
   }
 
   /** Midnight of a date for comparison: dates past the limits count as infinity. */
-  static long dateToMicrosClamped(long date) {
+  public static long dateToMicrosClamped(long date) {
     if (date == DATE_NEGATIVE_INFINITY) {
       return NEGATIVE_INFINITY;
     }
@@ -138,7 +138,7 @@ public final class Timestamps {
   }
 
   /** Adds months, then days, to a local timestamp, keeping the time of day. */
-  static long shiftDays(long micros, int months, int days) {
+  public static long shiftDays(long micros, int months, int days) {
     long date = plusMonths(Math.floorDiv(micros, DAY), months) + days;
     if (date < DATE_MIN || date > INFINITY / DAY) {
       throw outOfRange();
@@ -159,7 +159,7 @@ public final class Timestamps {
   }
 
   /** {@code a - b} as days and µs, as timestamp subtraction gives it. */
-  static Interval minus(long a, long b) {
+  public static Interval minus(long a, long b) {
     if (!isFinite(a) || !isFinite(b)) {
       throw OrreryException.of(
           SqlState.DATETIME_FIELD_OVERFLOW, "cannot subtract infinite timestamps");
@@ -172,7 +172,7 @@ public final class Timestamps {
   }
 
   /** Moves whole days of the µs into the days and makes the signs agree. */
-  static Interval justifyHours(Interval interval) {
+  public static Interval justifyHours(Interval interval) {
     long days = interval.days() + interval.micros() / DAY;
     long micros = interval.micros() % DAY;
     if (days > 0 && micros < 0) {
@@ -186,7 +186,7 @@ public final class Timestamps {
   }
 
   /** µs of an interval without months, days being 24 hours; {@code 22008} on overflow. */
-  static long width(Interval interval) {
+  public static long width(Interval interval) {
     try {
       return Math.addExact(Math.multiplyExact((long) interval.days(), DAY), interval.micros());
     } catch (ArithmeticException e) {

@@ -1,8 +1,9 @@
 /**
- * Scalar functions and operators over vectors, one class per family. Each class has a {@code bind}
- * method that names the {@code pg_proc} rows it implements. Integer, float and timestamp comparison
- * and arithmetic have loops of their own; the rest goes through the adapters of {@code Kernels}.
- * All kernels are stateless.
+ * What the scalar functions of all types share: the adapters of {@link
+ * org.orrery.sql.function.kernel.Kernels}, comparison, and checked arithmetic of numerics and
+ * timestamps. A kernel computes one function over vectors and has no state. Each family of
+ * functions is a class whose {@code bind} method names the rows of {@code pg_proc} that it
+ * implements.
  */
 @NullMarked
 package org.orrery.sql.function.kernel;

@@ -17,8 +17,8 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
+import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.TextArrays;
 
 /** Functions that show how a text is split and what its words become. */
 final class ParserFunctions {

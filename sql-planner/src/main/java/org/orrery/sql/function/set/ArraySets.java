@@ -12,8 +12,8 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
-import org.orrery.sql.function.kernel.ArrayElements;
-import org.orrery.sql.function.kernel.TextArrays;
+import org.orrery.sql.function.array.ArrayElements;
+import org.orrery.sql.function.array.TextArrays;
 
 /** {@code unnest}, {@code generate_subscripts} and {@code string_to_table}. */
 final class ArraySets {

@@ -15,8 +15,8 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** {@code generate_series} of numbers and timestamps. */
 final class Series {

@@ -14,7 +14,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.kernel.TimeArithmetic;
+import org.orrery.sql.function.time.TimeArithmetic;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;

@@ -10,7 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.Waiting;
+import org.orrery.sql.function.time.Waiting;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;

@@ -11,8 +11,8 @@ import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TextObjectEntry;
 import org.orrery.sql.catalog.TextObjects;
-import org.orrery.sql.function.kernel.Quoting;
 import org.orrery.sql.function.search.StandardSearch;
+import org.orrery.sql.function.text.Quoting;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 

@@ -14,10 +14,10 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeParts;
 import org.orrery.sql.function.json.JsonbParts;
-import org.orrery.sql.function.kernel.HstoreParts;
-import org.orrery.sql.function.kernel.SliceAssignment;
+import org.orrery.sql.function.scalar.HstoreParts;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscript;
 
 /**

@@ -5,9 +5,9 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.time.Dates;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
  * The start of the bucket that a time lies in. Buckets of fixed width count from an origin, by

@@ -23,8 +23,8 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Kernels.RowToLong;
 import org.orrery.sql.function.kernel.Timestamps;
-import org.orrery.sql.function.kernel.UuidV7;
 import org.orrery.sql.function.kernel.Zones;
+import org.orrery.sql.function.time.UuidV7;
 import org.orrery.storage.kernel.RangeKernels;
 
 /** The overloads of {@code time_bucket}. */

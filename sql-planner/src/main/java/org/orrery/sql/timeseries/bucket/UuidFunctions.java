@@ -12,7 +12,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.kernel.UuidV7;
+import org.orrery.sql.function.time.UuidV7;
 
 /** UUIDs that hold a time. */
 public final class UuidFunctions {

@@ -12,8 +12,8 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Zones;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** Rules of the time column's type: intervals, bounds and units. */
 public final class TimeDimension {

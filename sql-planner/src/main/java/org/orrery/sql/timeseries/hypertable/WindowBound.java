@@ -12,8 +12,8 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** Reads a limit of a refresh window, which may be of any type that says a time. */
 public final class WindowBound {

@@ -30,7 +30,7 @@ import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
-import org.orrery.sql.function.kernel.TimeArithmetic;
+import org.orrery.sql.function.time.TimeArithmetic;
 import org.orrery.sql.timeseries.toolkit.CounterSegment.Bounds;
 import org.orrery.sql.timeseries.toolkit.CounterSegment.Point;
 

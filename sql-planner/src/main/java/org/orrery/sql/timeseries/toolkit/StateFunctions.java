@@ -24,7 +24,7 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.FunctionList.Parameter;
 import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.function.kernel.TimeArithmetic;
+import org.orrery.sql.function.time.TimeArithmetic;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.timeseries.toolkit.States.Period;
 

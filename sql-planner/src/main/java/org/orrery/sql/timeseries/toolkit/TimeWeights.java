@@ -22,8 +22,8 @@ import org.orrery.data.type.TimeWeight;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
-import org.orrery.sql.function.kernel.TimeArithmetic;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /** {@code time_weight}, {@code rollup} and what reads their summaries. */
 final class TimeWeights {

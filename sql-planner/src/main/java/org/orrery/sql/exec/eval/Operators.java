@@ -1,0 +1,13 @@
+package org.orrery.sql.exec.eval;
+
+import org.orrery.sql.exec.ExecutionContext;
+
+/** What an operator needs from its execution: its inputs, its expressions and the context. */
+public interface Operators extends Subplans {
+
+  /** The execution. */
+  ExecutionContext context();
+
+  /** The compiler of the plan's expressions. */
+  ExpressionCompiler expressions();
+}

@@ -1,0 +1,193 @@
+package org.orrery.sql.exec.gapfill;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.BytesVector;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.RecordValue;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.data.type.Typmods;
+import org.orrery.sql.exec.plan.GapFill;
+import org.orrery.sql.exec.rows.RowStore;
+
+/** Linear interpolation of one column of one group. */
+final class Interpolation implements ColumnFiller {
+
+  private final RowStore rows;
+  private final int column;
+  private final int bucketColumn;
+  private final SqlType type;
+  private final SqlType timeType;
+  private final long start;
+  private final Supplier<@Nullable Object> previousRecord;
+  private final Supplier<@Nullable Object> nextRecord;
+  private @Nullable Point left;
+  private @Nullable Point right;
+  private boolean isRightKnown;
+
+  /** A known point; {@code isNull} when its value is NULL, which makes its neighbourhood NULL. */
+  private record Point(long time, double value, long whole, boolean isNull) {}
+
+  /**
+   * For a column. The (time, value) records before and after the range are asked for when a gap
+   * needs them.
+   *
+   * @param start the first bucket of the range
+   */
+  Interpolation(
+      GapFill plan,
+      RowStore rows,
+      int column,
+      long start,
+      Supplier<@Nullable Object> previousRecord,
+      Supplier<@Nullable Object> nextRecord) {
+    this.rows = rows;
+    this.column = column;
+    this.bucketColumn = plan.bucketColumn();
+    this.type = plan.types().get(column);
+    this.timeType = plan.types().get(bucketColumn);
+    this.start = start;
+    this.previousRecord = previousRecord;
+    this.nextRecord = nextRecord;
+  }
+
+  @Override
+  public void fill(long bucket, boolean isGap, int row, Vector target, int targetRow) {
+    if (!isGap) {
+      ColumnFiller.copy(rows, column, row, target, targetRow);
+      left = pointOfRow(row, bucket);
+      isRightKnown = false;
+      return;
+    }
+    if (bucket == start && (left == null || left.isNull())) {
+      left = point(previousRecord.get());
+    }
+    if (!isRightKnown) {
+      right =
+          row == NO_ROW
+              ? point(nextRecord.get())
+              : pointOfRow(row, GapFillOperator.bucket(rows, row, bucketColumn));
+      isRightKnown = true;
+    }
+    if (left == null || right == null || left.isNull() || right.isNull()) {
+      target.setNull(targetRow);
+    } else {
+      target.set(targetRow, between(left, right, bucket));
+    }
+  }
+
+  private Point pointOfRow(int row, long time) {
+    return point(time, rows.columnOf(row, column), RowStore.positionOf(row));
+  }
+
+  private static Point point(long time, Vector values, int position) {
+    if (values.isNull(position)) {
+      return new Point(time, 0, 0, true);
+    }
+    return switch (values) {
+      case LongVector longs ->
+          new Point(time, longs.getLong(position), longs.getLong(position), false);
+      case DoubleVector doubles -> new Point(time, doubles.getDouble(position), 0, false);
+      default -> throw Invariant.broken("interpolation of what is no number");
+    };
+  }
+
+  private @Nullable Point point(@Nullable Object record) {
+    if (record == null) {
+      return null;
+    }
+    var bytes = new BytesVector(1);
+    bytes.set(0, record);
+    RecordValue value = RecordValue.read(bytes, 0);
+    if (value.types().size() != 2) {
+      throw OrreryException.of(
+          SqlState.INVALID_PARAMETER_VALUE, "interpolate RECORD arguments must have 2 elements");
+    }
+    SqlType given = value.types().getFirst();
+    if (given != timeType && !(isInteger(given) && isInteger(timeType))) {
+      throw mismatch("first", "timestamp", given, timeType);
+    }
+    SqlType number = value.types().getLast();
+    boolean isFloat = number == BuiltinTypes.FLOAT4 || number == BuiltinTypes.FLOAT8;
+    if (!isInteger(number) && (!isFloat || isInteger(type))) {
+      throw mismatch("second", "interpolate", number, type);
+    }
+    if (value.values().get(0).isNull(0)) {
+      return null;
+    }
+    return point(((LongVector) value.values().get(0)).getLong(0), value.values().get(1), 0);
+  }
+
+  private static boolean isInteger(SqlType type) {
+    return type == BuiltinTypes.INT2 || type == BuiltinTypes.INT4 || type == BuiltinTypes.INT8;
+  }
+
+  private static OrreryException mismatch(
+      String place, String what, SqlType given, SqlType wanted) {
+    return OrreryException.of(
+            SqlState.DATATYPE_MISMATCH,
+            "%s argument of interpolate returned record must match used %s datatype",
+            place,
+            what)
+        .withDetail(
+            "Returned type %s does not match expected type %s."
+                .formatted(
+                    TypeNames.format(given, Typmods.NONE), TypeNames.format(wanted, Typmods.NONE)));
+  }
+
+  /** The mean of two values, each weighed by the time's distance from the other. */
+  private Object between(Point left, Point right, long time) {
+    long before = time - left.time();
+    long behind = right.time() - time;
+    long length = before + behind;
+    if (isInteger(type)) {
+      return whole(left.whole(), behind, right.whole(), before);
+    }
+    if (left.value() == right.value()) {
+      return left.value();
+    }
+    double value =
+        type == BuiltinTypes.FLOAT4
+            ? ((float) left.value() * (float) behind + (float) right.value() * (float) before)
+                / (float) length
+            : (left.value() * (double) behind + right.value() * (double) before) / (double) length;
+    if (Double.isFinite(value)) {
+      return value;
+    }
+    // The products may have overflowed where their mean does not.
+    double share = (double) before / (double) length;
+    double mean = left.value() * (1 - share) + right.value() * share;
+    return type == BuiltinTypes.FLOAT4 ? (double) (float) mean : mean;
+  }
+
+  /** The weighted mean of whole numbers, exact, with halves rounded away from zero. */
+  private long whole(long a, long weightOfA, long b, long weightOfB) {
+    BigDecimal length = BigDecimal.valueOf(weightOfA).add(BigDecimal.valueOf(weightOfB));
+    if (length.signum() == 0) {
+      throw OrreryException.of(SqlState.DIVISION_BY_ZERO, "division by zero");
+    }
+    BigInteger mean =
+        BigDecimal.valueOf(a)
+            .multiply(BigDecimal.valueOf(weightOfA))
+            .add(BigDecimal.valueOf(b).multiply(BigDecimal.valueOf(weightOfB)))
+            .divide(length, 0, RoundingMode.HALF_UP)
+            .toBigInteger();
+    if (mean.bitLength() >= type.length() * Byte.SIZE) {
+      throw OrreryException.of(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "%s out of range",
+          TypeNames.format(type, Typmods.NONE));
+    }
+    return mean.longValue();
+  }
+}

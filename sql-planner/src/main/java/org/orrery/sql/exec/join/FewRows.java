@@ -1,0 +1,113 @@
+package org.orrery.sql.exec.join;
+
+import java.util.List;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.TableSchema;
+
+/**
+ * Guesses at run time whether a plan gives few rows, because indexes find them: by the plan's own
+ * equalities, or by the keys of {@link KeyFilter}s, which the planner did not know of.
+ *
+ * @param ignored scans whose own equalities do not count
+ */
+public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
+  /** A table with fewer rows is read as fast as it is asked by an index. */
+  static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
+
+  public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan ->
+          isLookup(scan)
+              || filters.stream()
+                  .anyMatch(each -> each.listed() != null && finds(scan, each.column()));
+      case PhysicalPlan.SystemScan scan ->
+          filters.stream().anyMatch(each -> each.listed() != null)
+              || scan.bounds().stream().anyMatch(FewRows::isEquality);
+      case PhysicalPlan.Values _, PhysicalPlan.Limit _ -> true;
+      case PhysicalPlan.Filter filter -> of(filter.input(), filters);
+      case PhysicalPlan.Sort sort -> of(sort.input(), filters);
+      case PhysicalPlan.Project project ->
+          of(
+              project.input(),
+              KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
+      case PhysicalPlan.HashAggregate groups ->
+          of(groups.input(), KeyFilter.moved(filters, i -> KeySources.key(groups, i)));
+      case PhysicalPlan.Append append ->
+          append.inputs().stream().allMatch(input -> of(input, filters));
+      case PhysicalPlan.NestedLoop join ->
+          join.correlation() >= 0
+              && of(join.left(), KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i)));
+      case PhysicalPlan.HashJoin join -> of(join, JoinFilters.of(join, filters));
+      default -> false;
+    };
+  }
+
+  private boolean of(PhysicalPlan.HashJoin join, JoinFilters filters) {
+    PhysicalPlan.HashJoin.Keys keys = join.alternatives().getFirst();
+    return switch (join.kind()) {
+      case LEFT, ANTI -> of(join.left(), filters.left());
+      case RIGHT, RIGHT_ANTI -> of(join.right(), filters.right());
+      case FULL -> false;
+      case INNER, SEMI, RIGHT_SEMI ->
+          (of(join.left(), filters.left())
+                  && (join.kind() == JoinKind.SEMI || finds(join.right(), keys.right())))
+              || (of(join.right(), filters.right())
+                  && (join.kind() == JoinKind.RIGHT_SEMI || finds(join.left(), keys.left())));
+    };
+  }
+
+  private boolean isLookup(PhysicalPlan.TableScan scan) {
+    return scan.table().partitioning() == null
+        && scan.bounds().stream()
+            .anyMatch(bound -> isEquality(bound) && isIndexed(scan.table(), bound.column()))
+        && !ignored.contains(scan);
+  }
+
+  private static boolean isEquality(Bound bound) {
+    return bound.comparison() == Comparison.EQUAL || bound.comparison() == Comparison.ANY;
+  }
+
+  /** Whether a plan gives few rows for few values of some columns. */
+  private boolean finds(PhysicalPlan plan, List<Integer> columns) {
+    for (int column : columns) {
+      List<KeySources.Source> sources = KeySources.of(plan, column);
+      if (!sources.isEmpty()
+          && sources.stream()
+              .allMatch(
+                  each ->
+                      !(each.scan() instanceof PhysicalPlan.TableScan scan)
+                          || finds(scan, each.column()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean finds(PhysicalPlan.TableScan scan, int column) {
+    return column < scan.columns().size()
+        && (isIndexed(scan.table(), scan.columns().get(column)) || isSmall(scan));
+  }
+
+  /** Whether a column leads an index. In a hypertable only a time stands for few rows. */
+  public static boolean isIndexed(TableSchema table, int column) {
+    int id = table.columns().get(column).columnId();
+    if (table.partitioning() != null) {
+      return table.partitioning().timeColumnId() == id;
+    }
+    return (!table.sortColumnIds().isEmpty() && table.sortColumnIds().getFirst() == id)
+        || table.indexes().stream().anyMatch(index -> index.getFirst() == id);
+  }
+
+  public boolean isSmall(PhysicalPlan scan) {
+    return scan instanceof PhysicalPlan.TableScan table
+        && tables.rowsEstimate(table.table().storageId()) < SMALL_ROWS;
+  }
+}

@@ -1,0 +1,222 @@
+package org.orrery.sql.exec.join;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+
+/**
+ * Joins left rows with the rows of a {@link JoinBuild} that have equal keys. Several operators may
+ * share the build, each with a part of the left rows.
+ *
+ * <p>Rows that may be partners by one of several keys are in a table for each of these. A pair
+ * counts for the first table that finds it.
+ */
+public final class HashJoinOperator implements Operator {
+
+  private final JoinBuild build;
+  private final Operators factory;
+  private final List<JoinTable> tables;
+  private final JoinTable.Finder[] finders;
+  private final int[] foundCounts;
+  private final BandIndex.@Nullable Search band;
+  private final JoinPairs pairs;
+  private final @Nullable SinglePartners single;
+  private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
+  private final IntFunction<Operator> leftOfTable;
+
+  /** How many tables find the partners in one reading of the left rows: all, or one. */
+  private final int tablesAReading;
+
+  private @Nullable Operator left;
+  private @Nullable Batch leftBatch;
+  private boolean isProbed;
+  private boolean isLast;
+  private int firstTable;
+  private int table;
+  private int index;
+  private int chain = JoinTable.NONE;
+
+  /** The candidates in the band that are left for the current left row. */
+  private int candidate;
+
+  private int candidatesEnd;
+
+  /**
+   * An operator that reads the left rows once, or once for each table.
+   *
+   * @param leftOfTable starts the left rows, of which a table's partners are enough if {@code
+   *     isOneByOne}
+   * @param wanted the output columns that are read, while others may be null; null for all
+   */
+  public HashJoinOperator(
+      JoinBuild build,
+      Operators factory,
+      IntFunction<Operator> leftOfTable,
+      boolean isOneByOne,
+      @Nullable BitSet wanted) {
+    this.build = build;
+    this.factory = factory;
+    this.leftOfTable = leftOfTable;
+    this.tables = build.tables();
+    this.tablesAReading = isOneByOne ? 1 : tables.size();
+    this.finders = tables.stream().map(JoinTable::finder).toArray(JoinTable.Finder[]::new);
+    this.foundCounts = new int[finders.length];
+    PhysicalPlan.HashJoin join = build.join();
+    Evaluator residual =
+        join.residual() == null ? null : factory.expressions().compile(join.residual());
+    BitSet read = read(join, wanted);
+    this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
+    pairs.copyOnly(read, build.columns());
+    boolean isOneEnough =
+        residual == null && (join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI);
+    this.single =
+        tables.size() == 1 && (isOneEnough || tables.getFirst().isUnique())
+            ? new SinglePartners(build, residual, read, pairs.rightMatched())
+            : null;
+    BandIndex sorted = build.band();
+    this.band = sorted == null ? null : sorted.new Search(factory.expressions());
+    build.beginProbe();
+  }
+
+  /** The columns of a pair that are read. */
+  private static BitSet read(PhysicalPlan.HashJoin join, @Nullable BitSet wanted) {
+    var read = new BitSet();
+    if (join.kind().givesPairs()) {
+      read.set(0, join.left().types().size() + join.right().types().size());
+      if (wanted != null) {
+        read.and(wanted);
+      }
+    }
+    if (join.residual() != null) {
+      Exprs.inputs(join.residual()).forEach(read::set);
+    }
+    return read;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    while (!isProbed) {
+      factory.context().checkCancelled();
+      Batch batch = leftBatch == null ? nextLeft() : leftBatch;
+      Batch output =
+          batch == null ? null : single == null ? paired(batch) : single.join(batch, finders[0]);
+      if (output != null) {
+        return output;
+      }
+    }
+    return isLast ? pairs.finishRight(build.rows(), unmatched) : null;
+  }
+
+  /** The next left rows; null at the end of a reading. */
+  private @Nullable Batch nextLeft() {
+    if (left == null) {
+      left = leftOfTable.apply(firstTable);
+    }
+    Batch batch = left.next();
+    if (batch == null) {
+      close();
+      firstTable += tablesAReading;
+      isProbed = firstTable == tables.size();
+      isLast = isProbed && build.endProbe(pairs.rightMatched());
+    }
+    return batch;
+  }
+
+  /** The next output of a left batch whose rows may have many partners; null for none yet. */
+  private @Nullable Batch paired(Batch batch) {
+    if (leftBatch == null) {
+      leftBatch = batch;
+      for (int i = 0; i < firstTable + tablesAReading; i++) {
+        foundCounts[i] = finders[i].find(batch);
+      }
+      if (band != null) {
+        band.begin(batch, finders[0].positions(), foundCounts[0]);
+      }
+      pairs.startLeft();
+      table = firstTable;
+      index = -1;
+      chain = JoinTable.NONE;
+    }
+    boolean isDone = band == null ? collect(batch) : collect(batch, band);
+    Batch output = pairs.flush();
+    if (output != null || !isDone) {
+      return output;
+    }
+    leftBatch = null;
+    return pairs.finishLeft(batch);
+  }
+
+  /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
+  private boolean collect(Batch batch) {
+    while (table < firstTable + tablesAReading) {
+      JoinTable of = tables.get(table);
+      JoinTable.Finder finder = finders[table];
+      while (chain != JoinTable.NONE || ++index < foundCounts[table]) {
+        int position = finder.positions()[index];
+        if (chain == JoinTable.NONE && !pairs.isKeyDecided(finder.first(index))) {
+          chain = finder.first(index);
+        }
+        for (; chain != JoinTable.NONE && !pairs.isDecided(position); chain = of.next(chain)) {
+          if (pairs.isFull()) {
+            return false;
+          }
+          if (table == 0 || !isKnown(position, chain)) {
+            pairs.add(batch, position, build.rows(), chain);
+          }
+        }
+        chain = JoinTable.NONE;
+      }
+      table++;
+      index = -1;
+    }
+    return true;
+  }
+
+  /** The same for a join with a band, which has one table. */
+  private boolean collect(Batch batch, BandIndex.Search search) {
+    JoinTable.Finder finder = finders[0];
+    while (true) {
+      for (;
+          candidate < candidatesEnd && !pairs.isDecided(finder.positions()[index]);
+          candidate++) {
+        if (pairs.isFull()) {
+          return false;
+        }
+        pairs.add(batch, finder.positions()[index], build.rows(), search.row(candidate));
+      }
+      candidatesEnd = 0;
+      if (index + 1 == foundCounts[0]) {
+        return true;
+      }
+      index++;
+      candidate = search.from(finder.positions()[index], finder.key(index));
+      candidatesEnd = search.to(finder.positions()[index], finder.key(index));
+    }
+  }
+
+  /** Whether an earlier table has found a right row for the same left one. */
+  private boolean isKnown(int position, int row) {
+    for (int i = 0; i < table; i++) {
+      if (finders[i].isPartner(position, row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    if (left != null) {
+      left.close();
+      left = null;
+    }
+  }
+}

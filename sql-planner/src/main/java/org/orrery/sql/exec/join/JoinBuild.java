@@ -1,0 +1,208 @@
+package org.orrery.sql.exec.join;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.rows.PagedColumn;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillPartitions;
+
+/**
+ * The right input of a hash join: its rows and their {@link JoinTable}s, or files when they hold
+ * too much memory. Several threads may read the input, and several may probe the tables afterwards.
+ */
+public final class JoinBuild implements AutoCloseable {
+
+  private final HashJoin join;
+  private final Operators factory;
+  private final int level;
+  private final List<JoinTable> tables = new ArrayList<>();
+  private final List<PagedColumn> columns = new ArrayList<>();
+  private RowStore rows;
+  private @Nullable BandIndex band;
+
+  /** Guards all fields below. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final QueryMemory.Share memory;
+  private final BitSet matched = new BitSet(0);
+  private long bytes;
+  private @Nullable PartitionedJoin partitioned;
+  private int probeCount;
+  private boolean isProbed;
+
+  private JoinBuild(HashJoin join, Operators factory, int level) {
+    this.join = join;
+    this.factory = factory;
+    this.level = level;
+    this.memory = factory.context().memory().hashShare("A hash join");
+    this.rows = new RowStore(join.right().types());
+  }
+
+  /**
+   * Reads the right input.
+   *
+   * @param level how often the rows have been partitioned
+   * @param input runs a reader on each part of the input, and returns what the readers return
+   */
+  public static JoinBuild of(
+      HashJoin join,
+      Operators factory,
+      int level,
+      Function<Function<Operator, RowStore>, List<RowStore>> input) {
+    var build = new JoinBuild(join, factory, level);
+    boolean isBuilt = false;
+    try {
+      build.index(input.apply(build::read));
+      isBuilt = true;
+      return build;
+    } finally {
+      if (!isBuilt) {
+        build.close();
+      }
+    }
+  }
+
+  private RowStore read(Operator input) {
+    var part = new RowStore(rows.types());
+    try (input) {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        factory.context().checkCancelled();
+        long before = part.retainedBytes();
+        part.append(batch);
+        long more = part.retainedBytes() - before;
+        for (HashJoin.Keys keys : join.alternatives()) {
+          more += JoinTable.bytesFor(batch, keys);
+        }
+        if (isSpilled(part, more)) {
+          part = new RowStore(rows.types());
+        }
+      }
+    }
+    return part;
+  }
+
+  /** Counts what a part has grown by. Once memory is tight, the part's rows go to the files. */
+  private boolean isSpilled(RowStore part, long more) {
+    lock.lock();
+    try {
+      if (partitioned == null) {
+        bytes += more;
+        memory.set(bytes);
+        boolean maySpill =
+            join.alternatives().size() == 1
+                && !join.alternatives().getFirst().right().isEmpty()
+                && level < SpillPartitions.LEVELS_MAX;
+        if (!maySpill || !memory.isTight()) {
+          return false;
+        }
+        partitioned = new PartitionedJoin(join, factory, level);
+      }
+      partitioned.addRight(part.reader()::next);
+      memory.set(0);
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void index(List<RowStore> parts) {
+    PartitionedJoin files = partitioned;
+    if (files != null) {
+      parts.forEach(part -> files.addRight(part.reader()::next));
+      return;
+    }
+    ExecutionContext context = factory.context();
+    rows = RowStore.of(parts);
+    bytes = rows.retainedBytes();
+    for (HashJoin.Keys keys : join.alternatives()) {
+      tables.add(new JoinTable(join, keys, rows, context::checkCancelled));
+      bytes += tables.getLast().retainedBytes();
+    }
+    band =
+        tables.size() > 1
+            ? null
+            : BandIndex.of(join, tables.getFirst(), rows, factory.expressions());
+    memory.set(bytes + (band == null ? 0 : band.retainedBytes()));
+    for (int column = 0; column < rows.types().size(); column++) {
+      columns.add(rows.paged(column));
+    }
+  }
+
+  HashJoin join() {
+    return join;
+  }
+
+  /** The files that the rows went to; null when they are in memory. */
+  public @Nullable PartitionedJoin partitioned() {
+    return partitioned;
+  }
+
+  public RowStore rows() {
+    return rows;
+  }
+
+  /** The columns of {@link #rows}. */
+  List<PagedColumn> columns() {
+    return columns;
+  }
+
+  /** The rows in the order that the join's condition compares them by; null when there is none. */
+  @Nullable BandIndex band() {
+    return band;
+  }
+
+  /** A table for each alternative of the join. */
+  public List<JoinTable> tables() {
+    return tables;
+  }
+
+  /** One more operator probes the tables. It must say so before it reads a left row. */
+  void beginProbe() {
+    lock.lock();
+    try {
+      probeCount++;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * An operator has found no more left rows.
+   *
+   * @param own the right rows that it found partners for. For the last operator, the rows that all
+   *     others found partners for are added.
+   * @return whether it is the last operator, which gives what the right rows add to the result
+   */
+  boolean endProbe(BitSet own) {
+    lock.lock();
+    try {
+      if (--probeCount > 0 || isProbed) {
+        matched.or(own);
+        return false;
+      }
+      own.or(matched);
+      isProbed = true;
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (partitioned != null) {
+      partitioned.close();
+    }
+    memory.close();
+  }
+}

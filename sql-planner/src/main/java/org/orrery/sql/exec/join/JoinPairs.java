@@ -1,0 +1,258 @@
+package org.orrery.sql.exec.join;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.rows.PagedColumn;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
+
+/**
+ * The output side of joins: collects candidate pairs of one left batch with rows of the right
+ * store, applies the join's condition, and remembers who found a partner.
+ */
+public final class JoinPairs {
+
+  private static final int SMALL_ROWS = 32;
+
+  private final JoinKind kind;
+  private final int leftWidth;
+  private final List<SqlType> types;
+  private final @Nullable Evaluator condition;
+  private int[] leftPositions = new int[0];
+  private int[] rightRows = new int[0];
+  private int[] selection = new int[0];
+  private final BitSet leftMatched = new BitSet(Batch.ROWS_MAX);
+  private final BitSet rightMatched = new BitSet();
+  private @Nullable Batch leftRows;
+  private @Nullable RowStore rightRowStore;
+  private @Nullable RowStore copies;
+  private @Nullable BitSet copied;
+  private @Nullable List<PagedColumn> rightColumns;
+  private int count;
+
+  public JoinPairs(
+      JoinKind kind,
+      List<SqlType> leftTypes,
+      List<SqlType> rightTypes,
+      @Nullable Evaluator condition) {
+    this.kind = kind;
+    this.leftWidth = leftTypes.size();
+    this.types = new ArrayList<>(leftTypes);
+    this.types.addAll(rightTypes);
+    this.condition = condition;
+  }
+
+  /**
+   * Has only some columns of the pairs copied; the others are null.
+   *
+   * @param right the columns of the one store that all right rows are in
+   */
+  void copyOnly(BitSet columns, List<PagedColumn> right) {
+    copied = columns;
+    rightColumns = right;
+  }
+
+  /** The right rows that have found a partner, where the kind of join needs to know. */
+  BitSet rightMatched() {
+    return rightMatched;
+  }
+
+  /** Forgets the partners of the last left batch. */
+  public void startLeft() {
+    leftMatched.clear();
+  }
+
+  /** Whether a further pair of a left row could change nothing. */
+  public boolean isDecided(int leftPosition) {
+    return (kind == JoinKind.SEMI || kind == JoinKind.ANTI) && leftMatched.get(leftPosition);
+  }
+
+  /** Whether further partners change nothing for the right rows with the key of this one. */
+  boolean isKeyDecided(int rightRow) {
+    return condition == null && !kind.givesPairs() && rightMatched.get(rightRow);
+  }
+
+  /** Whether {@link #flush} must be called before the next {@link #add}. */
+  public boolean isFull() {
+    return count == Batch.ROWS_MAX;
+  }
+
+  /** Adds a candidate pair. */
+  public void add(Batch left, int leftPosition, RowStore right, int rightRow) {
+    leftRows = left;
+    if (condition == null && !kind.givesPairs()) {
+      leftMatched.set(leftPosition);
+      if (kind.keepsRight()) {
+        rightMatched.set(rightRow);
+      }
+      return;
+    }
+    makeRoom(count + 1);
+    leftPositions[count] = leftPosition;
+    if (right == rightRowStore || count == 0) {
+      rightRowStore = right;
+      rightRows[count++] = rightRow;
+    } else {
+      addOfAnotherStore(right, rightRow);
+    }
+  }
+
+  private void makeRoom(int rowCount) {
+    if (leftPositions.length < rowCount) {
+      int capacity = rowCount <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX;
+      leftPositions = Arrays.copyOf(leftPositions, capacity);
+      rightRows = Arrays.copyOf(rightRows, capacity);
+      selection = new int[capacity];
+    }
+  }
+
+  /** A correlated right side is another store for each left row: pairs then keep copies. */
+  private void addOfAnotherStore(RowStore right, int rightRow) {
+    if (copies == null || rightRowStore != copies) {
+      copies = new RowStore(right.types());
+      RowStore first = Objects.requireNonNull(rightRowStore);
+      for (int i = 0; i < count; i++) {
+        rightRows[i] =
+            copies.appendRow(first.pageOf(rightRows[i]), RowStore.positionOf(rightRows[i]));
+      }
+      rightRowStore = copies;
+    }
+    rightRows[count++] = copies.appendRow(right.pageOf(rightRow), RowStore.positionOf(rightRow));
+  }
+
+  /** Applies the condition to the pairs; returns those to output, or null for none. */
+  public @Nullable Batch flush() {
+    int rows = count;
+    count = 0;
+    if (rows == 0) {
+      return null;
+    }
+    Batch batch = pairs(rows);
+    if (condition != null) {
+      int kept = condition.filter(batch, null, rows, selection);
+      if (kept < rows) {
+        batch.select(selection, kept);
+      }
+    }
+    for (int i = 0; i < batch.size() && kind != JoinKind.INNER; i++) {
+      int pair = batch.position(i);
+      leftMatched.set(leftPositions[pair]);
+      if (kind.keepsRight()) {
+        rightMatched.set(rightRows[pair]);
+      }
+    }
+    return kind.givesPairs() && batch.size() > 0 ? batch : null;
+  }
+
+  private Batch pairs(int rows) {
+    Batch left = Objects.requireNonNull(leftRows);
+    RowStore right = Objects.requireNonNull(rightRowStore);
+    var columns = new Vector[types.size()];
+    for (int column = 0; column < columns.length; column++) {
+      if (copied != null && !copied.get(column)) {
+        continue;
+      }
+      if (column < leftWidth) {
+        columns[column] = VectorCopy.picked(left.column(column), leftPositions, rows);
+        continue;
+      }
+      columns[column] = Vector.allocate(types.get(column).kind(), rows);
+      if (rightColumns == null) {
+        right.gather(column - leftWidth, rightRows, 0, rows, columns[column]);
+      } else {
+        rightColumns.get(column - leftWidth).copy(rightRows, null, rows, columns[column]);
+      }
+    }
+    return new Batch(columns, rows);
+  }
+
+  /** What a left batch gives besides pairs, once all its pairs are flushed; null for nothing. */
+  public @Nullable Batch finishLeft(Batch left) {
+    return switch (kind) {
+      case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> null;
+      case SEMI -> leftRows(left, true);
+      case ANTI -> leftRows(left, false);
+      case LEFT, FULL -> padRight(leftRows(left, false));
+    };
+  }
+
+  private @Nullable Batch leftRows(Batch left, boolean isMatched) {
+    makeRoom(left.size());
+    int kept = 0;
+    for (int i = 0; i < left.size(); i++) {
+      int row = left.position(i);
+      if (leftMatched.get(row) == isMatched) {
+        selection[kept++] = row;
+      }
+    }
+    if (kept == 0) {
+      return null;
+    }
+    var rows = new Batch(left.columns(), left.rowCount());
+    rows.select(selection, kept);
+    return rows;
+  }
+
+  private @Nullable Batch padRight(@Nullable Batch left) {
+    if (left == null) {
+      return null;
+    }
+    var padded = new Vector[types.size()];
+    for (int column = 0; column < padded.length; column++) {
+      if (column < leftWidth) {
+        padded[column] = left.column(column);
+      } else {
+        padded[column] = Vector.allocate(types.get(column).kind(), left.rowCount());
+        padded[column].setAllNull(left.rowCount());
+      }
+    }
+    var rows = new Batch(padded, left.rowCount());
+    rows.select(left.selection(), left.size());
+    return rows;
+  }
+
+  /**
+   * What the right rows give after all left ones: RIGHT and FULL those without a partner, padded;
+   * RIGHT_SEMI and RIGHT_ANTI their own columns. Null at the end.
+   */
+  public @Nullable Batch finishRight(RowStore right, RightCursor cursor) {
+    if (!kind.keepsRight()) {
+      return null;
+    }
+    makeRoom(Math.min(Batch.ROWS_MAX, right.rowCount()));
+    int rows = 0;
+    while (rows < Batch.ROWS_MAX && cursor.next < right.rowCount()) {
+      int row = cursor.next++;
+      if (rightMatched.get(row) == (kind == JoinKind.RIGHT_SEMI)) {
+        rightRows[rows++] = row;
+      }
+    }
+    if (rows == 0) {
+      return null;
+    }
+    int padding = kind.givesPairs() ? leftWidth : 0;
+    Vector[] padded = VectorCopy.allocate(types.subList(leftWidth - padding, types.size()), rows);
+    for (int column = 0; column < padded.length; column++) {
+      if (column < padding) {
+        padded[column].setAllNull(rows);
+      } else {
+        right.gather(column - padding, rightRows, 0, rows, padded[column]);
+      }
+    }
+    return new Batch(padded, rows);
+  }
+
+  /** Where {@link #finishRight} goes on. */
+  public static final class RightCursor {
+    private int next;
+  }
+}

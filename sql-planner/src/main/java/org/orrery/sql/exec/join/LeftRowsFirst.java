@@ -1,0 +1,110 @@
+package org.orrery.sql.exec.join;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.KeySources;
+
+/**
+ * The left rows of a hash join, read before the right ones when they are likely to be few. If they
+ * are, their keys narrow the right input, which the planner took for the smaller one.
+ */
+public final class LeftRowsFirst implements Operator {
+  private final HashJoin join;
+  private final Operator input;
+  private final RowStore rows;
+  private final RowStore.Reader reader;
+  private final QueryMemory.Share memory;
+  private boolean isComplete;
+
+  public LeftRowsFirst(HashJoin join, Operators factory, Operator input) {
+    this.join = join;
+    this.input = input;
+    this.rows = new RowStore(join.left().types());
+    this.reader = rows.reader();
+    this.memory = factory.context().memory().share("A hash join");
+  }
+
+  /** Whether right rows matter only if they have the keys of left ones. */
+  public static boolean isPossible(HashJoin join) {
+    boolean dropsRight =
+        switch (join.kind()) {
+          case INNER, LEFT, SEMI, ANTI, RIGHT_SEMI -> true;
+          case RIGHT, FULL, RIGHT_ANTI -> false;
+        };
+    return dropsRight && !join.nullsMatch() && join.alternatives().size() == 1;
+  }
+
+  /** Whether the left rows are likely to be few, and the right ones many. */
+  public static boolean isWorth(HashJoin join, JoinFilters filters, Operators factory) {
+    // A work table has no scan to narrow, and a fragment no tables to ask.
+    if (join.right() instanceof PhysicalPlan.WorkTable) {
+      return false;
+    }
+    var few = new FewRows(factory.context().access(), List.of());
+    return isPossible(join)
+        && few.of(join.left(), filters.left())
+        && !few.of(join.right(), filters.right())
+        && join.alternatives().getFirst().right().stream()
+            .flatMap(column -> KeySources.of(join.right(), column).stream())
+            .anyMatch(source -> !few.isSmall(source.scan()));
+  }
+
+  /** Reads the rows; returns the filters of the right input, with their keys if they are few. */
+  public List<KeyFilter> narrow(List<KeyFilter> ofRight) {
+    while (!isComplete) {
+      if (rows.rowCount() > KeyFilter.LISTED_MAX || memory.isTight()) {
+        return ofRight;
+      }
+      Batch batch = input.next();
+      isComplete = batch == null;
+      if (batch != null) {
+        rows.append(batch);
+        memory.set(rows.retainedBytes());
+      }
+    }
+    var filters = new ArrayList<>(ofRight);
+    HashJoin.Keys keys = join.alternatives().getFirst();
+    for (int key = 0; key < keys.left().size(); key++) {
+      int column = keys.left().get(key);
+      SqlType type = rows.types().get(column);
+      if (ScanOrder.isKept(type)) {
+        filters.add(KeyFilter.ofValues(keys.right().get(key), type, values(column)));
+      }
+    }
+    return filters;
+  }
+
+  private List<Object> values(int column) {
+    var values = new ArrayList<Object>(rows.rowCount());
+    for (int row = 0; row < rows.rowCount(); row++) {
+      Object value = rows.columnOf(row, column).get(RowStore.positionOf(row));
+      if (value != null) {
+        values.add(value);
+      }
+    }
+    return values;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    Batch batch = reader.next();
+    return batch != null || isComplete ? batch : input.next();
+  }
+
+  @Override
+  public void close() {
+    input.close();
+    memory.close();
+  }
+}

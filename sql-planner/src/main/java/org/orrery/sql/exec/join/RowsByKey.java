@@ -1,0 +1,252 @@
+package org.orrery.sql.exec.join;
+
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
+ * the rows for all keys and from then on finds them in a hash table. Used by one thread.
+ */
+public final class RowsByKey implements Subplans.Keyed {
+
+  /** The classes of errors that values of single rows lead to. */
+  private static final String DATA_EXCEPTION = "22";
+
+  private final PhysicalPlan.KeyedRows plan;
+  private final Operators factory;
+  private final RowStore rows;
+  private final KeyTable keys;
+
+  /** For each key, and then for those that no row has, the first row and the last one. */
+  private int[] firstRow = new int[16];
+
+  private int[] lastRow = new int[16];
+  private int[] nextRow = new int[16];
+  private boolean isRead;
+  private boolean isHopeless;
+  private boolean hasNothing;
+  private final double rowsARun;
+  private double runs;
+  private int[] found = new int[1];
+
+  /** Evaluators of the keys over a batch of rows around, by the number that these are bound as. */
+  private @Nullable List<Evaluator> ofRowsAround;
+
+  private @Nullable List<Evaluator> ofBoundRow;
+
+  public RowsByKey(PhysicalPlan.KeyedRows plan, Operators factory) {
+    this.plan = plan;
+    this.factory = factory;
+    this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
+    this.rows = new RowStore(plan.types());
+    this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
+    // Who watches what is read would take all rows as read.
+    this.isHopeless = factory.context().snapshot().watch() != null;
+  }
+
+  /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
+  private boolean isReady(int count) {
+    runs += count;
+    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= plan.rowsRead()) {
+      isRead = readAll();
+      isHopeless = !isRead;
+    }
+    return isRead;
+  }
+
+  @Override
+  public int @Nullable [] find(
+      int correlation, Batch around, int @Nullable [] selection, int count) {
+    if (!isReady(count)) {
+      return null;
+    }
+    if (ofRowsAround == null) {
+      ofRowsAround = factory.expressions().overOuter(correlation).compileAll(plan.keys());
+    }
+    find(ofRowsAround, around, selection, count);
+    for (int i = 0; i < count && !hasNothing; i++) {
+      if (found[i] == keys.count()) {
+        factory.context().bindOuter(correlation, around, selection == null ? i : selection[i]);
+        readNothing();
+      }
+    }
+    return found;
+  }
+
+  /** The rows for the row around that is bound now. */
+  public Operator start() {
+    if (!isReady(1)) {
+      return factory.create(plan.each());
+    }
+    if (ofBoundRow == null) {
+      ofBoundRow = factory.expressions().compileAll(plan.keys());
+    }
+    find(ofBoundRow, Batch.withoutColumns(1), null, 1);
+    if (found[0] == keys.count()) {
+      readNothing();
+    }
+    return new Run(first(found[0]));
+  }
+
+  /** Puts the number of each row's key into {@link #found}: one more than there are for none. */
+  private void find(
+      List<Evaluator> evaluators, Batch around, int @Nullable [] selection, int count) {
+    if (found.length < count) {
+      found = new int[Batch.ROWS_MAX];
+    }
+    var key = new Vector[evaluators.size()];
+    for (int i = 0; i < key.length; i++) {
+      key[i] = evaluators.get(i).evaluate(around, selection, count);
+    }
+    keys.find(key, selection, count, found);
+    for (int i = 0; i < count; i++) {
+      boolean isKnown = found[i] >= 0;
+      for (Vector column : key) {
+        isKnown &= !column.isNull(selection == null ? i : selection[i]);
+      }
+      found[i] = isKnown ? found[i] : keys.count();
+    }
+  }
+
+  @Override
+  public RowStore rows() {
+    return rows;
+  }
+
+  @Override
+  public int first(int key) {
+    return firstRow[key] - 1;
+  }
+
+  @Override
+  public int next(int row) {
+    return nextRow[row] - 1;
+  }
+
+  /** Reads the rows for all keys; false when they do not fit or cannot be computed. */
+  private boolean readAll() {
+    ExecutionContext context = factory.context();
+    QueryMemory.Share memory = context.shareOfExecution("A subquery");
+    try (Operator all = factory.create(plan.all())) {
+      for (Batch batch = all.next(); batch != null; batch = all.next()) {
+        context.checkCancelled();
+        add(batch);
+        memory.set(
+            rows.retainedBytes()
+                + keys.retainedBytes()
+                + Integer.BYTES * ((long) firstRow.length + lastRow.length + nextRow.length));
+        if (memory.isTight()) {
+          memory.close();
+          return false;
+        }
+      }
+      return true;
+    } catch (OrreryException e) {
+      if (!e.code().startsWith(DATA_EXCEPTION)) {
+        throw e;
+      }
+      // Something like a division by zero may come from rows that nobody asks for. If it does not,
+      // running the subquery for the row that it concerns says so.
+      memory.close();
+      return false;
+    }
+  }
+
+  private void add(Batch batch) {
+    int width = plan.keys().size();
+    var numbers = new int[batch.size()];
+    keys.assign(Arrays.copyOf(batch.columns(), width), batch.selection(), batch.size(), numbers);
+    var values =
+        new Batch(
+            Arrays.copyOfRange(batch.columns(), width, batch.columns().length), batch.rowCount());
+    values.select(batch.selection(), batch.size());
+    append(values, numbers);
+  }
+
+  /** Reads what there is for a key that no row has, such as the count of nothing. */
+  private void readNothing() {
+    if (hasNothing) {
+      return;
+    }
+    try (Operator nothing = factory.create(plan.each())) {
+      for (Batch batch = nothing.next(); batch != null; batch = nothing.next()) {
+        var numbers = new int[batch.size()];
+        Arrays.fill(numbers, keys.count());
+        append(batch, numbers);
+      }
+    }
+    hasNothing = true;
+  }
+
+  private void append(Batch batch, int[] numbers) {
+    int first = rows.rowCount();
+    rows.append(batch);
+    firstRow = withRoom(firstRow, keys.count() + 1);
+    lastRow = withRoom(lastRow, keys.count() + 1);
+    nextRow = withRoom(nextRow, rows.rowCount());
+    for (int i = 0; i < numbers.length; i++) {
+      int row = first + i + 1;
+      int last = lastRow[numbers[i]];
+      if (last == 0) {
+        firstRow[numbers[i]] = row;
+      } else {
+        nextRow[last - 1] = row;
+      }
+      lastRow[numbers[i]] = row;
+    }
+  }
+
+  private static int[] withRoom(int[] numbers, int count) {
+    return count <= numbers.length
+        ? numbers
+        : Arrays.copyOf(numbers, Math.max(count, numbers.length * 2));
+  }
+
+  /** Gives the rows of one key. */
+  private final class Run implements Operator {
+    private int next;
+
+    Run(int first) {
+      this.next = first;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      if (next == NONE) {
+        return null;
+      }
+      int page = next / Batch.ROWS_MAX;
+      var selected = new int[1];
+      int count = 0;
+      while (next != NONE && next / Batch.ROWS_MAX == page) {
+        if (count == selected.length) {
+          selected = Arrays.copyOf(selected, count * 2);
+        }
+        selected[count++] = RowStore.positionOf(next);
+        next = RowsByKey.this.next(next);
+      }
+      int before = page * Batch.ROWS_MAX;
+      var batch =
+          new Batch(rows.pageOf(before), Math.min(Batch.ROWS_MAX, rows.rowCount() - before));
+      batch.select(selected, count);
+      return batch;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

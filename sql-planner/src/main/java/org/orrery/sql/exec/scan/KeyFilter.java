@@ -1,0 +1,120 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Selections;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.rows.LongKeys;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
+
+/**
+ * The values that a column must have, or a join further up finds no partner for the row. The join
+ * hands the filter down to the scans below its left input (sideways information passing). Operators
+ * may leave out rows that fail it, but need not.
+ *
+ * @param column in the output of the plan that the filter is handed to
+ * @param type of the values
+ * @param longs the values, if they are integers or times; scans test each row against them
+ * @param listed the values, if they are few; storage looks them up by an index, or leaves out
+ *     chunks and blocks. Without {@code longs} they ascend
+ */
+public record KeyFilter(
+    int column, SqlType type, @Nullable LongKeys longs, @Nullable List<Object> listed) {
+
+  /** More keys are not handed to storage. */
+  public static final int LISTED_MAX = 4_096;
+
+  public static KeyFilter of(int column, SqlType type, LongKeys longs) {
+    return new KeyFilter(
+        column,
+        type,
+        longs,
+        longs.count() > LISTED_MAX
+            ? null
+            : Arrays.stream(longs.values()).<Object>mapToObj(Long::valueOf).toList());
+  }
+
+  /** A filter of a few values, which may repeat, of a type that {@link ScanOrder#isKept}. */
+  public static KeyFilter ofValues(int column, SqlType type, List<Object> values) {
+    if (type.kind() == PhysicalKind.LONG) {
+      long[] longs = values.stream().mapToLong(Long.class::cast).toArray();
+      return of(column, type, LongKeys.of(longs, longs.length));
+    }
+    ColumnRange sorted = ScanBounds.anyOf(column, values);
+    return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
+  }
+
+  /** The same filters on other columns, without those whose column becomes -1. */
+  public static List<KeyFilter> moved(List<KeyFilter> filters, IntUnaryOperator columns) {
+    var moved = new ArrayList<KeyFilter>(filters.size());
+    for (KeyFilter filter : filters) {
+      int column = columns.applyAsInt(filter.column);
+      if (column >= 0) {
+        moved.add(new KeyFilter(column, filter.type, filter.longs, filter.listed));
+      }
+    }
+    return moved;
+  }
+
+  /** Whether no row passes. */
+  public boolean isEmpty() {
+    return listed != null && listed.isEmpty();
+  }
+
+  /**
+   * What filters ask of storage.
+   *
+   * @param columns the positions in the schema of a scan's columns
+   */
+  public static List<ColumnRange> ranges(
+      List<KeyFilter> filters, List<Integer> columns, List<SqlType> types) {
+    var ranges = new ArrayList<ColumnRange>(filters.size());
+    for (KeyFilter filter : filters) {
+      if (filter.listed != null
+          && filter.column < columns.size()
+          && isSameOrder(types.get(filter.column), filter.type)) {
+        ColumnRange range = ScanBounds.anyOf(columns.get(filter.column), filter.listed);
+        if (range != null) {
+          ranges.add(range);
+        }
+      }
+    }
+    return ranges;
+  }
+
+  /** Whether values of two types are equal, and in order, as storage has them. */
+  private static boolean isSameOrder(SqlType a, SqlType b) {
+    return (a.kind() == PhysicalKind.LONG && b.kind() == PhysicalKind.LONG)
+        || (ScanOrder.isKept(a) && ScanOrder.isSame(a, b));
+  }
+
+  /** Selects the rows that pass. */
+  public int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
+    if (longs == null) {
+      List<Object> sorted = Objects.requireNonNull(listed);
+      int kept = 0;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        Object value = batch.column(column).get(row);
+        target[kept] = row;
+        kept +=
+            value != null && Collections.binarySearch(sorted, value, ScanOrder::compare) >= 0
+                ? 1
+                : 0;
+      }
+      return kept;
+    }
+    var values = (LongVector) batch.column(column);
+    int kept = longs.find(values.values(), selection, count, target, null);
+    return values.mayHaveNulls() ? Selections.whereNull(values, false, target, kept, target) : kept;
+  }
+}

@@ -1,0 +1,70 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+
+/**
+ * The scans that a column of a plan comes from, where {@code SharedInput} hands a {@link KeyFilter}
+ * down to them. Each value of the column is a value of one of these scans, NULL too.
+ */
+public final class KeySources {
+  /** More partitions than these are not asked one by one. */
+  private static final int SOURCES_MAX = 16;
+
+  /** A {@link PhysicalPlan.TableScan} or {@link PhysicalPlan.SystemScan}, and its output column. */
+  public record Source(PhysicalPlan scan, int column) {}
+
+  private KeySources() {}
+
+  /** The sources of a column; none when some of its values are made otherwise. */
+  public static List<Source> of(PhysicalPlan plan, int column) {
+    var sources = new ArrayList<Source>(1);
+    return add(plan, column, sources) ? sources : List.of();
+  }
+
+  private static boolean add(PhysicalPlan plan, int column, List<Source> sources) {
+    if (column < 0 || sources.size() == SOURCES_MAX) {
+      return false;
+    }
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan ->
+          column < scan.columns().size() && sources.add(new Source(scan, column));
+      case PhysicalPlan.SystemScan scan -> sources.add(new Source(scan, column));
+      case PhysicalPlan.Filter filter -> add(filter.input(), column, sources);
+      case PhysicalPlan.Sort sort -> add(sort.input(), column, sources);
+      case PhysicalPlan.Project project ->
+          add(project.input(), Pipelines.input(project.expressions().get(column)), sources);
+      case PhysicalPlan.HashAggregate groups -> add(groups.input(), key(groups, column), sources);
+      case PhysicalPlan.Append append ->
+          append.inputs().stream().allMatch(input -> add(input, column, sources));
+      case PhysicalPlan.NestedLoop join -> add(join.left(), leftColumn(join, column), sources);
+      case PhysicalPlan.HashJoin join -> {
+        int width = join.left().types().size();
+        yield switch (join.kind()) {
+          case INNER ->
+              column < width
+                  ? add(join.left(), column, sources)
+                  : add(join.right(), column - width, sources);
+          case LEFT, SEMI, ANTI -> column < width && add(join.left(), column, sources);
+          case RIGHT -> add(join.right(), column - width, sources);
+          case RIGHT_SEMI, RIGHT_ANTI -> add(join.right(), column, sources);
+          case FULL -> false;
+        };
+      }
+      default -> false;
+    };
+  }
+
+  /** The input column that a column of groups is a key of; else -1. */
+  public static int key(PhysicalPlan.HashAggregate groups, int column) {
+    return column < groups.keys().size() && groups.groupingSets().size() == 1
+        ? groups.keys().get(column)
+        : -1;
+  }
+
+  /** A column of a join as a left one, if leaving out left rows changes no other row; else -1. */
+  public static int leftColumn(PhysicalPlan.NestedLoop join, int column) {
+    return !join.kind().keepsRight() && column < join.left().types().size() ? column : -1;
+  }
+}

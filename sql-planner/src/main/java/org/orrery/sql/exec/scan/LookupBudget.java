@@ -1,0 +1,66 @@
+package org.orrery.sql.exec.scan;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.storage.api.ScanCursor;
+
+/**
+ * Ends a scan in an index's order as soon as so few of the rows pass the filter that reading and
+ * sorting all will be faster. Used by one thread.
+ */
+public final class LookupBudget implements ScanBound {
+
+  /** How many rows a scan reads while one is looked up, roughly. */
+  public static final int LOOKUP_COST = 32;
+
+  /** Before so many rows nobody can tell. */
+  private static final int LOOKUPS_MIN = 256;
+
+  private final long rowsNeeded;
+  private final long rowCount;
+  private long lookedUp;
+  private long found;
+  private boolean isOpen = true;
+  private boolean isSpent;
+  private @Nullable ScanSplits splits;
+
+  /**
+   * A budget.
+   *
+   * @param rowCount how many rows are read instead
+   */
+  public LookupBudget(long rowsNeeded, long rowCount) {
+    this.rowsNeeded = rowsNeeded;
+    this.rowCount = rowCount;
+  }
+
+  /** Says what to end. */
+  public void watch(ScanSplits watched) {
+    splits = watched;
+  }
+
+  /** Says how many rows have passed the filter. */
+  public void found(long rows) {
+    found = rows;
+  }
+
+  /** Lets the scan go on to its end. */
+  public void lift() {
+    isOpen = false;
+  }
+
+  /** Whether the scan was ended. */
+  public boolean isSpent() {
+    return isSpent;
+  }
+
+  @Override
+  public boolean excludes(ScanCursor block) {
+    lookedUp += block.visibleCount();
+    double expected = (double) lookedUp * Math.max(1, rowsNeeded - found) / (found + 1);
+    if (isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > rowCount && splits != null) {
+      isSpent = true;
+      splits.close();
+    }
+    return isSpent;
+  }
+}

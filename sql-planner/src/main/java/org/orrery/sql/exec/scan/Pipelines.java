@@ -1,0 +1,206 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.PhysicalKind;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.LongBounds;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.function.FunctionDef.Volatility;
+import org.orrery.storage.api.TableSchema;
+
+/** Chains of filters and projections over one table scan, which several threads may run at once. */
+public final class Pipelines {
+
+  private Pipelines() {}
+
+  /** The scan at the bottom of such a chain; null when the plan is something else. */
+  public static PhysicalPlan.@Nullable TableScan parallelScan(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> hasSafeFilter(scan) ? scan : null;
+      case PhysicalPlan.Filter filter ->
+          isParallelSafe(filter.condition()) ? parallelScan(filter.input()) : null;
+      case PhysicalPlan.Project project ->
+          project.expressions().stream().allMatch(Pipelines::isParallelSafe)
+              ? parallelScan(project.input())
+              : null;
+      default -> null;
+    };
+  }
+
+  /** A condition that a bound says is computed once, before any thread reads. */
+  private static boolean hasSafeFilter(PhysicalPlan.TableScan scan) {
+    Expr filter = scan.filter();
+    if (filter != null) {
+      for (Expr conjunct : Exprs.conjuncts(filter)) {
+        if (!isParallelSafe(conjunct) && LongBounds.saying(conjunct, scan) == null) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** The scan below filters and projections; null when the plan is something else. */
+  public static PhysicalPlan.@Nullable TableScan scan(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> scan;
+      case PhysicalPlan.Filter filter -> scan(filter.input());
+      case PhysicalPlan.Project project -> scan(project.input());
+      default -> null;
+    };
+  }
+
+  /** The nodes of a plan along its first inputs, down to a table scan. */
+  public static List<PhysicalPlan> links(PhysicalPlan plan) {
+    var links = new ArrayList<>(List.of(plan));
+    while (!(links.getLast() instanceof PhysicalPlan.TableScan)) {
+      links.add(Plans.inputs(links.getLast()).getFirst());
+    }
+    return links;
+  }
+
+  /** Whether some rows of such a chain may be computed twice, or never. */
+  public static boolean mayReadAgain(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> scan.filter() == null || isStable(scan.filter());
+      case PhysicalPlan.Filter filter ->
+          isStable(filter.condition()) && mayReadAgain(filter.input());
+      case PhysicalPlan.Project project ->
+          project.expressions().stream().allMatch(Pipelines::isStable)
+              && mayReadAgain(project.input());
+      default -> false;
+    };
+  }
+
+  /** Whether an expression may be computed for more rows or fewer without anybody noticing. */
+  public static boolean isStable(Expr expression) {
+    var isStable = new boolean[] {!Exprs.mayWrite(expression)};
+    Exprs.visit(
+        expression,
+        node ->
+            isStable[0] &=
+                !(node instanceof Expr.Call call
+                    && call.function().volatility() == Volatility.VOLATILE));
+    return isStable[0];
+  }
+
+  /** What a top-N by a first key may skip by; null when the key is not a number of a scan. */
+  public static @Nullable TopBound topBound(PhysicalPlan plan, SortKey key) {
+    PhysicalPlan.TableScan scan = scan(plan);
+    int column = scanColumn(plan, key.column());
+    if (scan == null || column < 0 || scan.columnTypes().get(column).kind() != PhysicalKind.LONG) {
+      return null;
+    }
+    TableSchema table = scan.table();
+    boolean isTimeColumn =
+        table.partitioning() != null
+            && table.indexOf(table.partitioning().timeColumnId()) == scan.columns().get(column);
+    return new TopBound(column, isTimeColumn, key.isDescending(), key.nullsFirst());
+  }
+
+  /** The column of the scan that a column of the chain is; -1 when it is something else. */
+  public static int scanColumn(PhysicalPlan plan, int column) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> column < scan.columns().size() ? column : -1;
+      case PhysicalPlan.SystemScan _ -> column;
+      case PhysicalPlan.Filter filter -> scanColumn(filter.input(), column);
+      case PhysicalPlan.Project project ->
+          project.expressions().get(column) instanceof Expr.Input(int index, var _)
+              ? scanColumn(project.input(), index)
+              : -1;
+      default -> -1;
+    };
+  }
+
+  /** Whether threads of the compute pool may compute an expression. */
+  public static boolean isParallelSafe(Expr expression) {
+    var isSafe = new boolean[] {true};
+    Exprs.visit(
+        expression,
+        node -> {
+          boolean isUnsafe =
+              node instanceof Expr.Subquery
+                  || node instanceof Expr.Outer
+                  || (node instanceof Expr.Call call
+                      && (call.function().volatility() == Volatility.VOLATILE
+                          || call.function().runsStatements()));
+          isSafe[0] &= !isUnsafe;
+        });
+    return isSafe[0];
+  }
+
+  /** Operators of a chain over shared splits. */
+  public static Operator create(PhysicalPlan plan, Operators factory, ScanSplits splits) {
+    return MeasuredOperator.of(plan, operator(plan, factory, splits), factory.context(), splits);
+  }
+
+  private static Operator operator(PhysicalPlan plan, Operators factory, ScanSplits splits) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> new TableScanOperator(scan, factory, splits);
+      case PhysicalPlan.Filter filter ->
+          new FilterOperator(
+              create(filter.input(), factory, splits), filter.condition(), factory.expressions());
+      case PhysicalPlan.Project project ->
+          new ProjectOperator(
+              create(project.input(), factory, splits),
+              project.expressions(),
+              factory.expressions());
+      default -> throw Invariant.broken("not a parallel pipeline");
+    };
+  }
+
+  /** The same over rows of the scan's table that come from elsewhere, which its filter tests. */
+  public static Operator over(PhysicalPlan plan, Operators factory, Operator rows) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan ->
+          scan.filter() == null
+              ? rows
+              : new FilterOperator(rows, scan.filter(), factory.expressions());
+      case PhysicalPlan.Filter filter ->
+          new FilterOperator(
+              over(filter.input(), factory, rows), filter.condition(), factory.expressions());
+      case PhysicalPlan.Project project ->
+          new ProjectOperator(
+              over(project.input(), factory, rows), project.expressions(), factory.expressions());
+      default -> throw Invariant.broken("not a pipeline");
+    };
+  }
+
+  /** The same chain over another scan. */
+  public static PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan scan) {
+    return switch (plan) {
+      case PhysicalPlan.Filter filter ->
+          new PhysicalPlan.Filter(with(filter.input(), scan), filter.condition());
+      case PhysicalPlan.Project project ->
+          new PhysicalPlan.Project(with(project.input(), scan), project.expressions());
+      default -> scan;
+    };
+  }
+
+  /**
+   * The input column that an expression is; -1 when it computes something, or gives a column a type
+   * with another equality, as a cast between {@code citext} and {@code text} does.
+   */
+  public static int input(Expr expression) {
+    return switch (expression) {
+      case Expr.Input(int index, var _) -> index;
+      case Expr.Relabel(Expr operand, var type)
+          when type.kind() != PhysicalKind.BYTES
+              || ScanOrder.isSame(operand.type().base(), type.base()) ->
+          input(operand);
+      default -> -1;
+    };
+  }
+}

@@ -1,0 +1,16 @@
+package org.orrery.sql.exec.scan;
+
+import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.ScanCursor;
+
+/** What is known to need no reading of a scan, by statistics. */
+public interface ScanBound {
+
+  /** Whether a chunk has no row that could matter. */
+  default boolean excludes(ChunkInfo chunk) {
+    return false;
+  }
+
+  /** Whether a block has no row that could matter. */
+  boolean excludes(ScanCursor block);
+}

@@ -1,0 +1,164 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
+
+/** Turns the bounds of a scan into ranges when execution starts. */
+public final class ScanBounds {
+
+  private ScanBounds() {}
+
+  /** The ranges of a scan's bounds, with the optional bounds that hold in this execution. */
+  static @Nullable List<ColumnRange> ranges(
+      PhysicalPlan.TableScan scan, ExpressionCompiler expressions) {
+    List<Bound> bounds = scan.bounds();
+    for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
+      if (!Long.valueOf(1)
+          .equals(ExpressionCompiler.evaluateOnce(expressions.compile(each.unless())))) {
+        bounds = new ArrayList<>(bounds);
+        bounds.addAll(each.bounds());
+      }
+    }
+    return ranges(bounds, expressions);
+  }
+
+  /** The ranges; null when a bound is NULL or two exclude each other, so that no row can match. */
+  static @Nullable List<ColumnRange> ranges(List<Bound> bounds, ExpressionCompiler expressions) {
+    List<ColumnRange> ranges = new ArrayList<>(bounds.size());
+    for (int i = 0; i < bounds.size(); i++) {
+      Bound bound = bounds.get(i);
+      Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
+      if (value == null) {
+        return null;
+      }
+      ColumnRange range =
+          bound.comparison() == Comparison.ANY
+              ? anyOf(bound.column(), elements(bound.value().type(), (byte[]) value))
+              : range(bound.column(), bound.comparison(), value);
+      if (range == null || !narrow(ranges, range)) {
+        return null;
+      }
+    }
+    return ranges;
+  }
+
+  /** Adds a range, or narrows that of its column; false when no row can be in both. */
+  private static boolean narrow(List<ColumnRange> ranges, ColumnRange range) {
+    for (int i = 0; i < ranges.size(); i++) {
+      if (ranges.get(i).column() == range.column()) {
+        ColumnRange both = intersect(ranges.get(i), range);
+        if (both != null) {
+          ranges.set(i, both);
+        }
+        return both != null;
+      }
+    }
+    return ranges.add(range);
+  }
+
+  /** The ranges and one more; null when no row can be in all. */
+  static @Nullable List<ColumnRange> with(List<ColumnRange> ranges, ColumnRange range) {
+    List<ColumnRange> all = new ArrayList<>();
+    ColumnRange merged = range;
+    for (ColumnRange each : ranges) {
+      if (each.column() != range.column()) {
+        all.add(each);
+        continue;
+      }
+      merged = intersect(each, merged);
+      if (merged == null) {
+        return null;
+      }
+    }
+    all.add(merged);
+    return all;
+  }
+
+  /** What of an array is not NULL. */
+  public static List<Object> elements(SqlType type, byte[] array) {
+    SqlType element = Objects.requireNonNull(type.element());
+    ArrayValue value = ArrayValue.read(element, array, 0, array.length);
+    List<Object> elements = new ArrayList<>();
+    for (int i = 0; i < value.count(); i++) {
+      Object each = value.elements().get(i);
+      if (each != null) {
+        elements.add(each);
+      }
+    }
+    return elements;
+  }
+
+  /** A list of values of a column, each of them once; null when there are none. */
+  static @Nullable ColumnRange anyOf(int column, List<Object> values) {
+    if (values.isEmpty()) {
+      return null;
+    }
+    List<Object> sorted = new ArrayList<>(values);
+    sorted.sort(ScanOrder::compare);
+    List<Object> ascending = new ArrayList<>(sorted.size());
+    for (Object value : sorted) {
+      if (ascending.isEmpty() || ScanOrder.compare(ascending.getLast(), value) != 0) {
+        ascending.add(value);
+      }
+    }
+    return new ColumnRange(column, ascending.getFirst(), ascending.getLast(), ascending);
+  }
+
+  private static @Nullable ColumnRange range(int column, Comparison comparison, Object value) {
+    return switch (comparison) {
+      case EQUAL -> new ColumnRange(column, value, value);
+      case GREATER_OR_EQUAL -> new ColumnRange(column, value, null);
+      case LESS_OR_EQUAL -> new ColumnRange(column, null, value);
+      case GREATER -> {
+        if (value instanceof Long number) {
+          yield number == Long.MAX_VALUE ? null : new ColumnRange(column, number + 1, null);
+        }
+        yield new ColumnRange(column, value, null);
+      }
+      case LESS -> {
+        if (value instanceof Long number) {
+          yield number == Long.MIN_VALUE ? null : new ColumnRange(column, null, number - 1);
+        }
+        yield new ColumnRange(column, null, value);
+      }
+      case ANY -> throw Invariant.broken("a range of a list");
+    };
+  }
+
+  /** What satisfies both; null when nothing does. */
+  static @Nullable ColumnRange intersect(ColumnRange a, ColumnRange b) {
+    Object low = pick(a.low(), b.low(), true);
+    Object high = pick(a.high(), b.high(), false);
+    List<Object> anyOf = a.anyOf() == null ? b.anyOf() : a.anyOf();
+    if (anyOf != null) {
+      return anyOf(
+          a.column(),
+          anyOf.stream()
+              .filter(value -> low == null || ScanOrder.compare(value, low) >= 0)
+              .filter(value -> high == null || ScanOrder.compare(value, high) <= 0)
+              .toList());
+    }
+    return low != null && high != null && ScanOrder.compare(low, high) > 0
+        ? null
+        : new ColumnRange(a.column(), low, high);
+  }
+
+  private static @Nullable Object pick(@Nullable Object a, @Nullable Object b, boolean greater) {
+    if (a == null || b == null) {
+      return a == null ? b : a;
+    }
+    return (ScanOrder.compare(a, b) > 0) == greater ? a : b;
+  }
+}

@@ -1,0 +1,248 @@
+package org.orrery.sql.exec.scan;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Selections;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.LongBounds;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.stream.LateError;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.kernel.RangeKernels;
+
+/**
+ * The filter of a table scan. Comparisons of integers and times with what is known at the start are
+ * one range a column: a block whose statistics lie inside of it is not tested, one whose statistics
+ * lie outside is not decoded, others are tested by one loop. The keys that joins want are tested
+ * next. Everything else is evaluated last, conjunct by conjunct, so that a column is decoded only
+ * when rows remain.
+ */
+final class ScanFilter {
+
+  /** Where rows in and out of a range take turns more often, they are quicker one by one. */
+  private static final int RUN_ROWS_MIN = 32;
+
+  private static final int[] ALL_ROWS = IntStream.range(0, Batch.ROWS_MAX).toArray();
+
+  private final List<Range> ranges;
+  private final @Nullable KeyTests keys;
+  private final List<Condition> rest;
+  private final LateError late;
+
+  /** Values from {@code low} to {@code high}, both included, of a column of the output. */
+  private record Range(int column, long low, long high) {}
+
+  /** A conjunct and the columns that it reads. */
+  private record Condition(Evaluator test, int[] columns) {}
+
+  private ScanFilter(
+      List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, LateError late) {
+    this.late = late;
+    this.ranges = ranges;
+    this.rest = rest;
+    this.keys = keys;
+  }
+
+  /** Decodes columns of the current block on demand. */
+  @FunctionalInterface
+  interface Columns {
+    void load(int column);
+  }
+
+  /**
+   * The filter of a scan, or null when it has none.
+   *
+   * @param known what the scan's bounds came to
+   */
+  static @Nullable ScanFilter of(
+      TableScan scan,
+      List<ColumnRange> known,
+      List<KeyFilter> ofJoins,
+      ExpressionCompiler expressions) {
+    KeyTests keys = KeyTests.of(ofJoins, scan.columns().size());
+    if (scan.filter() == null) {
+      return keys == null
+          ? null
+          : new ScanFilter(List.of(), keys, List.of(), new LateError(List.of()));
+    }
+    var isRanged = new boolean[scan.columns().size()];
+    List<Expr> rest = new ArrayList<>();
+    for (Expr conjunct : Exprs.conjuncts(scan.filter())) {
+      Bound bound = LongBounds.saying(conjunct, scan);
+      if (bound != null) {
+        isRanged[scan.columns().indexOf(bound.column())] = true;
+      } else {
+        rest.add(conjunct);
+      }
+    }
+    List<Range> ranges = new ArrayList<>();
+    for (int column = 0; column < isRanged.length; column++) {
+      if (isRanged[column]) {
+        ranges.add(range(column, scan.columns().get(column), known));
+      }
+    }
+    List<Condition> conditions = new ArrayList<>(rest.size());
+    for (Expr conjunct : rest) {
+      conditions.add(
+          new Condition(expressions.compile(conjunct), inputs(conjunct, isRanged.length)));
+    }
+    return new ScanFilter(ranges, keys, conditions, new LateError(rest));
+  }
+
+  private static int[] inputs(Expr expression, int columnCount) {
+    return Exprs.inputs(expression).stream()
+        .mapToInt(Integer::intValue)
+        .filter(column -> column < columnCount)
+        .toArray();
+  }
+
+  private static Range range(int column, int schemaColumn, List<ColumnRange> known) {
+    long low = Long.MIN_VALUE;
+    long high = Long.MAX_VALUE;
+    for (ColumnRange range : known) {
+      if (range.column() == schemaColumn) {
+        low = range.low() instanceof Long value ? Math.max(low, value) : low;
+        high = range.high() instanceof Long value ? Math.min(high, value) : high;
+      }
+    }
+    return new Range(column, low, high);
+  }
+
+  /** Whether it has nothing but ranges of integers and times. */
+  boolean isOfRanges() {
+    return rest.isEmpty() && keys == null;
+  }
+
+  /** Whether statistics say that all rows of a block pass. */
+  boolean passesAll(ScanCursor block) {
+    if (!isOfRanges()) {
+      return false;
+    }
+    for (Range range : ranges) {
+      if (!isInside(block.statistics(range.column()), range)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Selects rows of a block.
+   *
+   * @param batch the block's rows, with its visible ones selected; columns that are read get loaded
+   * @param target takes the positions; the batch's selection stays
+   * @return how many rows pass; when that is all of them, {@code target} is not written
+   */
+  int filter(ScanCursor block, Batch batch, Columns columns, int[] target) {
+    try {
+      return select(block, batch, columns, target);
+    } catch (OrreryException e) {
+      Batch before = late.rowsBefore(e, batch, row -> select(block, row, columns, target));
+      System.arraycopy(requireNonNull(before.selection()), 0, target, 0, before.size());
+      return select(block, before, columns, target);
+    }
+  }
+
+  /** Throws the error of a row that comes behind those which {@link #filter} has let pass. */
+  void raiseLateError() {
+    late.raise();
+  }
+
+  private int select(ScanCursor block, Batch batch, Columns columns, int[] target) {
+    if (keys != null && keys.exclude(block)) {
+      return 0;
+    }
+    int[] selection = batch.selection();
+    int count = batch.size();
+    for (Range range : ranges) {
+      BlockStatistics statistics = block.statistics(range.column());
+      if (isOutside(statistics, range)) {
+        return 0;
+      }
+      if (isInside(statistics, range)) {
+        continue;
+      }
+      columns.load(range.column());
+      int kept =
+          inRange((LongVector) batch.column(range.column()), range, selection, count, target);
+      if (kept == 0) {
+        return 0;
+      }
+      if (kept < count) {
+        selection = target;
+        count = kept;
+      }
+    }
+    if (keys != null) {
+      int kept = keys.select(batch, columns, selection, count, target);
+      selection = kept < count ? target : selection;
+      count = kept;
+    }
+    for (int i = 0; i < rest.size() && count > 0; i++) {
+      for (int column : rest.get(i).columns()) {
+        columns.load(column);
+      }
+      int kept = rest.get(i).test().filter(batch, selection, count, target);
+      selection = kept < count ? target : selection;
+      count = kept;
+    }
+    return count;
+  }
+
+  private static boolean isOutside(@Nullable BlockStatistics statistics, Range range) {
+    return statistics != null
+        && statistics.min() instanceof Long min
+        && statistics.max() instanceof Long max
+        && (min > range.high() || max < range.low());
+  }
+
+  private static boolean isInside(@Nullable BlockStatistics statistics, Range range) {
+    return statistics != null
+        && statistics.nullCount() == 0
+        && statistics.min() instanceof Long min
+        && statistics.max() instanceof Long max
+        && min >= range.low()
+        && max <= range.high();
+  }
+
+  private static int inRange(
+      LongVector column, Range range, int @Nullable [] selection, int count, int[] target) {
+    long[] values = column.values();
+    if (range.low() > range.high()) {
+      return 0;
+    }
+    long base = range.low() ^ Long.MIN_VALUE;
+    long width = (range.high() - range.low()) ^ Long.MIN_VALUE;
+    int kept = 0;
+    int done = 0;
+    if (selection == null) {
+      for (int runs = 0; done < count && runs <= 2 + done / RUN_ROWS_MIN; runs++) {
+        int first = RangeKernels.endOfOutside(values, done, count, range.low(), range.high());
+        done = RangeKernels.endOfInside(values, first, count, range.low(), range.high());
+        System.arraycopy(ALL_ROWS, first, target, kept, done - first);
+        kept += done - first;
+      }
+    }
+    for (int i = done; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      long value = values[row];
+      target[kept] = row;
+      // One comparison, as of unsigned numbers, for both ends: two would need a branch.
+      kept += value - base <= width ? 1 : 0;
+    }
+    return column.mayHaveNulls() ? Selections.whereNull(column, false, target, kept, target) : kept;
+  }
+}

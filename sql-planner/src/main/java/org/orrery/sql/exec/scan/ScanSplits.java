@@ -1,0 +1,257 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.statistics.ReadCounters;
+import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
+import org.orrery.storage.api.TableAccess;
+
+/**
+ * The splits of a scan, shared by the operators that read it together: each takes the next one; who
+ * finds none left helps another with the one it reads.
+ */
+public final class ScanSplits {
+
+  /** Blocks of a column after which others are asked for help: about a millisecond's work. */
+  private static final int LOADED_BEFORE_HELP = 256;
+
+  private final @Nullable ScanRequest request;
+  private final List<Split> all;
+  private final Iterator<Split> remaining;
+  private final @Nullable ScanBound bound;
+  private final Reads reads;
+  private final List<Reading> readings = new ArrayList<>();
+
+  /** What this node reads after the splits, once they were cut into pieces. */
+  private @Nullable Queue<Opener> pieces;
+
+  private Runnable help = () -> {};
+  private @Nullable Runnable spread;
+
+  /** Several threads count without a lock: it only has to be about right. */
+  private long loadedBeforeSpread;
+
+  private @Nullable Reading opened;
+  private int loaded;
+  private boolean hasBegun;
+  private volatile boolean isClosed;
+
+  /** What one operator reads; it alone moves the cursor. */
+  record Reading(long chunkId, ScanCursor cursor) {}
+
+  /** Opens some rows of a chunk; null from it when there are none. */
+  public record Opener(long chunkId, Supplier<@Nullable ScanCursor> cursor) {}
+
+  /**
+   * What counts the scan and its rows.
+   *
+   * @param isLookup whether an index says which rows to look at
+   */
+  public record Reads(ReadCounters counters, boolean isLookup) {}
+
+  /**
+   * The splits of a request.
+   *
+   * @param request null when no row can be wanted
+   * @param bound leaves out splits; null for none
+   */
+  public ScanSplits(
+      @Nullable ScanRequest request, List<Split> all, @Nullable ScanBound bound, Reads reads) {
+    this.request = request;
+    this.bound = bound;
+    this.all = all;
+    this.reads = reads;
+    this.remaining = all.iterator();
+  }
+
+  public @Nullable ScanRequest request() {
+    return request;
+  }
+
+  @Nullable ScanBound bound() {
+    return bound;
+  }
+
+  /** What counts the rows that are read. */
+  public Reads reads() {
+    return reads;
+  }
+
+  /** Rows are wanted: counts the scan, once for all who read it together. */
+  synchronized void begin() {
+    if (!hasBegun) {
+      hasBegun = true;
+      reads.counters().addScan();
+    }
+  }
+
+  /** The splits there were at the start. */
+  public List<Split> all() {
+    return all;
+  }
+
+  /** Has {@code action} run, once, by the reader who finds that there is much to read. */
+  public void onMuch(Runnable action) {
+    help = action;
+  }
+
+  /** The only reader there is has decoded a block of a column; readers who help may say so too. */
+  void hasLoaded() {
+    if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
+      help.run();
+    }
+    if (spread != null && --loadedBeforeSpread <= 0) {
+      spread();
+    }
+  }
+
+  /**
+   * Has {@code action} run, once, by the reader who finds that so many blocks of columns were read.
+   */
+  public void onVeryMuch(long blocks, Runnable action) {
+    spread = action;
+    loadedBeforeSpread = blocks;
+    if (blocks == 0) {
+      spread();
+    }
+  }
+
+  private void spread() {
+    Runnable action;
+    synchronized (this) {
+      action = spread;
+      spread = null;
+    }
+    if (action != null) {
+      action.run();
+    }
+  }
+
+  /**
+   * Takes away all that nobody has begun to read. The taker closes what is held, and gives back by
+   * {@link #add} what this node should read.
+   */
+  public void handOver(TableAccess access, ObjLongConsumer<HeldScan> taker) {
+    for (Reading other : others()) {
+      HeldScan held = other.cursor().handOver();
+      if (held != null) {
+        taker.accept(held, other.chunkId());
+      }
+    }
+    ScanRequest whole = Objects.requireNonNull(request);
+    var kept = new ArrayList<Opener>();
+    for (Split next = nextSplit(); next != null; next = nextSplit()) {
+      Split split = next;
+      HeldScan held = access.hold(whole, split);
+      if (held == null) {
+        kept.add(new Opener(split.chunk().chunkId(), () -> access.open(whole, split)));
+      } else {
+        taker.accept(held, split.chunk().chunkId());
+      }
+    }
+    add(kept);
+  }
+
+  /** Adds something to read after the splits. */
+  public synchronized void add(List<Opener> more) {
+    if (pieces == null) {
+      pieces = new ArrayDeque<>();
+    }
+    pieces.addAll(more);
+  }
+
+  /** Begins again with other pieces, after all readers have ended. */
+  public synchronized void reopen(List<Opener> others) {
+    pieces = new ArrayDeque<>(others);
+    spread = null;
+    loaded = 0;
+    isClosed = false;
+  }
+
+  private synchronized @Nullable Opener nextPiece() {
+    return isClosed || pieces == null ? null : pieces.poll();
+  }
+
+  /** Something to read, to be given back to {@link #end}; null when there is nothing left. */
+  @Nullable Reading next(ExecutionContext context) {
+    Reading first = opened;
+    if (first != null) {
+      opened = null;
+      return begin(first);
+    }
+    Split split = nextSplit();
+    if (split != null) {
+      return begin(
+          new Reading(
+              split.chunk().chunkId(),
+              context.access().open(Objects.requireNonNull(request), split)));
+    }
+    for (Opener piece = nextPiece(); piece != null; piece = nextPiece()) {
+      ScanCursor cursor = piece.cursor().get();
+      if (cursor != null) {
+        return begin(new Reading(piece.chunkId(), cursor));
+      }
+    }
+    for (Reading other : others()) {
+      ScanCursor cursor = other.cursor().join();
+      if (cursor != null) {
+        return begin(new Reading(other.chunkId(), cursor));
+      }
+    }
+    return null;
+  }
+
+  private synchronized @Nullable Split nextSplit() {
+    while (!isClosed && remaining.hasNext()) {
+      Split split = remaining.next();
+      if (bound == null || !bound.excludes(split.chunk())) {
+        return split;
+      }
+    }
+    return null;
+  }
+
+  private synchronized List<Reading> others() {
+    return isClosed ? List.of() : List.copyOf(readings);
+  }
+
+  /** Has a chunk read by a cursor that is open already. */
+  public void begin(long chunkId, ScanCursor cursor) {
+    remaining.next();
+    opened = new Reading(chunkId, cursor);
+  }
+
+  private synchronized Reading begin(Reading reading) {
+    readings.add(reading);
+    return reading;
+  }
+
+  /** Closes what was read. */
+  void end(Reading reading) {
+    synchronized (this) {
+      readings.remove(reading);
+    }
+    reading.cursor().close();
+  }
+
+  /** Whether readers should end. */
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Gives nothing more and ends all readers at their next block. */
+  public synchronized void close() {
+    isClosed = true;
+  }
+}

@@ -1,0 +1,338 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.RowSelection;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.Split;
+
+/**
+ * Reads a table. Decodes the filter's columns first, the others only for blocks in which rows
+ * remain.
+ */
+public final class TableScanOperator implements Operator {
+
+  private static final int SMALL_ROWS = 64;
+
+  /** Fewer rows are read sooner than the first ones of each key are looked for. */
+  private static final long FIRST_ROWS_MIN = 16L * Batch.ROWS_MAX;
+
+  private static final Vector[] NO_COLUMNS = {};
+
+  private final PhysicalPlan.TableScan scan;
+  private final ExecutionContext context;
+  private final ScanSplits splits;
+  private final @Nullable ScanFilter filter;
+  private final PlanMeasures.@Nullable Measure measure;
+  private int[] selection = new int[0];
+  private LongVector chunkIds = new LongVector(0);
+  private ScanSplits.@Nullable Reading reading;
+  private @Nullable Predicate<ScanCursor> summary;
+  private final VisibleRows visibleRows = new VisibleRows();
+  private boolean hasBegun;
+  private boolean isLate;
+
+  /** Of the cursor: those an index has found, else all that were looked at. */
+  private long rowsRead;
+
+  /** Whether the block's visible rows are moved together. */
+  private boolean isMoved;
+
+  /** Whether strings are read, of which those of unwanted rows need not be decoded. */
+  private final boolean hasText;
+
+  public TableScanOperator(PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits) {
+    this(scan, factory, splits, List.of());
+  }
+
+  /** A scan that may leave out the rows that fail the filters of joins. */
+  public TableScanOperator(
+      PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits, List<KeyFilter> keys) {
+    this.scan = scan;
+    this.context = factory.context();
+    this.splits = splits;
+    this.hasText = hasText(scan);
+    PlanMeasures measures = context.measures();
+    this.measure = measures == null ? null : measures.of(scan);
+    this.filter =
+        splits.request() == null
+            ? null
+            : ScanFilter.of(scan, splits.request().ranges(), keys, factory.expressions());
+  }
+
+  private static boolean hasText(PhysicalPlan.TableScan scan) {
+    for (int column : scan.columns()) {
+      if (scan.table().columns().get(column).kind() == PhysicalKind.BYTES) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Evaluates the scan's bounds and finds its splits. */
+  public static ScanSplits splits(PhysicalPlan.TableScan scan, Operators factory) {
+    return splits(scan, factory, List.of());
+  }
+
+  /** Splits for rows that are in further ranges too. */
+  public static ScanSplits splits(
+      PhysicalPlan.TableScan scan, Operators factory, List<ScanRequest.ColumnRange> further) {
+    List<ScanRequest.ColumnRange> ranges = ScanBounds.ranges(scan, factory.expressions());
+    for (ScanRequest.ColumnRange range : further) {
+      ranges = ranges == null ? null : ScanBounds.with(ranges, range);
+    }
+    ScanSplits.Reads reads = reads(scan, factory.context(), further);
+    List<ScanRequest.TermCondition> terms = TermConditions.of(scan.indexes().terms(), factory);
+    if (ranges == null || terms == null) {
+      return new ScanSplits(null, List.of(), null, reads);
+    }
+    var columns = new int[scan.columns().size()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = scan.columns().get(i);
+    }
+    var request =
+        new ScanRequest(
+            scan.table(), columns, factory.context().snapshot(), ranges, scan.chunks(), terms);
+    List<Split> splits = new ArrayList<>(factory.context().access().splits(request));
+    FirstOf first = scan.indexes().firstOf();
+    if (first != null && rowsEstimate(splits) >= FIRST_ROWS_MIN) {
+      request = request.with(first);
+    }
+    return new ScanSplits(request, splits, null, reads);
+  }
+
+  private static long rowsEstimate(List<Split> splits) {
+    return splits.stream().mapToLong(Split::rowsEstimate).sum();
+  }
+
+  private static ScanSplits.Reads reads(
+      PhysicalPlan.TableScan scan,
+      ExecutionContext context,
+      List<ScanRequest.ColumnRange> further) {
+    var counters = context.session(DatabaseCounters.class);
+    int index = scan.indexes().with(further);
+    return index == 0
+        ? new ScanSplits.Reads(counters.scansOf(scan.table().tableOid()), false)
+        : new ScanSplits.Reads(counters.lookupsBy(index), true);
+  }
+
+  /**
+   * What a scan would read now, by range, if subqueries had no say; null when that depends on rows
+   * of other tables.
+   */
+  public static @Nullable List<Split> chunks(PhysicalPlan.TableScan scan, Operators factory) {
+    var known = new ArrayList<PhysicalPlan.TableScan.Bound>();
+    for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
+      boolean[] isOuter = new boolean[1];
+      Exprs.visit(bound.value(), each -> isOuter[0] |= each instanceof Expr.Outer);
+      if (isOuter[0]) {
+        return null;
+      }
+      if (!Exprs.hasSubquery(bound.value())) {
+        known.add(bound);
+      }
+    }
+    return splits(scan.withBounds(known), factory).all();
+  }
+
+  /** Splits from the best chunk of a top-N on, which leave out what its bound excludes. */
+  public static ScanSplits splits(PhysicalPlan.TableScan scan, Operators factory, TopBound bound) {
+    ScanSplits plain = splits(scan, factory);
+    List<Split> best = new ArrayList<>(plain.all());
+    Comparator<Split> byStart = Comparator.comparingLong(split -> split.chunk().rangeStart());
+    best.sort(bound.isDescending() ? byStart.reversed() : byStart);
+    return new ScanSplits(plain.request(), best, bound, plain.reads());
+  }
+
+  /** Has blocks all of whose rows pass offered to {@code taker}; those it takes are not read. */
+  public void summarise(Predicate<ScanCursor> taker) {
+    summary = taker;
+  }
+
+  /** Lets the rows of a block come in any order, which is faster where some are deleted. */
+  public void inAnyOrder() {
+    if (!hasText) {
+      visibleRows.inAnyOrder();
+    }
+  }
+
+  @Override
+  public void readLate() {
+    isLate = true;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (!hasBegun) {
+      hasBegun = true;
+      splits.begin();
+    }
+    while (true) {
+      context.checkCancelled();
+      if (filter != null) {
+        filter.raiseLateError();
+      }
+      ScanCursor block = nextBlock();
+      if (block == null) {
+        return null;
+      }
+      Batch batch = read(block);
+      if (batch != null) {
+        return batch;
+      }
+    }
+  }
+
+  private @Nullable ScanCursor nextBlock() {
+    while (true) {
+      if (reading != null) {
+        if (!splits.isClosed() && reading.cursor().next()) {
+          return reading.cursor();
+        }
+        close();
+      }
+      reading = splits.next(context);
+      if (reading == null) {
+        return null;
+      }
+      if (scan.withRowIds()) {
+        chunkIds = new LongVector(0);
+        context.named(reading.chunkId(), reading.cursor().naming());
+      }
+    }
+  }
+
+  private @Nullable Batch read(ScanCursor block) {
+    ScanBound bound = splits.bound();
+    if (bound != null && bound.excludes(block)) {
+      return null;
+    }
+    boolean passes = filter == null || filter.passesAll(block);
+    if (passes && isSummarised(block)) {
+      return null;
+    }
+    int columnCount = scan.columns().size();
+    var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
+    isMoved = visibleRows.areScattered(block);
+    var batch = new Batch(columns, isMoved ? block.visibleCount() : block.rowCount());
+    if (!isMoved) {
+      batch.select(block.visible(), block.visibleCount());
+    }
+    if (scan.withRowIds()) {
+      if (chunkIds.capacity() < block.rowCount()) {
+        chunkIds =
+            new LongVector(block.rowCount() <= SMALL_ROWS ? block.rowCount() : Batch.ROWS_MAX);
+        Arrays.fill(chunkIds.values(), Objects.requireNonNull(reading).chunkId());
+      }
+      columns[columnCount] = chunkIds;
+      columns[columnCount + 1] = moved(new LongVector(block.rowIds()));
+    }
+    if (filter != null && !passes) {
+      if (selection.length < batch.rowCount()) {
+        selection = new int[batch.rowCount() <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX];
+      }
+      int kept =
+          filter.filter(block, batch, column -> load(block, columns, column, null), selection);
+      if (kept == 0) {
+        count(block, 0);
+        measure(columns, 0, batch.size());
+        return null;
+      }
+      if (kept < batch.size()) {
+        batch.select(selection, kept);
+      } else if (isSummarised(block)) {
+        return null;
+      }
+    }
+    RowSelection wanted = hasText ? wanted(batch) : null;
+    loadAll(block, columns, columnCount, wanted);
+    count(block, batch.size());
+    measure(columns, batch.size(), block.visibleCount() - batch.size());
+    return batch;
+  }
+
+  private void count(ScanCursor block, int kept) {
+    rowsRead += splits.reads().isLookup() ? kept : block.visibleCount();
+  }
+
+  /** Whether the taker of summaries has no need of a block whose visible rows all pass. */
+  private boolean isSummarised(ScanCursor block) {
+    if (summary == null || !summary.test(block)) {
+      return false;
+    }
+    count(block, block.visibleCount());
+    measure(NO_COLUMNS, 0, 0);
+    return true;
+  }
+
+  private void measure(Vector[] columns, int kept, int removed) {
+    if (measure != null && reading != null) {
+      int loaded = (int) Arrays.stream(columns).filter(Objects::nonNull).count();
+      measure.read(reading.chunkId(), loaded, kept, removed);
+    }
+  }
+
+  /** The batch's rows as the block has them; null for all. */
+  private @Nullable RowSelection wanted(Batch batch) {
+    int[] rows = batch.selection();
+    if (rows == null) {
+      return null;
+    }
+    return new RowSelection(isMoved ? visibleRows.inBlock(rows, batch.size()) : rows, batch.size());
+  }
+
+  private void loadAll(
+      ScanCursor block, Vector[] columns, int columnCount, @Nullable RowSelection wanted) {
+    for (int column = 0; column < columnCount; column++) {
+      if (isLate && !isMoved && columns[column] == null) {
+        columns[column] = block.lateColumn(column, wanted);
+        splits.hasLoaded();
+      } else {
+        load(block, columns, column, wanted);
+      }
+    }
+  }
+
+  private void load(ScanCursor block, Vector[] columns, int column, @Nullable RowSelection wanted) {
+    if (columns[column] == null) {
+      columns[column] = moved(block.column(column, wanted));
+      splits.hasLoaded();
+    }
+  }
+
+  private Vector moved(Vector vector) {
+    if (isMoved) {
+      visibleRows.moveTogether(vector);
+    }
+    return vector;
+  }
+
+  @Override
+  public void close() {
+    if (reading != null) {
+      splits.end(reading);
+      reading = null;
+      splits.reads().counters().addRows(rowsRead);
+      rowsRead = 0;
+    }
+  }
+}

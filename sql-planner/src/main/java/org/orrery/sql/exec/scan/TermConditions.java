@@ -1,0 +1,40 @@
+package org.orrery.sql.exec.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.term.TermKind;
+import org.orrery.data.term.TermQueries;
+import org.orrery.data.term.TermQuery;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.TermBound;
+import org.orrery.sql.function.text.SimilarityLimit;
+import org.orrery.storage.api.ScanRequest.TermCondition;
+
+/** Turns what a scan asks of indexes by terms into queries when execution starts. */
+final class TermConditions {
+
+  private TermConditions() {}
+
+  /** The queries; null when an operand is NULL, so that no row can match. */
+  static @Nullable List<TermCondition> of(List<TermBound> bounds, Operators factory) {
+    var conditions = new ArrayList<TermCondition>();
+    for (TermBound bound : bounds) {
+      Object value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(bound.value()));
+      if (value == null) {
+        return null;
+      }
+      double share =
+          bound.kind() == TermKind.TRIGRAMS
+              ? SimilarityLimit.of(bound.operator()).in(factory.context())
+              : 0;
+      TermQuery query =
+          TermQueries.of(bound.kind(), bound.operator(), bound.value().type(), value, share);
+      if (query != null) {
+        conditions.add(new TermCondition(bound.column(), bound.kind(), query));
+      }
+    }
+    return conditions;
+  }
+}

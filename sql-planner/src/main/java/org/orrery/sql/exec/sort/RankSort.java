@@ -1,0 +1,116 @@
+package org.orrery.sql.exec.sort;
+
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.MergeSort;
+import org.orrery.sql.exec.rows.RowStore;
+
+/**
+ * A stable sort of a store's rows without comparing them. All rows are sorted by the ranks of the
+ * first key, then each run of equal ranks by the next ones. Rows are compared only from a key on
+ * that has no ranks.
+ */
+final class RankSort {
+
+  /** Fewer rows are compared, which needs no preparation. */
+  private static final int ROWS_MIN = 64;
+
+  /** Rows that are equal in so many ranks are compared, which bounds the recursion. */
+  private static final int DEPTH_MAX = 24;
+
+  private final RowStore store;
+  private final RowOrder order;
+  private final List<SortKey> keys;
+  private final @Nullable RankedColumn[] columns;
+  private final int[] rows;
+  private final long[] ranks;
+  private final RadixSort radix;
+
+  private RankSort(RowStore store, RowOrder order) {
+    this.store = store;
+    this.order = order;
+    this.keys = order.keys();
+    this.rows = new int[store.rowCount()];
+    Arrays.setAll(rows, row -> row);
+    boolean isRanked = rows.length >= ROWS_MIN;
+    this.columns = new @Nullable RankedColumn[keys.size()];
+    for (int key = 0; isRanked && key < Math.min(keys.size(), DEPTH_MAX); key++) {
+      columns[key] = RankedColumn.of(store, keys.get(key));
+    }
+    this.ranks = new long[isRanked ? rows.length : 0];
+    this.radix = new RadixSort(rows, ranks);
+  }
+
+  /** The numbers of a store's rows, sorted. */
+  static int[] of(RowStore store, RowOrder order) {
+    var sort = new RankSort(store, order);
+    sort.byKey(0, store.rowCount(), 0, 0);
+    return sort.rows;
+  }
+
+  /** Sorts {@code rows[from, to)}, which are equal in all keys before this one. */
+  private void byKey(int from, int to, int key, int depth) {
+    if (to - from < 2 || key == keys.size()) {
+      return;
+    }
+    RankedColumn column = columns[key];
+    if (column == null) {
+      byComparing(from, to);
+      return;
+    }
+    int nullCount = column.mayHaveNulls() ? separateNulls(from, to, column, key) : 0;
+    if (keys.get(key).nullsFirst()) {
+      byKey(from, from + nullCount, key + 1, depth + 1);
+      byRanks(from + nullCount, to, column, key, 0, depth);
+    } else {
+      byRanks(from, to - nullCount, column, key, 0, depth);
+      byKey(to - nullCount, to, key + 1, depth + 1);
+    }
+  }
+
+  /** Moves the NULLs to their end of a range; returns how many there are. */
+  private int separateNulls(int from, int to, RankedColumn column, int key) {
+    long ofNull = keys.get(key).nullsFirst() ? -1 : 1;
+    int count = 0;
+    for (int i = from; i < to; i++) {
+      boolean isNull = column.isNull(rows[i]);
+      ranks[i] = isNull ? ofNull : 0;
+      count += isNull ? 1 : 0;
+    }
+    radix.sort(from, to);
+    return count;
+  }
+
+  private void byRanks(int from, int to, RankedColumn column, int key, int skipped, int depth) {
+    if (depth >= DEPTH_MAX) {
+      byComparing(from, to);
+      return;
+    }
+    column.load(rows, from, to, skipped, ranks);
+    radix.sort(from, to);
+    int end;
+    for (int start = from; start < to; start = end) {
+      end = start + 1;
+      while (end < to && ranks[end] == ranks[start]) {
+        end++;
+      }
+      if (end - start > 1 && column.continues(ranks[start])) {
+        byRanks(start, end, column, key, skipped + RankedColumn.STEP_BYTES, depth + 1);
+      } else {
+        byKey(start, end, key + 1, depth + 1);
+      }
+    }
+  }
+
+  private void byComparing(int from, int to) {
+    int[] range = Arrays.copyOfRange(rows, from, to);
+    MergeSort.sort(
+        range,
+        (a, b) ->
+            order.compare(
+                store.pageOf(a), RowStore.positionOf(a), store.pageOf(b), RowStore.positionOf(b)));
+    System.arraycopy(range, 0, rows, from, range.length);
+  }
+}

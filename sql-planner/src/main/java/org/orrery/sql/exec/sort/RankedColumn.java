@@ -1,0 +1,144 @@
+package org.orrery.sql.exec.sort;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.CharacterTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.kernel.SmallNumerics;
+
+/**
+ * A sort key of stored rows as ranks: longs that ascend in the key's order. A string has a rank for
+ * every {@link #STEP_BYTES} bytes, of which a later one counts where the earlier ones are equal.
+ */
+final class RankedColumn {
+
+  /** Bytes of a string in one rank. The last byte says how many there are, or that more follow. */
+  static final int STEP_BYTES = Long.BYTES - 1;
+
+  private static final int NO_SCALE = -1;
+
+  private final Vector[] pages;
+  private final SortKey key;
+  private final PhysicalKind kind;
+  private final boolean isTrimmed;
+  private final boolean mayHaveNulls;
+
+  /** The scale that all numerics are brought to. */
+  private final int scale;
+
+  private RankedColumn(Vector[] pages, SortKey key, SqlType type, int scale) {
+    this.pages = pages;
+    this.key = key;
+    this.kind = type.kind();
+    this.isTrimmed = type == BuiltinTypes.BPCHAR;
+    this.scale = scale;
+    boolean hasNulls = false;
+    for (Vector page : pages) {
+      hasNulls |= page.mayHaveNulls();
+    }
+    this.mayHaveNulls = hasNulls;
+  }
+
+  /** The ranks of a key; null when its values can only be compared. */
+  static @Nullable RankedColumn of(RowStore rows, SortKey key) {
+    SqlType type = rows.types().get(key.column());
+    var pages = new Vector[Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX)];
+    for (int page = 0; page < pages.length; page++) {
+      pages[page] = rows.column(page, key.column());
+    }
+    int scale =
+        switch (type.kind()) {
+          case LONG, DOUBLE -> 0;
+          case NUMERIC -> commonScale(pages, rows.rowCount());
+          case BYTES -> (ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR) ? 0 : NO_SCALE;
+          case INTERVAL -> NO_SCALE;
+        };
+    return scale == NO_SCALE ? null : new RankedColumn(pages, key, type, scale);
+  }
+
+  /** The largest scale of some numerics, if with it all their mantissas fit a long. */
+  private static int commonScale(Vector[] pages, int rowCount) {
+    int scale = 0;
+    for (int pass = 0; pass < 2; pass++) {
+      for (int row = 0; row < rowCount; row++) {
+        var page = (NumericVector) pages[row / Batch.ROWS_MAX];
+        int at = RowStore.positionOf(row);
+        if (!page.isNull(at)) {
+          scale = Math.max(scale, page.scales()[at]);
+          if (page.isBig(at) || scaled(page, at, scale) == SmallNumerics.TOO_LARGE) {
+            return NO_SCALE;
+          }
+        }
+      }
+    }
+    return scale;
+  }
+
+  private static long scaled(NumericVector page, int at, int scale) {
+    return SmallNumerics.shifted(page.mantissas()[at], scale - page.scales()[at]);
+  }
+
+  boolean mayHaveNulls() {
+    return mayHaveNulls;
+  }
+
+  boolean isNull(int row) {
+    return page(row).isNull(RowStore.positionOf(row));
+  }
+
+  private Vector page(int row) {
+    return pages[row / Batch.ROWS_MAX];
+  }
+
+  /**
+   * Writes the ranks of {@code rows[from, to)}, which are not NULL, to the same indexes.
+   *
+   * @param skipped bytes at the start of strings that earlier ranks stand for
+   */
+  void load(int[] rows, int from, int to, int skipped, long[] ranks) {
+    long flipped = key.isDescending() ? -1 : 0;
+    for (int i = from; i < to; i++) {
+      int at = RowStore.positionOf(rows[i]);
+      Vector page = page(rows[i]);
+      long rank;
+      if (page instanceof LongVector longs) {
+        rank = longs.values()[at];
+      } else if (page instanceof DoubleVector doubles) {
+        // One zero; NaN is greatest.
+        long bits = Double.doubleToLongBits(doubles.getDouble(at) + 0.0);
+        rank = bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
+      } else if (page instanceof BytesVector strings) {
+        rank = rank(strings, at, skipped);
+      } else {
+        rank = scaled((NumericVector) page, at, scale);
+      }
+      ranks[i] = rank ^ flipped;
+    }
+  }
+
+  private long rank(BytesVector strings, int at, int skipped) {
+    byte[] data = strings.data();
+    int start = strings.offsets()[at];
+    int length = strings.lengths()[at];
+    int left = (isTrimmed ? CharacterTypes.trimmedLength(data, start, length) : length) - skipped;
+    long rank = Math.min(left, STEP_BYTES + 1);
+    for (int i = 0; i < Math.min(left, STEP_BYTES); i++) {
+      rank |= (data[start + skipped + i] & 0xffL) << (Byte.SIZE * (STEP_BYTES - i));
+    }
+    return rank ^ Long.MIN_VALUE;
+  }
+
+  /** Whether values with this rank have a further one. */
+  boolean continues(long rank) {
+    return kind == PhysicalKind.BYTES && ((key.isDescending() ? ~rank : rank) & 0xff) > STEP_BYTES;
+  }
+}

@@ -1,0 +1,117 @@
+package org.orrery.sql.exec.sort;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.SpillFile;
+
+/** Sorts all input rows in memory. Stable, so rows equal in the keys keep their order. */
+public final class SortOperator implements Operator {
+
+  /** Most rows that {@code TopOperator} is used for. */
+  public static final long TOP_ROWS_MAX = 100_000;
+
+  /** A merge holds a batch of each run. */
+  private static final int RUNS_MAX = 64;
+
+  /** Bytes of such a batch, roughly, so that many merges at a time fit a small heap. */
+  private static final int RUN_BATCH_BYTES = 8 << 10;
+
+  private static final int RUN_BATCH_ROWS_MIN = 16;
+
+  /** What a merge holds of a run for each byte of a batch: the batch as it is read, and decoded. */
+  private static final int RUN_BATCH_COPIES = 3;
+
+  private final Operator input;
+  private final PhysicalPlan.Sort sort;
+  private final ExecutionContext context;
+  private final QueryMemory.Share memory;
+  private final RowOrder order;
+  private final List<SpillFile> runs = new ArrayList<>();
+  private @Nullable SortedRows sorted;
+  private @Nullable MergedRuns merged;
+
+  public SortOperator(Operator input, PhysicalPlan.Sort sort, ExecutionContext context) {
+    this.input = input;
+    this.sort = sort;
+    this.context = context;
+    this.memory = context.memory().share("A sort");
+    this.order = new RowOrder(sort.keys(), sort.types());
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (sorted == null && merged == null) {
+      readAll();
+    }
+    return merged != null ? merged.next(Batch.ROWS_MAX) : sorted == null ? null : sorted.next();
+  }
+
+  private void readAll() {
+    var rows = new RowStore(sort.types());
+    for (Batch batch = input.next(); batch != null; batch = input.next()) {
+      context.checkCancelled();
+      rows.append(batch);
+      memory.set(rows.retainedBytes() + (long) SortedRows.SCRATCH_BYTES * rows.rowCount());
+      if (memory.isTight()) {
+        spill(rows);
+        rows = new RowStore(sort.types());
+      }
+    }
+    input.close();
+    if (runs.isEmpty()) {
+      sorted = SortedRows.sort(rows, order);
+      memory.set(rows.retainedBytes() + (long) Integer.BYTES * rows.rowCount());
+      return;
+    }
+    spill(rows);
+    merged = new MergedRuns(runs, order);
+  }
+
+  /** Writes rows as a run; afterwards holds what the merge of all runs will. */
+  private void spill(RowStore rows) {
+    int count = rows.rowCount();
+    long rowBytes = count == 0 ? 1 : Math.max(1, rows.retainedBytes() / count);
+    int batchRows = Math.clamp(RUN_BATCH_BYTES / rowBytes, RUN_BATCH_ROWS_MIN, Batch.ROWS_MAX);
+    SortedRows run = SortedRows.sort(rows, order);
+    write(() -> run.next(batchRows));
+    if (runs.size() >= RUNS_MAX || (runs.size() > 1 && memory.isLarge(mergeBytes()))) {
+      List<SpillFile> all = List.copyOf(runs);
+      var merge = new MergedRuns(all, order);
+      write(() -> merge.next(batchRows));
+      runs.removeAll(all);
+      all.forEach(SpillFile::close);
+    }
+    memory.set(mergeBytes());
+  }
+
+  private long mergeBytes() {
+    return RUN_BATCH_COPIES * runs.stream().mapToLong(SpillFile::batchBytesMax).sum();
+  }
+
+  private void write(Supplier<@Nullable Batch> run) {
+    SpillFile file = context.memory().files().create(sort.types());
+    runs.add(file);
+    for (Batch batch = run.get(); batch != null; batch = run.get()) {
+      context.checkCancelled();
+      file.append(batch);
+    }
+    file.finish();
+  }
+
+  @Override
+  public void close() {
+    input.close();
+    sorted = null;
+    merged = null;
+    runs.forEach(SpillFile::close);
+    memory.close();
+  }
+}

@@ -1,0 +1,113 @@
+package org.orrery.sql.exec.spool;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+
+/** WITH RECURSIVE: repeats the recursive part over the rows of the last round until none come. */
+public final class RecursiveUnionOperator implements Operator {
+
+  private final PhysicalPlan.RecursiveUnion union;
+  private final Operators factory;
+  private final List<SqlType> types;
+  private final int[] variantSpools;
+  private final boolean hasSubqueries;
+  private final QueryMemory.Share memory;
+  private final QueryMemory.Share known;
+  private final @Nullable KeyTable seen;
+  private final int[] numbers = new int[Batch.ROWS_MAX];
+  private final int[] selection = new int[Batch.ROWS_MAX];
+  private @Nullable Operator current;
+
+  /** Whether the first rows have been read, and {@link #current} reads the rounds. */
+  private boolean isRecursive;
+
+  private RowStore round;
+
+  public RecursiveUnionOperator(PhysicalPlan.RecursiveUnion union, Operators factory) {
+    this.union = union;
+    this.factory = factory;
+    this.types = union.types();
+    this.seen = union.isAll() || types.isEmpty() ? null : new KeyTable(types);
+    this.variantSpools = Plans.variantSpools(union.recursive());
+    this.hasSubqueries = Plans.hasSubqueries(union.recursive());
+    this.memory = factory.context().memory().share("WITH RECURSIVE");
+    this.known = factory.context().memory().share("WITH RECURSIVE");
+    this.current = factory.create(union.initial());
+    this.round = new RowStore(types);
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    while (current != null) {
+      factory.context().checkCancelled();
+      Batch batch = current.next();
+      if (batch == null) {
+        startRound();
+        continue;
+      }
+      Batch fresh = seen == null ? batch : unseen(seen, batch);
+      if (fresh.size() > 0) {
+        SpoolOperator.append(round, fresh, factory.context().memory(), memory);
+        known.set(seen == null ? 0 : seen.retainedBytes());
+        return fresh;
+      }
+    }
+    return null;
+  }
+
+  private void startRound() {
+    Operator last = current;
+    current = null;
+    if (round.rowCount() > 0) {
+      factory.context().store(union.number(), round, null);
+      factory.context().forget(variantSpools);
+      round = new RowStore(types);
+      if (isRecursive && !hasSubqueries && last != null && last.rewind()) {
+        current = last;
+        return;
+      }
+      isRecursive = true;
+      current = factory.create(union.recursive());
+    }
+    if (last != null) {
+      last.close();
+    }
+  }
+
+  private Batch unseen(KeyTable known, Batch batch) {
+    int next = known.count();
+    var all = IntStream.range(0, types.size()).boxed().toList();
+    known.assign(batch.columns(all), batch.selection(), batch.size(), numbers);
+    int kept = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      if (numbers[i] == next) {
+        next++;
+        selection[kept++] = batch.position(i);
+      }
+    }
+    var result = new Batch(batch.columns(), batch.rowCount());
+    result.select(selection, kept);
+    return result;
+  }
+
+  @Override
+  public void close() {
+    if (current != null) {
+      current.close();
+      current = null;
+    }
+    round.close();
+    memory.close();
+    known.close();
+  }
+}

@@ -1,0 +1,182 @@
+package org.orrery.sql.exec.stream;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.RecordShapes;
+import org.orrery.data.type.RecordValue;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.SetFunction;
+
+/**
+ * The rows of calls of one function, one at a time. A plain function gives one row. Columns come
+ * from the function's outputs, or are its one value.
+ */
+final class FunctionRows {
+
+  private final ExecutionContext context;
+  private final FunctionDef function;
+  private final Evaluator @Nullable [] arguments;
+  private final SqlType[] argumentTypes;
+  private final @Nullable Evaluator scalar;
+  private final List<SqlType> types;
+  private SetFunction.@Nullable Rows rows;
+  private @Nullable Batch batch;
+  private int index;
+  private boolean hasRow;
+
+  /** Whether rows come as records that are to be taken apart. */
+  private final boolean hasRecords;
+
+  private final boolean makesRecords;
+
+  FunctionRows(Expr.Call call, Operators factory, List<SqlType> types) {
+    this.context = factory.context();
+    this.function = call.function();
+    this.types = types;
+    this.makesRecords = isComposite();
+    this.argumentTypes = call.arguments().stream().map(Expr::type).toArray(SqlType[]::new);
+    if (function.returnsSet()) {
+      this.arguments = factory.expressions().compileAll(call.arguments()).toArray(Evaluator[]::new);
+      this.scalar = null;
+      this.hasRecords =
+          function.isComposite()
+              && function.implementation()
+                  instanceof FunctionDef.Implementation.SetReturning(var set)
+              && set.givesRecords()
+              && types.getFirst() != function.returnType();
+    } else {
+      this.arguments = null;
+      this.hasRecords = false;
+      this.scalar = factory.expressions().compile(call);
+    }
+  }
+
+  /** Columns it gives. */
+  int width() {
+    return types.size();
+  }
+
+  /** Starts a call for one row of an input. */
+  void start(Batch input, int position) {
+    rows = null;
+    batch = null;
+    index = 0;
+    hasRow = false;
+    int[] selection = {position};
+    if (arguments == null) {
+      if (scalar != null) {
+        Vector value = scalar.evaluate(input, selection, 1);
+        if (function.isComposite() && types.getFirst() != function.returnType()) {
+          batch = fields((BytesVector) value, position);
+          return;
+        }
+        batch = new Batch(new Vector[] {value}, position + 1);
+        batch.select(selection, 1);
+      }
+      return;
+    }
+    var values = new @Nullable Object[arguments.length];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = arguments[i].evaluate(input, selection, 1).get(position);
+      if (values[i] == null && function.isStrict()) {
+        return;
+      }
+    }
+    if (function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)) {
+      rows = set.call(context, values, argumentTypes);
+      batch = rows.next();
+    }
+  }
+
+  /** The fields of a record as a row; NULLs for NULL. */
+  private Batch fields(BytesVector value, int position) {
+    Vector[] columns = VectorCopy.allocate(types, 1);
+    RecordValue record = value.isNull(position) ? null : RecordValue.read(value, position);
+    if (record != null && function.returnType() == BuiltinTypes.RECORD) {
+      RecordShapes.requireQuerySpecified(record.types(), types);
+    }
+    for (int i = 0; i < columns.length; i++) {
+      if (record == null) {
+        columns[i].setNull(0);
+      } else {
+        columns[i].copyFrom(record.field(i, types.get(i)), 0, 0);
+      }
+    }
+    return new Batch(columns, 1);
+  }
+
+  /** Moves to the next row; false when there is none left. */
+  boolean advance() {
+    if (hasRow) {
+      index++;
+    }
+    while (batch != null && index >= batch.size()) {
+      index = 0;
+      batch = rows == null ? null : rows.next();
+      context.checkCancelled();
+    }
+    hasRow = batch != null;
+    return hasRow;
+  }
+
+  /** Copies the current row, or NULLs when there is none, to columns from {@code first} on. */
+  void copyTo(Vector[] columns, int first, int row) {
+    if (hasRecords && hasRow && batch != null) {
+      copyFields((BytesVector) batch.column(0), batch.position(index), columns, first, row);
+      return;
+    }
+    if (makesRecords && hasRow && batch != null) {
+      copyRecord(columns[first], row, batch.position(index));
+      return;
+    }
+    for (int i = 0; i < types.size(); i++) {
+      if (hasRow && batch != null) {
+        columns[first + i].copyFrom(batch.column(i), batch.position(index), row);
+      } else {
+        columns[first + i].setNull(row);
+      }
+    }
+  }
+
+  private void copyFields(BytesVector records, int position, Vector[] columns, int first, int row) {
+    RecordValue record = records.isNull(position) ? null : RecordValue.read(records, position);
+    for (int i = 0; i < types.size(); i++) {
+      if (record == null) {
+        columns[first + i].setNull(row);
+      } else {
+        columns[first + i].copyFrom(record.field(i, types.get(i)), 0, row);
+      }
+    }
+  }
+
+  /** Whether a function of several outputs stands where one value is wanted. */
+  private boolean isComposite() {
+    return types.size() == 1
+        && types.getFirst() == function.returnType()
+        && function.isComposite()
+        && function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)
+        && !set.givesRecords();
+  }
+
+  private void copyRecord(Vector target, int row, int position) {
+    var record = new ByteSink(64);
+    List<SqlType> fields = function.outputs().stream().map(FunctionDef.OutputColumn::type).toList();
+    if (batch != null) {
+      RecordValue.write(fields, List.of(batch.columns()), position, record);
+      RecordValue.writeNames(
+          function.outputs().stream().map(FunctionDef.OutputColumn::name).toList(), record);
+    }
+    target.set(row, record.toByteArray());
+  }
+}

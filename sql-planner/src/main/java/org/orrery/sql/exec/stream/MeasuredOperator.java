@@ -1,0 +1,89 @@
+package org.orrery.sql.exec.stream;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.Clock;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+
+/** Measures another operator. */
+public final class MeasuredOperator implements Operator {
+
+  private final Operator measured;
+  private final PlanMeasures.Measure measure;
+  private final Clock clock;
+  private final @Nullable Object run;
+  private boolean hasGiven;
+
+  /** Time that was spent before the operator was made, and is not counted yet. */
+  private long preparedNanos;
+
+  private MeasuredOperator(
+      Operator measured, PlanMeasures.Measure measure, Clock clock, @Nullable Object run) {
+    this.run = run;
+    this.measured = measured;
+    this.measure = measure;
+    this.clock = clock;
+  }
+
+  /**
+   * The operator of a plan node, measured if the execution is.
+   *
+   * @param run what the operators have in common that read the node's rows together; null for one
+   *     that reads them alone
+   */
+  public static Operator of(
+      PhysicalPlan node, Operator operator, ExecutionContext context, @Nullable Object run) {
+    PlanMeasures measures = context.measures();
+    if (measures == null) {
+      return operator;
+    }
+    return new MeasuredOperator(operator, measures.of(node), context.clock(), run);
+  }
+
+  /** The same for an operator whose node took some time to prepare. */
+  public static Operator of(
+      PhysicalPlan node, Operator operator, ExecutionContext context, Object run, long nanos) {
+    Operator result = of(node, operator, context, run);
+    if (result instanceof MeasuredOperator measuring) {
+      measuring.preparedNanos = nanos;
+    }
+    return result;
+  }
+
+  /** The operator itself. */
+  public static Operator inner(Operator operator) {
+    return operator instanceof MeasuredOperator measuring ? measuring.measured : operator;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (!hasGiven) {
+      measure.begin(run);
+    }
+    long start = clock.nanos() - preparedNanos;
+    preparedNanos = 0;
+    Batch batch = measured.next();
+    measure.gave(batch == null ? 0 : batch.size(), clock.nanos() - start, !hasGiven);
+    hasGiven = true;
+    return batch;
+  }
+
+  @Override
+  public void readLate() {
+    measured.readLate();
+  }
+
+  @Override
+  public boolean rewind() {
+    hasGiven = false;
+    return measured.rewind();
+  }
+
+  @Override
+  public void close() {
+    measured.close();
+  }
+}

@@ -1,0 +1,94 @@
+package org.orrery.sql.exec.stream;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.ValueRows;
+import org.orrery.sql.exec.rows.VectorCopy;
+
+/** Literal rows. */
+public final class ValuesOperator implements Operator {
+
+  private final ValueRows<Expr> rows;
+  private final ExpressionCompiler expressions;
+  private final int batchRowsMax;
+  private int nextRow;
+
+  /** Of each column the last expression that was compiled, with its evaluator. */
+  private final @Nullable Expr[] compiled;
+
+  private final @Nullable Evaluator[] evaluators;
+
+  public ValuesOperator(PhysicalPlan.Values values, ExpressionCompiler expressions) {
+    this(values, expressions, Batch.ROWS_MAX);
+  }
+
+  public ValuesOperator(
+      PhysicalPlan.Values values, ExpressionCompiler expressions, int batchRowsMax) {
+    this.batchRowsMax = batchRowsMax;
+    this.rows = values.rows();
+    this.expressions = expressions;
+    this.compiled = new Expr[rows.types().size()];
+    this.evaluators = new Evaluator[compiled.length];
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    int rowCount = Math.min(batchRowsMax, rows.size() - nextRow);
+    if (rowCount <= 0) {
+      return null;
+    }
+    Vector[] columns = VectorCopy.allocate(rows.types(), rowCount);
+    for (int column = 0; column < columns.length; column++) {
+      if (rows.isConstant(column)) {
+        VectorCopy.gather(rows.constants(column), null, nextRow, rowCount, columns[column], 0);
+      }
+    }
+    for (int row = 0; rows.expressions().size() > 0 && row < rowCount; row++) {
+      for (int column = 0; column < columns.length; column++) {
+        if (!rows.isConstant(column)) {
+          set(columns[column], row, column);
+        }
+      }
+    }
+    nextRow += rowCount;
+    return new Batch(columns, rowCount);
+  }
+
+  private void set(Vector target, int row, int column) {
+    Expr expression = rows.expression(nextRow + row, column);
+    if (expression == null) {
+      target.copyFrom(rows.constants(column), nextRow + row, row);
+    } else {
+      target.set(row, ExpressionCompiler.evaluateOnce(evaluator(column, expression)));
+    }
+  }
+
+  /** The evaluator of an expression; rows often have the same one, such as a column's default. */
+  @SuppressWarnings("ReferenceEquality") // An equal expression may be compiled again.
+  private Evaluator evaluator(int column, Expr expression) {
+    Evaluator known = evaluators[column];
+    if (known == null || compiled[column] != expression) {
+      known = expressions.compile(expression);
+      compiled[column] = expression;
+      evaluators[column] = known;
+    }
+    return known;
+  }
+
+  @Override
+  public boolean rewind() {
+    nextRow = 0;
+    return true;
+  }
+
+  @Override
+  public void close() {
+    nextRow = rows.size();
+  }
+}

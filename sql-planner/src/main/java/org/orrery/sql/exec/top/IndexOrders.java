@@ -1,0 +1,192 @@
+package org.orrery.sql.exec.top;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Vector;
+import org.orrery.data.term.TermKind;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.api.TableSchema;
+
+/**
+ * Finds the index of a scan's table whose order is a sort's: the index's columns are the sort's
+ * keys, perhaps behind columns of which the scan wants a single value.
+ */
+final class IndexOrders {
+
+  private final PhysicalPlan.Sort sort;
+  private final PhysicalPlan.TableScan scan;
+  private final TableSchema schema;
+  private final List<ColumnRange> ranges;
+
+  /**
+   * An order.
+   *
+   * @param index the order of the index
+   * @param keyCount how many of the sort's keys it has; rows equal in them come in any order
+   */
+  record Match(IndexOrder index, int keyCount) {}
+
+  private IndexOrders(PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request) {
+    this.sort = sort;
+    this.scan = scan;
+    this.schema = request.schema();
+    this.ranges = request.ranges();
+  }
+
+  /** The best index for a sort; null when none has its first key. */
+  static @Nullable Match best(
+      PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request) {
+    var orders = new IndexOrders(sort, scan, request);
+    List<List<Integer>> indexes = new ArrayList<>(request.schema().indexes());
+    indexes.add(request.schema().sortColumnIds());
+    Match best = null;
+    for (List<Integer> index : indexes) {
+      boolean isOrdered = !index.isEmpty() && TermKind.of(index) == null;
+      Match match = isOrdered ? orders.match(index) : null;
+      if (match != null && (best == null || isBetter(match, best))) {
+        best = match;
+      }
+    }
+    return best;
+  }
+
+  /**
+   * A sort of the rows that are equal to one row in the first keys; null when a key is computed or
+   * NULL.
+   */
+  static PhysicalPlan.@Nullable Sort within(PhysicalPlan.Sort sort, int keyCount, Vector[] row) {
+    PhysicalPlan.TableScan scan = Objects.requireNonNull(Pipelines.scan(sort.input()));
+    var bounds = new ArrayList<>(scan.bounds());
+    var conditions = new ArrayList<Expr>();
+    for (SortKey key : sort.keys().subList(0, keyCount)) {
+      int column = Pipelines.scanColumn(sort.input(), key.column());
+      Object value = row[key.column()].get(0);
+      if (column < 0 || value == null) {
+        return null;
+      }
+      SqlType type = sort.types().get(key.column());
+      List<Expr> pair = List.of(new Expr.Input(key.column(), type), new Expr.Constant(value, type));
+      bounds.add(
+          new PhysicalPlan.TableScan.Bound(
+              scan.columns().get(column), PhysicalPlan.TableScan.Comparison.EQUAL, pair.getLast()));
+      conditions.add(new Expr.Not(new Expr.Call(key.lessThan(), pair, BuiltinTypes.BOOL)));
+      conditions.add(
+          new Expr.Not(new Expr.Call(key.lessThan(), pair.reversed(), BuiltinTypes.BOOL)));
+    }
+    PhysicalPlan rows = Pipelines.with(sort.input(), scan.withBounds(bounds));
+    return new PhysicalPlan.Sort(
+        new PhysicalPlan.Filter(rows, new Expr.And(conditions)), sort.keys());
+  }
+
+  private static boolean isBetter(Match match, Match best) {
+    int more = match.index().fixedCount() - best.index().fixedCount();
+    return more > 0 || (more == 0 && match.keyCount() > best.keyCount());
+  }
+
+  private @Nullable Match match(List<Integer> index) {
+    int fixed = 0;
+    while (fixed < index.size() && isFixed(schema.indexOf(index.get(fixed)))) {
+      fixed++;
+    }
+    int next = fixed;
+    int keys = afterFixed(0);
+    SortKey first = null;
+    while (keys < sort.keys().size() && next < index.size()) {
+      SortKey key = sort.keys().get(keys);
+      if (column(key) != schema.indexOf(index.get(next)) || !isAlong(key, first)) {
+        break;
+      }
+      first = first == null ? key : first;
+      next++;
+      keys = afterFixed(keys + 1);
+    }
+    return first == null
+        ? null
+        : new Match(
+            new IndexOrder(index, fixed, first.isDescending(), isAgainstNulls(first)), keys);
+  }
+
+  /** The first key from {@code key} on that differs between rows. */
+  private int afterFixed(int key) {
+    int next = key;
+    while (next < sort.keys().size() && isFixed(column(sort.keys().get(next)))) {
+      next++;
+    }
+    return next;
+  }
+
+  /** Whether a walk through the index meets a key's values in its order. */
+  private boolean isAlong(SortKey key, @Nullable SortKey first) {
+    boolean isKept = ScanOrder.isKept(sort.types().get(key.column()));
+    return isKept
+        && (first == null || (key.isDescending() == first.isDescending() && !isAgainstNulls(key)));
+  }
+
+  /** Whether NULLs are wanted at the end at which an index has them not. */
+  private boolean isAgainstNulls(SortKey key) {
+    int column = column(key);
+    return key.nullsFirst() != key.isDescending()
+        && !schema.columns().get(column).isNotNull()
+        && range(column) == null;
+  }
+
+  /** A key's position in the schema; -1 when storage has no such values. */
+  private int column(SortKey key) {
+    int column = Pipelines.scanColumn(sort.input(), key.column());
+    return column < 0 ? keptColumn(sort.input(), key.column()) : scan.columns().get(column);
+  }
+
+  /** The hidden column that has the values of a computed column; -1 for none. */
+  private int keptColumn(PhysicalPlan plan, int column) {
+    if (plan instanceof PhysicalPlan.Filter filter) {
+      return keptColumn(filter.input(), column);
+    }
+    if (!(plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs))) {
+      return -1;
+    }
+    if (outputs.get(column) instanceof Expr.Input(int index, var _)) {
+      return keptColumn(input, index);
+    }
+    IntUnaryOperator inSchema =
+        index -> {
+          int scanned = Pipelines.scanColumn(input, index);
+          return scanned < 0 ? -1 : scan.columns().get(scanned);
+        };
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.is(outputs.get(column), inSchema)) {
+        return kept.column();
+      }
+    }
+    return -1;
+  }
+
+  private boolean isFixed(int column) {
+    ColumnRange range = range(column);
+    return range != null
+        && range.low() != null
+        && range.high() != null
+        && Objects.deepEquals(range.low(), range.high());
+  }
+
+  private @Nullable ColumnRange range(int column) {
+    for (ColumnRange range : ranges) {
+      if (range.column() == column) {
+        return range;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,340 @@
+package org.orrery.sql.exec.top;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.LookupBudget;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.sort.SortOperator;
+import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
+
+/**
+ * The rows of a sort, looked up in the order of an index as far as somebody reads them. When the
+ * rows that are needed do not come soon, since a filter leaves out most, all are read and sorted
+ * instead.
+ */
+public final class OrderedScanOperator implements Operator {
+
+  /** Tables with fewer rows are read as fast. */
+  private static final int TABLE_ROWS_MIN = 2 * Batch.ROWS_MAX;
+
+  /** The part of the rows that another index finds, roughly. */
+  private static final int SHARE = 64;
+
+  /** Fewer rows that are equal in the index's keys are read and sorted. */
+  private static final int GROUP_ROWS_MIN = 128;
+
+  private final PhysicalPlan.Sort sort;
+  private final long rowsNeeded;
+  private final Operators factory;
+  private final OrderedChunks input;
+  private final LookupBudget budget;
+  private final Supplier<Operator> whole;
+  private final QueryMemory.Share memory;
+  private final RowOrder order;
+  private final int keyCount;
+  private final boolean isComplete;
+
+  /** By the keys that the index has. */
+  private final RowOrder prefix;
+
+  /** Rows in the order of the index, the last of which may be followed by more of their keys. */
+  private RowStore rows;
+
+  private @Nullable SortedRows ready;
+
+  /**
+   * Gives, after {@link #ready}, the rows that are equal to {@link #groupRow} in the index's keys.
+   */
+  private @Nullable Operator group;
+
+  private Vector @Nullable [] groupRow;
+  private boolean mayGroup;
+  private @Nullable Operator instead;
+  private boolean hasBegun;
+  private boolean isAtEnd;
+
+  private OrderedScanOperator(
+      PhysicalPlan.Sort sort,
+      int keyCount,
+      long rowsNeeded,
+      Operators factory,
+      OrderedChunks input,
+      LookupBudget budget,
+      Supplier<Operator> whole) {
+    this.sort = sort;
+    this.rowsNeeded = rowsNeeded;
+    this.factory = factory;
+    this.input = input;
+    this.budget = budget;
+    this.whole = whole;
+    this.memory = factory.context().memory().share("A sort");
+    this.order = new RowOrder(sort.keys(), sort.types());
+    this.prefix = new RowOrder(sort.keys().subList(0, keyCount), sort.types());
+    this.isComplete = keyCount == sort.keys().size();
+    this.keyCount = keyCount;
+    this.mayGroup = !isComplete;
+    this.rows = new RowStore(sort.types());
+  }
+
+  /**
+   * The rows of a sort.
+   *
+   * @param rowsNeeded how many are needed at least
+   * @param whole makes what reads and sorts all
+   */
+  public static Operator of(
+      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory, Supplier<Operator> whole) {
+    Operator ordered = tryOf(sort, rowsNeeded, factory, whole);
+    return ordered == null ? whole.get() : ordered;
+  }
+
+  /** The same; null when no index helps. */
+  public static @Nullable Operator tryOf(
+      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory, Supplier<Operator> whole) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
+    if (scan == null || rowsNeeded == 0 || !Pipelines.mayReadAgain(sort.input())) {
+      return null;
+    }
+    ScanSplits splits = TableScanOperator.splits(scan, factory);
+    ScanRequest request = splits.request();
+    long rowCount = splits.all().stream().mapToLong(Split::rowsEstimate).sum();
+    IndexOrders.Match match =
+        request == null
+                || rowCount < TABLE_ROWS_MIN
+                || rowsNeeded > rowCount / LookupBudget.LOOKUP_COST
+            ? null
+            : IndexOrders.best(sort, scan, request);
+    if (request == null || match == null) {
+      return null;
+    }
+    IndexOrder index = match.index();
+    boolean isOther = index.fixedCount() == 0 && scan.indexes().ofBounds() != 0;
+    var budget = new LookupBudget(rowsNeeded, isOther ? rowCount / SHARE : rowCount);
+    int oid =
+        scan.indexes()
+            .byFirstColumn()
+            .getOrDefault(scan.table().indexOf(index.columnIds().getFirst()), 0);
+    ScanSplits.Reads reads =
+        oid == 0
+            ? splits.reads()
+            : new ScanSplits.Reads(
+                factory.context().session(DatabaseCounters.class).lookupsBy(oid), true);
+    if (splits.all().size() > 1 && !OrderedChunks.areInOrder(request.schema(), index)) {
+      // Who wants names of rows may leave some out, and need more than the first ones.
+      return scan.withRowIds() || !factory.context().isParallelSafe()
+          ? null
+          : topOfChunks(sort, scan, splits.all(), rowsNeeded, factory);
+    }
+    OrderedChunks input =
+        OrderedChunks.of(sort, factory, reads, request, index, splits.all(), budget);
+    return input == null
+        ? null
+        : new OrderedScanOperator(
+            sort, match.keyCount(), rowsNeeded, factory, input, budget, whole);
+  }
+
+  private static @Nullable Operator topOfChunks(
+      PhysicalPlan.Sort sort,
+      PhysicalPlan.TableScan scan,
+      List<Split> chunks,
+      long rows,
+      Operators factory) {
+    PhysicalPlan parts = TopOfParts.cut(sort, scan, chunks, rows);
+    return parts == null
+        ? null
+        : new TopOperator(factory.create(parts), sort, (int) rows, factory.context(), null);
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (!hasBegun) {
+      hasBegun = true;
+      begin();
+    }
+    if (instead != null) {
+      return instead.next();
+    }
+    while (true) {
+      Batch batch = ready == null ? null : ready.next();
+      if (batch == null && group != null) {
+        batch = group.next();
+        if (batch == null) {
+          closeGroup();
+        }
+      }
+      if (batch != null || isAtEnd) {
+        return batch;
+      }
+      read(1);
+    }
+  }
+
+  /** Reads the rows that are needed, or gives up. */
+  private void begin() {
+    boolean isDamaged = false;
+    try {
+      read(rowsNeeded);
+    } catch (OrreryException e) {
+      // An index is not needed: damage in a table's own rows is met again.
+      if (e.state() != SqlState.DATA_CORRUPTED) {
+        throw e;
+      }
+      isDamaged = true;
+    }
+    if (isDamaged || budget.isSpent()) {
+      input.close();
+      rows = new RowStore(sort.types());
+      ready = null;
+      closeGroup();
+      instead = whole.get();
+    }
+    budget.lift();
+  }
+
+  /** Makes so many rows ready, if there are, and sorts them by the keys that the index lacks. */
+  private void read(long wanted) {
+    RowStore complete = rows;
+    while (true) {
+      Batch batch = input.next();
+      if (batch == null) {
+        isAtEnd = true;
+        rows = new RowStore(sort.types());
+        break;
+      }
+      factory.context().checkCancelled();
+      batch = afterGroup(batch);
+      if (batch.size() == 0) {
+        continue;
+      }
+      int end = isComplete ? batch.size() : endOfComplete(batch, complete);
+      if (end >= 0 && complete.rowCount() + end >= wanted) {
+        complete.append(part(batch, 0, end));
+        rows = new RowStore(sort.types());
+        rows.append(part(batch, end, batch.size()));
+        break;
+      }
+      complete.append(batch);
+      budget.found(complete.rowCount());
+      memory.set(complete.retainedBytes());
+      if (end < 0
+          && complete.rowCount() >= wanted + GROUP_ROWS_MIN
+          && startGroup(complete, wanted)) {
+        complete = before(complete);
+        rows = new RowStore(sort.types());
+        break;
+      }
+    }
+    ready = SortedRows.sort(complete, order);
+  }
+
+  /**
+   * Reads the rows that are equal to the last one in the index's keys in an order of their own, if
+   * an index has the next key behind these, as in {@code ORDER BY priority DESC, due}.
+   */
+  private boolean startGroup(RowStore read, long wanted) {
+    if (!mayGroup) {
+      return false;
+    }
+    var last = new RowStore(sort.types());
+    last.appendRow(read.pageOf(read.rowCount() - 1), RowStore.positionOf(read.rowCount() - 1));
+    PhysicalPlan.Sort within = IndexOrders.within(sort, keyCount, last.pageOf(0));
+    group =
+        within == null
+            ? null
+            : tryOf(
+                within,
+                wanted,
+                factory,
+                () -> new SortOperator(factory.create(within.input()), within, factory.context()));
+    mayGroup = group != null;
+    groupRow = mayGroup ? last.pageOf(0) : null;
+    return mayGroup;
+  }
+
+  /** The rows that come before the group that has been started. */
+  private RowStore before(RowStore read) {
+    var before = new RowStore(sort.types());
+    for (int row = 0; !isOfGroup(read.pageOf(row), RowStore.positionOf(row)); row++) {
+      before.appendRow(read.pageOf(row), RowStore.positionOf(row));
+    }
+    return before;
+  }
+
+  /** The rows of a batch that come after the last group that has been started. */
+  private Batch afterGroup(Batch batch) {
+    int first = 0;
+    while (first < batch.size() && isOfGroup(batch.columns(), batch.position(first))) {
+      first++;
+    }
+    return first == 0 ? batch : part(batch, first, batch.size());
+  }
+
+  private boolean isOfGroup(Vector[] columns, int position) {
+    return groupRow != null && prefix.compare(columns, position, groupRow, 0) == 0;
+  }
+
+  /**
+   * How many rows of a batch are followed by one of other keys, so that those before can be sorted;
+   * -1 when not even the rows before the batch can.
+   */
+  private int endOfComplete(Batch batch, RowStore before) {
+    Vector[] columns = batch.columns();
+    int last = batch.position(batch.size() - 1);
+    int end = batch.size() - 1;
+    while (end > 0 && prefix.compare(columns, batch.position(end - 1), columns, last) == 0) {
+      end--;
+    }
+    if (end > 0 || before.rowCount() == 0) {
+      return end;
+    }
+    int row = before.rowCount() - 1;
+    return prefix.compare(before.pageOf(row), RowStore.positionOf(row), columns, last) == 0
+        ? -1
+        : 0;
+  }
+
+  /** The selected rows {@code [from, to)} of a batch. */
+  public static Batch part(Batch batch, int from, int to) {
+    var positions = new int[to - from];
+    for (int i = from; i < to; i++) {
+      positions[i - from] = batch.position(i);
+    }
+    var part = new Batch(batch.columns(), batch.rowCount());
+    part.select(positions, positions.length);
+    return part;
+  }
+
+  private void closeGroup() {
+    if (group != null) {
+      group.close();
+      group = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    closeGroup();
+    input.close();
+    if (instead != null) {
+      instead.close();
+    }
+    memory.close();
+  }
+}

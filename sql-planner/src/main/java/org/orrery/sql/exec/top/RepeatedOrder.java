@@ -1,0 +1,514 @@
+package org.orrery.sql.exec.top;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.FirstOfKeys;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.sort.SortedRows;
+import org.orrery.sql.exec.stream.LimitOperator;
+import org.orrery.sql.function.FunctionDef.Volatility;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
+
+/**
+ * The first rows of an order that a subquery wants for each row around it, such as the latest price
+ * before each sale. Once it has been asked for often enough, it reads the table once, groups the
+ * rows by the columns that must be equal to values of the row around, sorts each group, and from
+ * then on finds the first row by a binary search. The conditions are tested as ever. Used by one
+ * thread.
+ */
+public final class RepeatedOrder {
+
+  private static final int STARTS_MIN = 16;
+
+  /** The same where storage knows the rows. */
+  private static final int STARTS_MIN_KNOWN = 4;
+
+  /** Rows of a table that are read and sorted in the time of one start, roughly. */
+  private static final int ROWS_PER_START = 1024;
+
+  private final PhysicalPlan.Limit limit;
+  private final PhysicalPlan.Sort sort;
+  private final PhysicalPlan.TableScan scan;
+  private final Operators factory;
+  private final List<Integer> keyColumns = new ArrayList<>();
+  private final List<Bound> keyBounds = new ArrayList<>();
+
+  /** Bounds of the first column that rows are sorted by. */
+  private final List<Bound> edges = new ArrayList<>();
+
+  private long starts;
+  private long startsMin = -1;
+  private boolean isHopeless;
+  private boolean hasAskedStorage;
+  private @Nullable Firsts firsts;
+  private @Nullable Run current;
+  private @Nullable Groups groups;
+
+  private RepeatedOrder(
+      PhysicalPlan.Limit limit,
+      PhysicalPlan.Sort sort,
+      PhysicalPlan.TableScan scan,
+      Operators factory) {
+    this.limit = limit;
+    this.sort = sort;
+    this.scan = scan;
+    this.factory = factory;
+    for (Bound bound : scan.bounds()) {
+      int column = scan.columns().indexOf(bound.column());
+      if (column < 0 || !readsAround(bound.value())) {
+        continue;
+      }
+      if (bound.comparison() == Comparison.EQUAL && !keyColumns.contains(column)) {
+        keyColumns.add(column);
+        keyBounds.add(bound);
+      } else if (bound.comparison() != Comparison.ANY && column == sortColumn(0)) {
+        edges.add(bound);
+      }
+    }
+    isHopeless =
+        keyColumns.size() + edges.size() == 0
+            || scan.withRowIds()
+            || factory.context().snapshot().watch() != null
+            || !isPlain(sort.input())
+            || !isFixed(limit.offset())
+            || !isFixed(limit.fetch());
+    for (int key = 0; key < sort.keys().size(); key++) {
+      int column = sortColumn(key);
+      isHopeless |= column < 0 || !ScanOrder.isKept(scan.columnTypes().get(column));
+    }
+  }
+
+  /** The order of a limit over a sort over a scan; null when it is over something else. */
+  public static @Nullable RepeatedOrder of(PhysicalPlan.Limit limit, Operators factory) {
+    PhysicalPlan below = limit.input();
+    while (below instanceof PhysicalPlan.Project project) {
+      below = project.input();
+    }
+    PhysicalPlan.TableScan scan =
+        below instanceof PhysicalPlan.Sort sort ? Pipelines.scan(sort.input()) : null;
+    return scan != null && below instanceof PhysicalPlan.Sort sort
+        ? new RepeatedOrder(limit, sort, scan, factory)
+        : null;
+  }
+
+  private int sortColumn(int key) {
+    return Pipelines.scanColumn(sort.input(), sort.keys().get(key).column());
+  }
+
+  private static boolean readsAround(Expr expression) {
+    boolean[] isFound = new boolean[1];
+    Exprs.visit(expression, each -> isFound[0] |= each instanceof Expr.Outer);
+    return isFound[0];
+  }
+
+  private static boolean isFixed(@Nullable Expr expression) {
+    return expression == null
+        || expression instanceof Expr.Constant
+        || expression instanceof Expr.Parameter;
+  }
+
+  /** Whether a chain computes nothing that keeps something between the rows around. */
+  private static boolean isPlain(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan scan -> scan.filter() == null || isPlain(scan.filter());
+      case PhysicalPlan.Filter filter -> isPlain(filter.condition()) && isPlain(filter.input());
+      case PhysicalPlan.Project project ->
+          project.expressions().stream().allMatch(RepeatedOrder::isPlain)
+              && isPlain(project.input());
+      default -> false;
+    };
+  }
+
+  private static boolean isPlain(Expr expression) {
+    boolean[] isPlain = {true};
+    Exprs.visit(
+        expression,
+        each ->
+            isPlain[0] &=
+                switch (each) {
+                  case Expr.Input _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> true;
+                  case Expr.Relabel _, Expr.And _, Expr.Or _, Expr.Not _, Expr.IsNull _ -> true;
+                  case Expr.Call call ->
+                      call.function().volatility() != Volatility.VOLATILE
+                          && !call.function().runsStatements();
+                  default -> false;
+                });
+    return isPlain[0];
+  }
+
+  /** The limit's rows for the row around that is bound now; null when a plain run is better. */
+  public @Nullable Operator start() {
+    starts++;
+    if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
+      return null;
+    }
+    readKnown();
+    if (startsMin < 0 && starts >= STARTS_MIN) {
+      long rows = 0;
+      for (Split split : TableScanOperator.splits(alone(), factory).all()) {
+        rows += split.rowsEstimate();
+      }
+      startsMin = STARTS_MIN + rows / ROWS_PER_START;
+    }
+    if (groups == null && startsMin >= 0 && starts >= startsMin) {
+      groups = read(TableScanOperator.splits(alone(), factory));
+      isHopeless = groups == null;
+    }
+    if (groups == null) {
+      return null;
+    }
+    groups.begin();
+    current = new Run(groups);
+    return current;
+  }
+
+  /** Reads the first rows of the keys, once, if they are enough and storage knows them. */
+  private void readKnown() {
+    if (!hasAskedStorage) {
+      hasAskedStorage = true;
+      ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
+      groups = known == null ? null : read(known);
+    }
+  }
+
+  /**
+   * The first row of each key.
+   *
+   * @param keys numbers the keys
+   * @param rows by these numbers
+   */
+  public record Firsts(KeyTable keys, RowStore rows) {}
+
+  /**
+   * The first rows of all keys, for a caller that knows {@link #isFirstEnough}; null when plain
+   * runs are better.
+   *
+   * @param startCount how many starts the caller is spared
+   * @param columns the scan's columns that are wanted, negative for NULLs; the same at each call
+   */
+  public @Nullable Firsts firsts(int startCount, int[] columns, List<SqlType> types) {
+    if (firsts == null && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
+      readKnown();
+      firsts = groups == null ? null : groups.firsts(columns, types);
+    }
+    return firsts;
+  }
+
+  /** The bounds that say which values of the row around the keys must have. */
+  public List<Bound> keyBounds() {
+    return keyBounds;
+  }
+
+  /** The scan's conditions that read the row around. */
+  public List<Expr> conditionsOnAround() {
+    return conditions().stream().filter(RepeatedOrder::readsAround).toList();
+  }
+
+  /** Whether the first row of a group is all that anybody wants of it. */
+  public boolean isFirstEnough() {
+    return !isHopeless
+        && edges.isEmpty()
+        && conditionsOnAround().size() == keyColumns.size()
+        && !(sort.input() instanceof PhysicalPlan.Filter)
+        && LimitOperator.rowsNeeded(limit, factory.expressions()) == 1;
+  }
+
+  private @Nullable ScanSplits firstOfKeys() {
+    SortKey key = sort.keys().getFirst();
+    PhysicalPlan told =
+        FirstOfKeys.below(alone(), keyColumns, sortColumn(0), key.isDescending(), key.nullsFirst());
+    ScanSplits splits = TableScanOperator.splits((PhysicalPlan.TableScan) told, factory);
+    ScanRequest request = splits.request();
+    return request == null || request.firstOf() == null ? null : splits;
+  }
+
+  private List<Expr> conditions() {
+    Expr filter = scan.filter();
+    return filter == null ? List.of() : Exprs.conjuncts(filter);
+  }
+
+  /** The scan without conditions on the row around. */
+  private PhysicalPlan.TableScan alone() {
+    List<Bound> bounds =
+        scan.bounds().stream().filter(bound -> !readsAround(bound.value())).toList();
+    List<Expr> own = conditions().stream().filter(each -> !readsAround(each)).toList();
+    return new PhysicalPlan.TableScan(
+        scan.table(),
+        scan.columns(),
+        scan.columnTypes(),
+        bounds,
+        own.isEmpty() ? null : own.size() == 1 ? own.getFirst() : new Expr.And(own),
+        scan.chunks(),
+        false);
+  }
+
+  /** All rows, grouped and sorted; null when they do not fit. */
+  private @Nullable Groups read(ScanSplits splits) {
+    PhysicalPlan.TableScan alone = alone();
+    QueryMemory.Share memory = factory.context().shareOfExecution("A sort");
+    var rows = new RowStore(scan.columnTypes());
+    try (var input = new TableScanOperator(alone, factory, splits)) {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        factory.context().checkCancelled();
+        rows.append(batch);
+        memory.set(rows.retainedBytes() + 4L * Integer.BYTES * rows.rowCount());
+        if (memory.isTight()) {
+          memory.close();
+          return null;
+        }
+      }
+    }
+    return new Groups(rows);
+  }
+
+  /** The rows of the table by group and order, and where those for the present row around are. */
+  private final class Groups {
+    private final ExecutionContext context = factory.context();
+    private final RowStore rows;
+    private final KeyTable keys;
+    private final int[] order;
+
+    /** Where each group begins in {@link #order}, and the last ends. */
+    private final int[] starts;
+
+    private final List<Evaluator> keyValues = compile(keyBounds);
+    private final List<Evaluator> edgeValues = compile(edges);
+    private final RowOrder byFirst;
+    private final Source source = new Source();
+    private final Operator chain = Pipelines.over(sort.input(), factory, source);
+    private final long offset;
+    private final long fetch;
+
+    Groups(RowStore rows) {
+      this.rows = rows;
+      this.keys = new KeyTable(keyColumns.stream().map(scan.columnTypes()::get).toList());
+      List<SortKey> sortKeys = new ArrayList<>();
+      for (int i = 0; i < sort.keys().size(); i++) {
+        SortKey key = sort.keys().get(i);
+        sortKeys.add(
+            new SortKey(sortColumn(i), key.lessThan(), key.isDescending(), key.nullsFirst()));
+      }
+      List<SqlType> types = scan.columnTypes();
+      this.byFirst = new RowOrder(sortKeys.subList(0, 1), types);
+      int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types)).order();
+      int[] numbers = numbers();
+      this.starts = new int[Math.max(1, keys.count()) + 1];
+      for (int number : numbers) {
+        starts[number + 1]++;
+      }
+      for (int i = 1; i < starts.length; i++) {
+        starts[i] += starts[i - 1];
+      }
+      int[] next = starts.clone();
+      this.order = new int[sorted.length];
+      for (int row : sorted) {
+        order[next[numbers[row]]++] = row;
+      }
+      this.offset = LimitOperator.rowsSkipped(limit, factory.expressions());
+      this.fetch = LimitOperator.rowsNeeded(limit, factory.expressions());
+    }
+
+    private List<Evaluator> compile(List<Bound> bounds) {
+      return factory.expressions().compileAll(bounds.stream().map(Bound::value).toList());
+    }
+
+    /** The group of each row. */
+    private int[] numbers() {
+      var numbers = new int[rows.rowCount()];
+      if (keyColumns.isEmpty()) {
+        return numbers;
+      }
+      var ofPage = new int[Batch.ROWS_MAX];
+      int row = 0;
+      RowStore.Reader reader = rows.reader();
+      for (Batch page = reader.next(); page != null; page = reader.next()) {
+        keys.assign(page.columns(keyColumns), null, page.size(), ofPage);
+        System.arraycopy(ofPage, 0, numbers, row, page.size());
+        row += page.size();
+      }
+      return numbers;
+    }
+
+    Firsts firsts(int[] columns, List<SqlType> types) {
+      var first = new int[keys.count()];
+      Arrays.setAll(first, group -> order[starts[group]]);
+      var chosen = new RowStore(types);
+      for (int from = 0; from < first.length; from += Batch.ROWS_MAX) {
+        int count = Math.min(Batch.ROWS_MAX, first.length - from);
+        Vector[] values = VectorCopy.allocate(types, count);
+        for (int i = 0; i < columns.length; i++) {
+          if (columns[i] < 0) {
+            values[i].setAllNull(count);
+          } else {
+            rows.gather(columns[i], first, from, count, values[i]);
+          }
+        }
+        chosen.append(new Batch(values, count));
+      }
+      return new Firsts(keys, chosen);
+    }
+
+    /** Turns to the rows for the row around that is bound now. */
+    void begin() {
+      int group = group();
+      int from = group < 0 ? 0 : starts[group];
+      int to = group < 0 ? 0 : starts[group + 1];
+      for (int i = 0; i < edges.size(); i++) {
+        Object value = ExpressionCompiler.evaluateOnce(edgeValues.get(i));
+        if (value == null) {
+          to = from;
+          break;
+        }
+        boolean isLow =
+            switch (edges.get(i).comparison()) {
+              case GREATER, GREATER_OR_EQUAL -> true;
+              case LESS, LESS_OR_EQUAL, EQUAL, ANY -> false;
+            };
+        if (edges.get(i).comparison() == Comparison.EQUAL) {
+          continue;
+        }
+        Vector[] bound = new Vector[scan.columns().size()];
+        int column = sortColumn(0);
+        bound[column] = Vector.allocate(scan.columnTypes().get(column).kind(), 1);
+        bound[column].set(0, value);
+        if (isLow == sort.keys().getFirst().isDescending()) {
+          to = place(from, to, bound, true);
+        } else {
+          from = place(from, to, bound, false);
+        }
+      }
+      source.begin(from, to, Math.min(fetch, Batch.ROWS_MAX));
+    }
+
+    /** The group of the keys' present values; -1 when there is none. */
+    private int group() {
+      if (keyColumns.isEmpty()) {
+        return 0;
+      }
+      var values = new Vector[keyColumns.size()];
+      for (int i = 0; i < values.length; i++) {
+        Object value = ExpressionCompiler.evaluateOnce(keyValues.get(i));
+        if (value == null) {
+          return -1;
+        }
+        values[i] = Vector.allocate(scan.columnTypes().get(keyColumns.get(i)).kind(), 1);
+        values[i].set(0, value);
+      }
+      var number = new int[1];
+      keys.find(values, null, 1, number);
+      return number[0];
+    }
+
+    /** The first of some rows that does not come before a value, or comes behind it. */
+    private int place(int from, int to, Vector[] bound, boolean isBehind) {
+      int low = from;
+      int high = to;
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        int row = order[middle];
+        int compared = byFirst.compare(rows.pageOf(row), RowStore.positionOf(row), bound, 0);
+        if (compared < 0 || (isBehind && compared == 0)) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low;
+    }
+
+    /** Gives the rows of a part of the order, in batches that grow. */
+    private final class Source implements Operator {
+      private int next;
+      private int end;
+      private int size;
+
+      void begin(int from, int to, long rowsNeeded) {
+        next = from;
+        end = to;
+        size = (int) Math.max(1, rowsNeeded);
+      }
+
+      @Override
+      public @Nullable Batch next() {
+        context.checkCancelled();
+        int count = Math.min(size, end - next);
+        if (count <= 0) {
+          return null;
+        }
+        Vector[] columns = VectorCopy.allocate(rows.types(), count);
+        for (int column = 0; column < columns.length; column++) {
+          rows.gather(column, order, next, count, columns[column]);
+        }
+        next += count;
+        size = Math.min(Batch.ROWS_MAX, 4 * size);
+        return new Batch(columns, count);
+      }
+
+      @Override
+      public void close() {
+        end = next;
+      }
+    }
+  }
+
+  /** The rows for one row around. */
+  private final class Run implements Operator {
+    private final Groups groups;
+    private long skipped;
+    private long given;
+
+    Run(Groups groups) {
+      this.groups = groups;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      while (skipped + given < groups.fetch) {
+        Batch batch = groups.chain.next();
+        if (batch == null) {
+          return null;
+        }
+        int from = (int) Math.min(groups.offset - skipped, batch.size());
+        int to = (int) Math.min(batch.size(), from + groups.fetch - groups.offset - given);
+        skipped += from;
+        given += Math.max(0, to - from);
+        if (to > from) {
+          return OrderedScanOperator.part(batch, from, to);
+        }
+      }
+      return null;
+    }
+
+    @Override
+    public void close() {
+      if (equals(current)) {
+        current = null;
+      }
+    }
+  }
+}

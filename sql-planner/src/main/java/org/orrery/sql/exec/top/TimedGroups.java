@@ -1,0 +1,304 @@
+package org.orrery.sql.exec.top;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.api.Split;
+import org.orrery.storage.api.TableSchema;
+
+/**
+ * The newest or oldest groups of a hypertable grouped by time, such as the last five minutes.
+ * Groups a short time at the end first, and a longer one until there are enough groups that nothing
+ * before can belong to.
+ */
+public final class TimedGroups implements Operator {
+
+  /** Less is read as fast. */
+  private static final long ROWS_MIN = 16L * Batch.ROWS_MAX;
+
+  private static final int GROWTH = 8;
+
+  private final PhysicalPlan.Sort sort;
+  private final PhysicalPlan.HashAggregate groups;
+  private final PhysicalPlan.TableScan scan;
+  private final int rowsNeeded;
+  private final Operators factory;
+  private final int timeColumn;
+  private final int key;
+  private final Supplier<Operator> whole;
+  private @Nullable Operator instead;
+  private RowStore.@Nullable Reader found;
+
+  private TimedGroups(
+      PhysicalPlan.Sort sort,
+      PhysicalPlan.HashAggregate groups,
+      PhysicalPlan.TableScan scan,
+      int rowsNeeded,
+      Operators factory,
+      int timeColumn,
+      int key,
+      Supplier<Operator> whole) {
+    this.key = key;
+    this.whole = whole;
+    this.sort = sort;
+    this.groups = groups;
+    this.scan = scan;
+    this.rowsNeeded = rowsNeeded;
+    this.factory = factory;
+    this.timeColumn = timeColumn;
+  }
+
+  /**
+   * The first rows of a sort, in order; null when it is not over groups of time.
+   *
+   * @param whole makes what groups all rows
+   */
+  public static @Nullable Operator of(
+      PhysicalPlan.Sort sort, int rowsNeeded, Operators factory, Supplier<Operator> whole) {
+    PhysicalPlan.HashAggregate groups = groups(sort.input());
+    int key = groups == null ? -1 : keyOf(sort.input(), sort.keys().getFirst().column());
+    PhysicalPlan.TableScan scan = groups == null ? null : Pipelines.scan(groups.input());
+    if (groups == null || scan == null || key < 0 || key >= groups.keys().size()) {
+      return null;
+    }
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    int time = timeOf(groups.input(), groups.keys().get(key));
+    if (partitioning == null
+        || time < 0
+        || scan.columns().get(time) != scan.table().indexOf(partitioning.timeColumnId())
+        || groups.groupingSets().size() != 1
+        || rowsNeeded == 0
+        || !Pipelines.mayReadAgain(groups.input())) {
+      return null;
+    }
+    return new TimedGroups(sort, groups, scan, rowsNeeded, factory, time, key, whole);
+  }
+
+  private static PhysicalPlan.@Nullable HashAggregate groups(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.HashAggregate aggregate -> aggregate;
+      case PhysicalPlan.Project project -> groups(project.input());
+      case PhysicalPlan.Filter filter -> groups(filter.input());
+      default -> null;
+    };
+  }
+
+  /** The column of the groups that a column above them is; -1 when it is something else. */
+  private static int keyOf(PhysicalPlan plan, int column) {
+    return switch (plan) {
+      case PhysicalPlan.Project project ->
+          project.expressions().get(column) instanceof Expr.Input(int index, var _)
+              ? keyOf(project.input(), index)
+              : -1;
+      case PhysicalPlan.Filter filter -> keyOf(filter.input(), column);
+      default -> column;
+    };
+  }
+
+  /**
+   * The column of the scan that a column of its chain is, or is rounded down from, so that it never
+   * falls while the other rises; -1 when it is something else.
+   */
+  private static int timeOf(PhysicalPlan plan, int column) {
+    if (plan instanceof PhysicalPlan.Filter filter) {
+      return timeOf(filter.input(), column);
+    }
+    if (!(plan instanceof PhysicalPlan.Project project)) {
+      return Pipelines.scanColumn(plan, column);
+    }
+    return switch (project.expressions().get(column)) {
+      case Expr.Input(int index, var _) -> timeOf(project.input(), index);
+      case Expr.Call call
+          when call.arguments().size() == 2
+              && Oids.isBuiltIn(call.function().oid())
+              && (call.function().name().equals("date_trunc")
+                  || call.function().name().equals("time_bucket"))
+              && call.arguments().getFirst() instanceof Expr.Constant
+              && call.type().kind() == PhysicalKind.LONG
+              && call.arguments().getLast() instanceof Expr.Input(int index, var _) ->
+          Pipelines.scanColumn(project.input(), index);
+      default -> -1;
+    };
+  }
+
+  private @Nullable RowStore first() {
+    ScanSplits splits = TableScanOperator.splits(scan, factory);
+    if (splits.request() == null
+        || splits.all().stream().mapToLong(Split::rowsEstimate).sum() < ROWS_MIN) {
+      return null;
+    }
+    long start = Long.MAX_VALUE;
+    long end = Long.MIN_VALUE;
+    for (Split split : splits.all()) {
+      ChunkInfo chunk = split.chunk();
+      start = Math.min(start, chunk.rangeStart());
+      end = Math.max(end, chunk.rangeEnd() - 1);
+    }
+    for (ColumnRange range : splits.request().ranges()) {
+      if (range.column() == scan.columns().get(timeColumn)) {
+        start = range.low() instanceof Long low ? Math.max(start, low) : start;
+        end = range.high() instanceof Long high ? Math.min(end, high) : end;
+      }
+    }
+    boolean isDescending = sort.keys().getFirst().isDescending();
+    long all = end - start;
+    if (all <= 0 || start == Long.MIN_VALUE) {
+      return null;
+    }
+    long from = isDescending ? end : start;
+    long length = width(from, isDescending, all);
+    for (length =
+            Math.multiplyHigh(length, rowsNeeded + 1L) != 0 ? all : length * (rowsNeeded + 1L);
+        length > 0 && length < all / GROWTH;
+        length *= GROWTH) {
+      long edge = isDescending ? from - length : from + length;
+      RowStore found = first(edge, isDescending);
+      if (found.rowCount() >= rowsNeeded && isBeyond(found, key(new long[] {edge})[0])) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  /** No less than the time that the group at the end takes. */
+  private long width(long from, boolean isDescending, long all) {
+    var times = new long[Long.SIZE - 1 - Long.numberOfLeadingZeros(all) + 1];
+    for (int i = 0; i < times.length; i++) {
+      times[i] = isDescending ? from - (1L << i) : from + (1L << i);
+    }
+    long[] keys = key(times);
+    long own = key(new long[] {from})[0];
+    int first = 0;
+    while (first < keys.length - 1 && keys[first] == own) {
+      first++;
+    }
+    return 1L << first;
+  }
+
+  /** What rows of some times are grouped by. */
+  private long[] key(long[] times) {
+    var columns = new Vector[scan.columns().size()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = Vector.allocate(scan.columnTypes().get(i).kind(), times.length);
+      columns[i].setAllNull(times.length);
+    }
+    var values = new LongVector(times.length);
+    System.arraycopy(times, 0, values.values(), 0, times.length);
+    columns[timeColumn] = values;
+    var rows = new Batch(columns, times.length);
+    Vector keys = keyOf(groups.input(), groups.keys().get(key), rows);
+    return Arrays.copyOf(((LongVector) keys).values(), times.length);
+  }
+
+  private Vector keyOf(PhysicalPlan plan, int column, Batch rows) {
+    return switch (plan) {
+      case PhysicalPlan.Filter filter -> keyOf(filter.input(), column, rows);
+      case PhysicalPlan.Project project ->
+          switch (project.expressions().get(column)) {
+            case Expr.Input(int index, var _) -> keyOf(project.input(), index, rows);
+            case Expr.Call call -> {
+              var inputs = new Vector[project.input().types().size()];
+              int time = ((Expr.Input) call.arguments().getLast()).index();
+              inputs[time] = rows.column(timeColumn);
+              yield factory
+                  .expressions()
+                  .compile(call)
+                  .evaluate(new Batch(inputs, rows.rowCount()), null, rows.rowCount());
+            }
+            default -> rows.column(timeColumn);
+          };
+      default -> rows.column(timeColumn);
+    };
+  }
+
+  /** The first rows of the sort over what lies between a time and the end. */
+  private RowStore first(long edge, boolean isDescending) {
+    Comparison side = isDescending ? Comparison.GREATER_OR_EQUAL : Comparison.LESS_OR_EQUAL;
+    List<Bound> bounds = new ArrayList<>(scan.bounds());
+    Expr.Constant value = new Expr.Constant(edge, scan.columnTypes().get(timeColumn));
+    bounds.add(new Bound(scan.columns().get(timeColumn), side, value));
+    PhysicalPlan input = with(sort.input(), scan.withBounds(bounds));
+    var rows = new RowStore(sort.types());
+    try (var top =
+        new TopOperator(factory.create(input), sort, rowsNeeded, factory.context(), null)) {
+      for (Batch batch = top.next(); batch != null; batch = top.next()) {
+        rows.append(batch);
+      }
+    }
+    return rows;
+  }
+
+  /** The same plan over another scan. */
+  private PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan newScan) {
+    PhysicalPlan other = changed(plan, newScan);
+    PlanMeasures measures = factory.context().measures();
+    if (measures != null) {
+      measures.join(other, plan);
+    }
+    return other;
+  }
+
+  private PhysicalPlan changed(PhysicalPlan plan, PhysicalPlan.TableScan newScan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project ->
+          new PhysicalPlan.Project(with(project.input(), newScan), project.expressions());
+      case PhysicalPlan.Filter filter ->
+          new PhysicalPlan.Filter(with(filter.input(), newScan), filter.condition());
+      case PhysicalPlan.HashAggregate aggregate ->
+          new PhysicalPlan.HashAggregate(
+              with(aggregate.input(), newScan),
+              aggregate.keys(),
+              aggregate.groupingSets(),
+              aggregate.calls());
+      default -> newScan;
+    };
+  }
+
+  /** Whether the last row is of a group that no row before the edge belongs to. */
+  private boolean isBeyond(RowStore rows, long edge) {
+    SortKey key = sort.keys().getFirst();
+    int last = rowsNeeded - 1;
+    Vector keys = rows.columnOf(last, key.column());
+    long found = ((LongVector) keys).getLong(RowStore.positionOf(last));
+    return !keys.isNull(RowStore.positionOf(last))
+        && (key.isDescending() ? found > edge : found < edge);
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (found == null && instead == null) {
+      RowStore rows = first();
+      found = rows == null ? null : rows.reader();
+      instead = rows == null ? whole.get() : null;
+    }
+    return instead != null ? instead.next() : found == null ? null : found.next();
+  }
+
+  @Override
+  public void close() {
+    if (instead != null) {
+      instead.close();
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Window functions. {@link org.orrery.sql.exec.window.WindowOperator} sorts its input and computes
+ * one partition at a time.
+ */
+@NullMarked
+package org.orrery.sql.exec.window;
+
+import org.jspecify.annotations.NullMarked;

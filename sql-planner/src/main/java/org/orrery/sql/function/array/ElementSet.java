@@ -1,0 +1,75 @@
+package org.orrery.sql.function.array;
+
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Vector;
+import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.TypeOrder;
+
+/**
+ * The elements of an array that are not NULL, in order, for looking up the elements of many other
+ * arrays.
+ */
+final class ElementSet {
+
+  private final ArrayValue array;
+  private final int[] sorted;
+
+  ElementSet(ArrayValue array) {
+    this.array = array;
+    Vector elements = array.elements();
+    sorted =
+        IntStream.range(0, array.count())
+            .filter(i -> !elements.isNull(i))
+            .boxed()
+            .sorted((a, b) -> TypeOrder.compare(array.elementType(), elements, a, elements, b))
+            .mapToInt(Integer::intValue)
+            .toArray();
+  }
+
+  private boolean has(Vector values, int row) {
+    return indexOf(values, row) >= 0;
+  }
+
+  /** The subscript of the first element that is a value, in an array of one dimension; or null. */
+  @Nullable Long position(Vector values, int row) {
+    int index = indexOf(values, row);
+    return index < 0 ? null : (Long) ((long) index + array.lowerBounds()[0]);
+  }
+
+  /** Equal elements are sorted by their indexes, so the search ends at the first. */
+  private int indexOf(Vector values, int row) {
+    int found = -1;
+    int low = 0;
+    int high = sorted.length - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int order =
+          TypeOrder.compare(array.elementType(), array.elements(), sorted[middle], values, row);
+      found = order == 0 ? sorted[middle] : found;
+      if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return found;
+  }
+
+  /** Whether an element of another array is in the set. */
+  boolean hasAny(ArrayValue other) {
+    Vector elements = other.elements();
+    for (int i = other.count() - 1; i >= 0; i--) {
+      if (!elements.isNull(i) && has(elements, i)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether all elements of another array are in the set; NULL never is. */
+  boolean hasAll(ArrayValue other) {
+    Vector elements = other.elements();
+    return IntStream.range(0, other.count()).allMatch(i -> !elements.isNull(i) && has(elements, i));
+  }
+}

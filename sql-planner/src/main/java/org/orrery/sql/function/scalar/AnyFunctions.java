@@ -1,0 +1,218 @@
+package org.orrery.sql.function.scalar;
+
+import static org.orrery.sql.function.kernel.Kernels.textAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.InetText;
+import org.orrery.data.type.InetValue;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.text.FormatString;
+import org.orrery.sql.function.text.Quoting;
+import org.orrery.sql.function.text.TextFunctions;
+
+/**
+ * Functions of values of any type: {@code concat}, {@code format}, {@code pg_typeof}, and {@code
+ * ||} of text with something else. The arguments of {@code VARIADIC "any"} come one by one.
+ */
+final class AnyFunctions {
+
+  private static final int UUID_BYTES = 16;
+
+  private AnyFunctions() {}
+
+  static void bind(Bindings to) {
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toText((context, a, row) -> concatenate(context, types, a, row, 0, ""))),
+        "concat(any)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toText(
+                    (context, a, row) ->
+                        a[0].isNull(row)
+                            ? null
+                            : concatenate(context, types, a, row, 1, textAt(a, 0, row)))),
+        "concat_ws(text,any)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.rows((context, a, row, result) -> append(context, types, a, row, result))),
+        "textanycat(text,anynonarray)",
+        "anytextcat(anynonarray,text)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toText(
+                    (context, a, row) -> a[0].isNull(row) ? null : format(context, types, a, row))),
+        "format(text,any)",
+        "format(text)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) -> {
+              long oid = Integer.toUnsignedLong(types.getFirst().oid());
+              return Kernels.toLong((_, _, _) -> oid);
+            }),
+        "pg_typeof(any)");
+    bindStorage(to);
+    to.scalar(Kernels.toLong((_, a, row) -> nulls(a, row)), "num_nulls(any)");
+    to.scalar(Kernels.toLong((_, a, row) -> a.length - nulls(a, row)), "num_nonnulls(any)");
+    to.scalar(
+        Kernels.rows((context, _, row, result) -> randomUuid(context, (BytesVector) result, row)),
+        "gen_random_uuid()");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toText(
+                    (context, a, row) ->
+                        Quoting.literal(cast(context, types.getFirst(), a[0], row)))),
+        "quote_literal(anyelement)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) ->
+                Kernels.toText(
+                    (context, a, row) ->
+                        a[0].isNull(row)
+                            ? "NULL"
+                            : Quoting.literal(cast(context, types.getFirst(), a[0], row)))),
+        "quote_nullable(anyelement)");
+  }
+
+  private static long nulls(Vector[] arguments, int row) {
+    long count = 0;
+    for (Vector argument : arguments) {
+      count += argument.isNull(row) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private static void randomUuid(EvaluationContext context, BytesVector target, int row) {
+    byte[] bytes = new byte[UUID_BYTES];
+    context.rng().secretBytes(bytes);
+    bytes[6] = (byte) ((bytes[6] & 0x0f) | 0x40);
+    bytes[8] = (byte) ((bytes[8] & 0x3f) | 0x80);
+    target.setBytes(row, bytes, 0, bytes.length);
+  }
+
+  private static String text(EvaluationContext context, SqlType type, Vector vector, int row) {
+    var sink = new ByteSink(32);
+    type.codec().formatText(vector, row, context.format(), sink);
+    return sink.toString();
+  }
+
+  private static String concatenate(
+      EvaluationContext context,
+      List<SqlType> types,
+      Vector[] arguments,
+      int row,
+      int from,
+      String separator) {
+    var sink = new ByteSink(64);
+    boolean isFirst = true;
+    for (int i = from; i < arguments.length; i++) {
+      if (arguments[i].isNull(row)) {
+        continue;
+      }
+      if (!isFirst) {
+        sink.writeString(separator);
+      }
+      isFirst = false;
+      types.get(i).codec().formatText(arguments[i], row, context.format(), sink);
+    }
+    return sink.toString();
+  }
+
+  /** Joins a text and another value; the text, which may be long, is not decoded. */
+  private static void append(
+      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row, Vector result) {
+    int room = 32;
+    for (Vector argument : arguments) {
+      room = argument instanceof BytesVector text ? Math.max(room, text.lengths()[row] + 32) : room;
+    }
+    var sink = new ByteSink(Math.min(room, HeapGuard.REQUEST_BYTES_MIN));
+    for (int i = 0; i < arguments.length; i++) {
+      if (types.get(i) == BuiltinTypes.TEXT && arguments[i] instanceof BytesVector text) {
+        sink.writeBytes(text.data(), text.offsets()[row], text.lengths()[row]);
+      } else {
+        sink.writeString(cast(context, types.get(i), arguments[i], row));
+      }
+    }
+    ((BytesVector) result).setBytes(row, sink.array(), 0, sink.length());
+  }
+
+  /** The text that a cast gives, which for a few types is not their text form. */
+  private static String cast(EvaluationContext context, SqlType type, Vector vector, int row) {
+    SqlType base = type.base();
+    if (base == BuiltinTypes.BOOL) {
+      return ((LongVector) vector).getLong(row) == 0 ? "false" : "true";
+    }
+    if (base == BuiltinTypes.INET) {
+      InetValue value = InetValue.read(vector, row);
+      return InetText.address(value.address()) + "/" + value.bits();
+    }
+    String text = text(context, type, vector, row);
+    return base == BuiltinTypes.BPCHAR ? TextFunctions.stripBlanks(text) : text;
+  }
+
+  private static String format(
+      EvaluationContext context, List<SqlType> types, Vector[] arguments, int row) {
+    var values = new ArrayList<@Nullable String>();
+    for (int i = 1; i < arguments.length; i++) {
+      values.add(arguments[i].isNull(row) ? null : text(context, types.get(i), arguments[i], row));
+    }
+    return FormatString.format(textAt(arguments, 0, row), values);
+  }
+
+  private static void bindStorage(Bindings to) {
+    to.scalar(
+        Kernels.typed(
+            (types, _) -> {
+              SqlType type = types.getFirst();
+              return Kernels.toLong((_, a, row) -> size(type, a[0], row));
+            }),
+        "pg_column_size(any)");
+    to.scalar(
+        Kernels.typed(
+            (types, _) -> {
+              SqlType type = types.getFirst();
+              if (type == BuiltinTypes.UNKNOWN) {
+                return Kernels.toText((_, _, _) -> null);
+              }
+              SqlType element = type.isArray() ? type.element() : null;
+              if ((element == null ? type : element).category() != 'S') {
+                throw OrreryException.of(
+                    SqlState.DATATYPE_MISMATCH,
+                    "collations are not supported by type %s",
+                    TypeNames.format(type, -1));
+              }
+              String collation = type == BuiltinTypes.NAME ? "\"C\"" : "\"default\"";
+              return Kernels.toText((_, _, _) -> collation);
+            }),
+        "pg_collation_for(any)");
+  }
+
+  /** Bytes of a value as a row of PostgreSQL would hold it, uncompressed. */
+  private static long size(SqlType type, Vector value, int row) {
+    if (type.length() > 0) {
+      return type.length();
+    }
+    var binary = new ByteSink(64);
+    type.codec().formatBinary(value, row, binary);
+    return (long) binary.length() + (binary.length() < 127 ? 1 : 4);
+  }
+}

@@ -1,0 +1,71 @@
+package org.orrery.sql.function.scalar;
+
+import java.util.List;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Hstore;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Kernels;
+
+/** {@code value['key']} of an {@code hstore}, read and assigned. */
+public final class HstoreParts {
+
+  /** The hstore and a key to the key's text. */
+  public static final FunctionDef GET =
+      FunctionDef.internal(
+          -990,
+          "hstore_get",
+          List.of(BuiltinTypes.HSTORE, BuiltinTypes.TEXT),
+          BuiltinTypes.TEXT,
+          true,
+          FunctionDef.Volatility.IMMUTABLE,
+          Kernels.toText(
+              (_, a, row) -> read((BytesVector) a[0], row).pairs().get(Kernels.textAt(a, 1, row))));
+
+  /** The hstore, which may be NULL, a text and its key to the new hstore. */
+  public static final FunctionDef PUT =
+      FunctionDef.internal(
+          -991,
+          "hstore_put",
+          List.of(BuiltinTypes.HSTORE, BuiltinTypes.TEXT, BuiltinTypes.TEXT),
+          BuiltinTypes.HSTORE,
+          false,
+          FunctionDef.Volatility.IMMUTABLE,
+          Kernels.rows((_, a, row, result) -> store(put(a, row), result, row)));
+
+  private HstoreParts() {}
+
+  private static Hstore put(Vector[] a, int row) {
+    if (a[2].isNull(row)) {
+      throw OrreryException.of(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "hstore subscript in assignment must not be null");
+    }
+    Hstore value = a[0].isNull(row) ? new Hstore() : read((BytesVector) a[0], row);
+    value
+        .pairs()
+        .put(Kernels.textAt(a, 2, row), a[1].isNull(row) ? null : Kernels.textAt(a, 1, row));
+    return value;
+  }
+
+  /** The error for a slice, or for several subscripts. */
+  public static OrreryException notOneSubscript() {
+    return OrreryException.notSupported("hstore allows only one subscript");
+  }
+
+  /** The value of a row, which is not NULL. */
+  public static Hstore read(BytesVector vector, int row) {
+    return Hstore.read(vector.data(), vector.offsets()[row], vector.lengths()[row]);
+  }
+
+  /** Stores a value in a row, which becomes not NULL. */
+  public static void store(Hstore value, Vector to, int row) {
+    var sink = new ByteSink(64);
+    value.write(sink);
+    to.setNotNull(row);
+    ((BytesVector) to).setBytes(row, sink.array(), 0, sink.length());
+  }
+}

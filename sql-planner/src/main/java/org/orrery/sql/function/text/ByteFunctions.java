@@ -1,0 +1,191 @@
+package org.orrery.sql.function.text;
+
+import static org.orrery.sql.function.kernel.Kernels.bytesAt;
+import static org.orrery.sql.function.kernel.Kernels.intAt;
+import static org.orrery.sql.function.kernel.Kernels.longAt;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
+import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Errors;
+import org.orrery.sql.function.kernel.Kernels;
+
+/** Functions of bytea: parts, bits and positions. */
+public final class ByteFunctions {
+
+  @FunctionalInterface
+  private interface RowToBytes {
+    byte[] apply(Vector[] arguments, int row);
+  }
+
+  private ByteFunctions() {}
+
+  public static void bind(Bindings to) {
+    bindParts(to);
+    bindBits(to);
+    Conversions.bind(to);
+  }
+
+  private static ScalarKernel bytes(RowToBytes function) {
+    return Kernels.rows(
+        (_, a, row, result) -> {
+          byte[] value = function.apply(a, row);
+          ((BytesVector) result).setBytes(row, value, 0, value.length);
+        });
+  }
+
+  private static void bindParts(Bindings to) {
+    to.scalar(
+        bytes((a, row) -> part(bytesAt(a, 0, row), intAt(a, 1, row), Integer.MAX_VALUE)),
+        "substr(bytea,int4)",
+        "substring(bytea,int4)");
+    to.scalar(
+        bytes(
+            (a, row) -> {
+              if (intAt(a, 2, row) < 0) {
+                throw OrreryException.of(
+                    SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+              }
+              return part(bytesAt(a, 0, row), intAt(a, 1, row), intAt(a, 2, row));
+            }),
+        "substr(bytea,int4,int4)",
+        "substring(bytea,int4,int4)");
+    to.scalar(
+        Kernels.toLong((_, a, row) -> position(bytesAt(a, 0, row), bytesAt(a, 1, row))),
+        "position(bytea,bytea)");
+    to.scalar(
+        bytes(
+            (a, row) -> {
+              byte[] replacement = bytesAt(a, 1, row);
+              return overlay(bytesAt(a, 0, row), replacement, intAt(a, 2, row), replacement.length);
+            }),
+        "overlay(bytea,bytea,int4)");
+    to.scalar(
+        bytes(
+            (a, row) ->
+                overlay(
+                    bytesAt(a, 0, row), bytesAt(a, 1, row), intAt(a, 2, row), intAt(a, 3, row))),
+        "overlay(bytea,bytea,int4,int4)");
+    to.scalar(
+        bytes((a, row) -> trimmed(bytesAt(a, 0, row), bytesAt(a, 1, row), true, false)),
+        "ltrim(bytea,bytea)");
+    to.scalar(
+        bytes((a, row) -> trimmed(bytesAt(a, 0, row), bytesAt(a, 1, row), false, true)),
+        "rtrim(bytea,bytea)");
+    to.scalar(
+        bytes((a, row) -> trimmed(bytesAt(a, 0, row), bytesAt(a, 1, row), true, true)),
+        "btrim(bytea,bytea)");
+  }
+
+  /** From a place counted from 1, cut at both ends of the value. */
+  private static byte[] part(byte[] bytes, int from, int length) {
+    long end = Math.min((long) from + length, bytes.length + 1L);
+    int first = Math.max(1, from);
+    return first >= end ? new byte[0] : Arrays.copyOfRange(bytes, first - 1, (int) end - 1);
+  }
+
+  private static long position(byte[] bytes, byte[] wanted) {
+    for (int at = 0; at + wanted.length <= bytes.length; at++) {
+      if (Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
+        return at + 1L;
+      }
+    }
+    return 0;
+  }
+
+  private static byte[] overlay(byte[] bytes, byte[] replacement, int from, int length) {
+    if (from <= 0) {
+      throw OrreryException.of(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+    }
+    var result = new ByteArrayOutputStream();
+    result.writeBytes(part(bytes, 1, from - 1));
+    result.writeBytes(replacement);
+    result.writeBytes(part(bytes, from + length, Integer.MAX_VALUE));
+    return result.toByteArray();
+  }
+
+  private static byte[] trimmed(byte[] bytes, byte[] set, boolean atStart, boolean atEnd) {
+    int start = 0;
+    int end = bytes.length;
+    while (atStart && start < end && contains(set, bytes[start])) {
+      start++;
+    }
+    while (atEnd && end > start && contains(set, bytes[end - 1])) {
+      end--;
+    }
+    return Arrays.copyOfRange(bytes, start, end);
+  }
+
+  private static boolean contains(byte[] set, byte wanted) {
+    for (byte b : set) {
+      if (b == wanted) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static void bindBits(Bindings to) {
+    to.scalar(
+        Kernels.toLong(
+            (_, a, row) -> {
+              byte[] bytes = bytesAt(a, 0, row);
+              return bytes[index(intAt(a, 1, row), bytes.length)] & 0xff;
+            }),
+        "get_byte(bytea,int4)");
+    to.scalar(
+        bytes(
+            (a, row) -> {
+              byte[] bytes = bytesAt(a, 0, row);
+              bytes[index(intAt(a, 1, row), bytes.length)] = (byte) intAt(a, 2, row);
+              return bytes;
+            }),
+        "set_byte(bytea,int4,int4)");
+    to.scalar(
+        Kernels.toLong(
+            (_, a, row) -> {
+              byte[] bytes = bytesAt(a, 0, row);
+              long bit = longAt(a, 1, row);
+              return bytes[index(bit, bytes.length * 8L) / 8] >> (bit % 8) & 1;
+            }),
+        "get_bit(bytea,int8)");
+    to.scalar(
+        bytes(
+            (a, row) -> {
+              byte[] bytes = bytesAt(a, 0, row);
+              long bit = longAt(a, 1, row);
+              int at = index(bit, bytes.length * 8L) / 8;
+              int value = intAt(a, 2, row);
+              if (value != 0 && value != 1) {
+                throw Errors.invalidParameter("new bit must be 0 or 1");
+              }
+              int mask = 1 << (bit % 8);
+              bytes[at] = (byte) (value == 0 ? bytes[at] & ~mask : bytes[at] | mask);
+              return bytes;
+            }),
+        "set_bit(bytea,int8,int4)");
+    to.scalar(
+        Kernels.toLong(
+            (_, a, row) -> {
+              long count = 0;
+              for (byte b : bytesAt(a, 0, row)) {
+                count += Integer.bitCount(b & 0xff);
+              }
+              return count;
+            }),
+        "bit_count(bytea)");
+  }
+
+  private static int index(long given, long length) {
+    if (given < 0 || given >= length) {
+      throw OrreryException.of(
+          SqlState.ARRAY_SUBSCRIPT_ERROR, "index %d out of valid range, 0..%d", given, length - 1);
+    }
+    return (int) given;
+  }
+}

@@ -1,0 +1,180 @@
+package org.orrery.sql.function.text;
+
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
+import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.type.FoldedText;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.ScalarKernel;
+
+/**
+ * LIKE over UTF-8 as it is in memory: {@code %} any characters, {@code _} one, a backslash takes
+ * the next character as it is. A pattern that ends with a backslash is an error only for texts that
+ * match up to there.
+ */
+public final class LikeMatcher {
+
+  /** Steps back after which a long search looks whether it was cancelled. */
+  private static final int STEPS_PER_CHECK = 1 << 16;
+
+  /** From so many rows on it pays to take the first row's pattern apart. */
+  private static final int ROWS_FOR_PARTS = 8;
+
+  private final EvaluationContext context;
+
+  /** Whether each byte is a character. */
+  private final boolean isBinary;
+
+  private int stepsBack;
+
+  private LikeMatcher(EvaluationContext context, boolean isBinary) {
+    this.isBinary = isBinary;
+    this.context = context;
+  }
+
+  /** Tests texts with patterns; true where the result is {@code expected}. */
+  public static ScalarKernel kernel(boolean expected) {
+    return kernel(expected, false);
+  }
+
+  static ScalarKernel kernel(boolean expected, boolean isBinary) {
+    return (context, arguments, selection, count, result) -> {
+      var texts = (BytesVector) arguments[0];
+      var patterns = (BytesVector) arguments[1];
+      long[] target = ((LongVector) result).values();
+      var matcher = new LikeMatcher(context, isBinary);
+      int first = selection == null || count == 0 ? 0 : selection[0];
+      LikeParts parts =
+          count < ROWS_FOR_PARTS
+              ? null
+              : LikeParts.of(patterns.data(), patterns.offsets()[first], patterns.lengths()[first]);
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        boolean isMatch =
+            (parts != null
+                    && patterns.offsets()[row] == patterns.offsets()[first]
+                    && patterns.lengths()[row] == patterns.lengths()[first])
+                ? parts.matches(texts.data(), texts.offsets()[row], texts.lengths()[row])
+                : matcher.matches(texts, patterns, row);
+        target[row] = isMatch == expected ? 1 : 0;
+      }
+    };
+  }
+
+  /** The same for ILIKE, which compares both in lower case. */
+  static ScalarKernel ignoringCase(boolean expected) {
+    return (context, arguments, selection, count, result) -> {
+      long[] target = ((LongVector) result).values();
+      var matcher = new LikeMatcher(context, false);
+      var text = new Lowered();
+      var pattern = new Lowered();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        text.set((BytesVector) arguments[0], row);
+        pattern.set((BytesVector) arguments[1], row);
+        boolean isMatch =
+            matcher.matches(text.bytes, 0, text.length, pattern.bytes, 0, pattern.length);
+        target[row] = isMatch == expected ? 1 : 0;
+      }
+    };
+  }
+
+  /** One text after another in lower case; ASCII texts share one array. */
+  private static final class Lowered {
+    private byte[] bytes = {};
+    private int length;
+
+    void set(BytesVector vector, int row) {
+      length = vector.lengths()[row];
+      if (bytes.length < length) {
+        bytes = ByteArrays.grown(bytes, 0, length);
+      }
+      byte[] data = vector.data();
+      int offset = vector.offsets()[row];
+      for (int i = 0; i < length; i++) {
+        byte c = data[offset + i];
+        if (c < 0) {
+          bytes = FoldedText.bytes(vector, row);
+          length = bytes.length;
+          return;
+        }
+        bytes[i] = c >= 'A' && c <= 'Z' ? (byte) (c + ('a' - 'A')) : c;
+      }
+    }
+  }
+
+  private boolean matches(BytesVector texts, BytesVector patterns, int row) {
+    int text = texts.offsets()[row];
+    int pattern = patterns.offsets()[row];
+    return matches(
+        texts.data(),
+        text,
+        text + texts.lengths()[row],
+        patterns.data(),
+        pattern,
+        pattern + patterns.lengths()[row]);
+  }
+
+  /** Goes back to the last {@code %} when a character differs, and lets it take one more. */
+  private boolean matches(
+      byte[] text, int start, int textEnd, byte[] pattern, int patternStart, int patternEnd) {
+    int at = start;
+    int next = patternStart;
+    int afterPercent = -1;
+    int taken = 0;
+    while (at < textEnd) {
+      byte wanted = next < patternEnd ? pattern[next] : 0;
+      if (next < patternEnd && wanted == '%') {
+        afterPercent = ++next;
+        taken = at;
+        if (next == patternEnd) {
+          return true;
+        }
+        continue;
+      }
+      if (next < patternEnd && wanted == '_') {
+        at = afterCharacter(text, at, textEnd);
+        next++;
+        continue;
+      }
+      if (next < patternEnd) {
+        if (wanted == '\\') {
+          if (++next == patternEnd) {
+            throw OrreryException.of(
+                SqlState.INVALID_ESCAPE_SEQUENCE,
+                "LIKE pattern must not end with escape character");
+          }
+          wanted = pattern[next];
+        }
+        if (wanted == text[at]) {
+          at++;
+          next++;
+          continue;
+        }
+      }
+      if (afterPercent < 0) {
+        return false;
+      }
+      taken = afterCharacter(text, taken, textEnd);
+      at = taken;
+      next = afterPercent;
+      if (++stepsBack % STEPS_PER_CHECK == 0) {
+        context.checkCancelled();
+      }
+    }
+    while (next < patternEnd && pattern[next] == '%') {
+      next++;
+    }
+    return next == patternEnd;
+  }
+
+  private int afterCharacter(byte[] text, int at, int end) {
+    int next = at + 1;
+    while (next < end && (text[next] & 0xc0) == 0x80 && !isBinary) {
+      next++;
+    }
+    return next;
+  }
+}

@@ -1,0 +1,69 @@
+package org.orrery.sql.function.time;
+
+import static org.orrery.data.type.BuiltinTypes.DATE;
+import static org.orrery.data.type.BuiltinTypes.TIMESTAMP;
+import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionDef.Volatility;
+import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.function.kernel.Zones;
+
+/**
+ * What comparisons of dates and times of two types compare. Unlike casts these conversions never
+ * fail. The planner calls them; users cannot.
+ */
+public final class ComparedTimes {
+
+  private static final FunctionDef DATE_TO_TIMESTAMP =
+      function(
+          "timestamp",
+          DATE,
+          TIMESTAMP,
+          Volatility.IMMUTABLE,
+          Kernels.longs(Timestamps::dateToMicrosClamped));
+
+  private static final FunctionDef DATE_TO_TIMESTAMPTZ =
+      function(
+          "timestamptz",
+          DATE,
+          TIMESTAMPTZ,
+          Volatility.STABLE,
+          Kernels.toLong(
+              (context, arguments, row) ->
+                  Zones.toUtc(
+                      Timestamps.dateToMicrosClamped(Kernels.longAt(arguments, 0, row)),
+                      context.format().timeZone())));
+
+  private static final FunctionDef TIMESTAMP_TO_TIMESTAMPTZ =
+      function(
+          "timestamptz",
+          TIMESTAMP,
+          TIMESTAMPTZ,
+          Volatility.STABLE,
+          Kernels.toLong(
+              (context, arguments, row) ->
+                  Zones.toUtc(Kernels.longAt(arguments, 0, row), context.format().timeZone())));
+
+  private ComparedTimes() {}
+
+  private static FunctionDef function(
+      String name, SqlType from, SqlType to, Volatility volatility, ScalarKernel kernel) {
+    return FunctionDef.internal(0, name, List.of(from), to, true, volatility, kernel);
+  }
+
+  /** Converts values of a type as comparisons with {@code other} do; null when they do not. */
+  public static @Nullable FunctionDef conversion(SqlType type, SqlType other) {
+    if (type == DATE) {
+      return other == TIMESTAMP
+          ? DATE_TO_TIMESTAMP
+          : other == TIMESTAMPTZ ? DATE_TO_TIMESTAMPTZ : null;
+    }
+    return type == TIMESTAMP && other == TIMESTAMPTZ ? TIMESTAMP_TO_TIMESTAMPTZ : null;
+  }
+}

@@ -1,0 +1,291 @@
+package org.orrery.sql.function.time;
+
+import static org.orrery.sql.function.kernel.Kernels.intervalAt;
+import static org.orrery.sql.function.kernel.Kernels.longAt;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.zone.ZoneOffsets;
+import org.orrery.data.BytesVector;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
+import org.orrery.data.Numeric;
+import org.orrery.data.NumericVector;
+import org.orrery.data.Vector;
+import org.orrery.data.time.Dates;
+import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.kernel.SmallNumerics;
+import org.orrery.sql.function.kernel.Timestamps;
+
+/** {@code extract} (numeric) and {@code date_part} (double) of dates and times. */
+public final class TimeExtraction {
+
+  private static final String TIMESTAMP = "timestamp without time zone";
+  private static final String TIMESTAMPTZ = "timestamp with time zone";
+  private static final String DATE = "date";
+  private static final String TIME = "time without time zone";
+  private static final String INTERVAL = "interval";
+
+  /** A field as {@code mantissa × 10^-scale}, or as {@code other} if that is not null. */
+  private record Field(long mantissa, int scale, @Nullable Numeric other) {
+    Field(long mantissa, int scale) {
+      this(mantissa, scale, null);
+    }
+
+    static Field of(Numeric value) {
+      return new Field(0, 0, value);
+    }
+
+    static Field whole(long value) {
+      return new Field(value, 0);
+    }
+
+    void setNumeric(int row, Vector result) {
+      if (other == null) {
+        ((NumericVector) result).setSmall(row, mantissa, scale);
+      } else {
+        ((NumericVector) result).setNumeric(row, other);
+      }
+    }
+
+    void setDouble(int row, Vector result) {
+      double value =
+          other == null ? SmallNumerics.toDouble(mantissa, scale) : Numerics.toDouble(other);
+      ((DoubleVector) result).setDouble(row, value);
+    }
+  }
+
+  /** A field of a row's value; null for NULL. */
+  @FunctionalInterface
+  private interface Extractor {
+    @Nullable Field extract(ZoneOffsets zone, UnitName name, Vector[] arguments, int row);
+  }
+
+  @FunctionalInterface
+  private interface Setter {
+    void set(Field value, int row, Vector result);
+  }
+
+  /** The name of a unit, which is looked up once for all rows that share its bytes. */
+  private static final class UnitName {
+    private final int offset;
+    private final int length;
+    private final String text;
+    private @Nullable TimeUnit unit;
+
+    UnitName(BytesVector names, int row) {
+      offset = names.offsets()[row];
+      length = names.lengths()[row];
+      text = names.getString(row);
+    }
+
+    TimeUnit unit(String type) {
+      unit = unit == null ? TimeUnit.of(text, type) : unit;
+      return unit;
+    }
+  }
+
+  private TimeExtraction() {}
+
+  public static void bind(Bindings to) {
+    bind(to, "timestamp", (_, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), null));
+    bind(to, "timestamptz", (zone, name, a, row) -> ofTimestamp(name, longAt(a, 1, row), zone));
+    bind(to, "time", (_, name, a, row) -> ofTime(name, longAt(a, 1, row)));
+    bind(to, "interval", (_, name, a, row) -> ofInterval(name, intervalAt(a, 1, row)));
+    to.scalar(
+        toNumeric((_, name, a, row) -> ofDate(name, longAt(a, 1, row))), "extract(text,date)");
+    to.scalar(
+        toDouble(
+            (_, name, a, row) ->
+                ofTimestamp(name, Timestamps.dateToMicros(longAt(a, 1, row)), null)),
+        "date_part(text,date)");
+  }
+
+  private static void bind(Bindings to, String type, Extractor extractor) {
+    to.scalar(toNumeric(extractor), "extract(text," + type + ")");
+    to.scalar(toDouble(extractor), "date_part(text," + type + ")");
+  }
+
+  private static ScalarKernel toNumeric(Extractor extractor) {
+    return kernel(extractor, Field::setNumeric);
+  }
+
+  private static ScalarKernel toDouble(Extractor extractor) {
+    return kernel(extractor, Field::setDouble);
+  }
+
+  private static ScalarKernel kernel(Extractor extractor, Setter setter) {
+    return (context, arguments, selection, count, result) -> {
+      ZoneOffsets zone = context.format().timeZone();
+      var names = (BytesVector) arguments[0];
+      UnitName name = null;
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        if (name == null
+            || name.offset != names.offsets()[row]
+            || name.length != names.lengths()[row]) {
+          name = new UnitName(names, row);
+        }
+        Field value = extractor.extract(zone, name, arguments, row);
+        if (value == null) {
+          result.setNull(row);
+        } else {
+          setter.set(value, row, result);
+        }
+      }
+    };
+  }
+
+  private static @Nullable Field infinite(TimeUnit unit, boolean isNegative) {
+    if (!unit.isMonotonic()) {
+      return null;
+    }
+    return Field.of(isNegative ? Numeric.NEGATIVE_INFINITY : Numeric.INFINITY);
+  }
+
+  /** A field of a timestamp; with a zone the timestamp is an instant whose fields are local. */
+  private static @Nullable Field ofTimestamp(
+      UnitName name, long micros, @Nullable ZoneOffsets zone) {
+    String type = zone == null ? TIMESTAMP : TIMESTAMPTZ;
+    TimeUnit unit = name.unit(type);
+    if (!Timestamps.isFinite(micros)) {
+      return infinite(unit, micros == Timestamps.NEGATIVE_INFINITY);
+    }
+    int offset = zone == null ? 0 : zone.offsetSeconds(micros);
+    long local = micros + offset * Timestamps.SECOND;
+    long day = Dates.dayOf(local);
+    long time = Dates.timeOf(local);
+    if (unit == TimeUnit.JULIAN) {
+      return Field.of(julian(day, time));
+    }
+    Field field =
+        switch (unit) {
+          case EPOCH -> new Field(micros, 6);
+          case TIMEZONE, TIMEZONE_HOUR, TIMEZONE_MINUTE -> zone == null ? null : zone(unit, offset);
+          default -> {
+            Field ofTime = timeField(unit, time);
+            yield ofTime == null ? dateField(unit, day) : ofTime;
+          }
+        };
+    if (field == null) {
+      throw TimeUnit.notSupported(name.text, type);
+    }
+    return field;
+  }
+
+  private static Field zone(TimeUnit unit, int offset) {
+    return Field.whole(
+        switch (unit) {
+          case TIMEZONE_HOUR -> offset / 3600;
+          case TIMEZONE_MINUTE -> offset / 60 % 60;
+          default -> offset;
+        });
+  }
+
+  private static Numeric julian(long day, long time) {
+    var whole = BigDecimal.valueOf(day + Dates.JULIAN_EPOCH);
+    if (time == 0) {
+      return Numeric.of(whole);
+    }
+    BigDecimal dividend = BigDecimal.valueOf(time);
+    BigDecimal divisor = BigDecimal.valueOf(Timestamps.DAY);
+    return Numeric.of(whole.add(Numerics.divide(dividend, divisor)));
+  }
+
+  private static @Nullable Field timeField(TimeUnit unit, long time) {
+    return switch (unit) {
+      case MICROSECOND -> Field.whole(time % Timestamps.MINUTE);
+      case MILLISECOND -> new Field(time % Timestamps.MINUTE, 3);
+      case SECOND -> new Field(time % Timestamps.MINUTE, 6);
+      case MINUTE -> Field.whole(time / Timestamps.MINUTE % 60);
+      case HOUR -> Field.whole(time / Timestamps.HOUR);
+      default -> null;
+    };
+  }
+
+  private static @Nullable Field dateField(TimeUnit unit, long day) {
+    long civil = Dates.civil(day);
+    int year = Dates.year(civil);
+    int month = Dates.month(civil);
+    return switch (unit) {
+      case DAY -> Field.whole(Dates.day(civil));
+      case MONTH -> Field.whole(month);
+      case QUARTER -> Field.whole((month - 1) / 3 + 1);
+      case WEEK -> Field.whole(Dates.isoWeek(day));
+      case YEAR -> Field.whole(year > 0 ? year : year - 1);
+      case DECADE -> Field.whole(Math.floorDiv(year, 10));
+      case CENTURY -> Field.whole(year > 0 ? (year + 99) / 100 : -((99 - (year - 1)) / 100));
+      case MILLENNIUM -> Field.whole(year > 0 ? (year + 999) / 1000 : -((999 - (year - 1)) / 1000));
+      case DOW -> Field.whole(Dates.dayOfWeek(day));
+      case ISODOW -> Field.whole(Dates.dayOfWeek(day) == 0 ? 7 : Dates.dayOfWeek(day));
+      case DOY -> Field.whole(Dates.dayOfYear(day));
+      case ISOYEAR -> {
+        int isoYear = Dates.isoYear(day);
+        yield Field.whole(isoYear > 0 ? isoYear : isoYear - 1);
+      }
+      default -> null;
+    };
+  }
+
+  private static @Nullable Field ofDate(UnitName name, long date) {
+    TimeUnit unit = name.unit(DATE);
+    Field field =
+        switch (unit) {
+          case EPOCH -> Field.whole(date * 86_400);
+          case JULIAN -> Field.whole(date + Dates.JULIAN_EPOCH);
+          default -> dateField(unit, Timestamps.isFiniteDate(date) ? date : 0);
+        };
+    if (field == null) {
+      throw TimeUnit.notSupported(name.text, DATE);
+    }
+    return Timestamps.isFiniteDate(date)
+        ? field
+        : infinite(unit, date == Timestamps.DATE_NEGATIVE_INFINITY);
+  }
+
+  private static Field ofTime(UnitName name, long time) {
+    TimeUnit unit = name.unit(TIME);
+    Field field = unit == TimeUnit.EPOCH ? new Field(time, 6) : timeField(unit, time);
+    if (field == null) {
+      throw TimeUnit.notSupported(name.text, TIME);
+    }
+    return field;
+  }
+
+  private static Field ofInterval(UnitName name, Interval interval) {
+    TimeUnit unit = name.unit(INTERVAL);
+    int year = interval.months() / 12;
+    int month = interval.months() % 12;
+    Field field =
+        switch (unit) {
+          case EPOCH -> null;
+          case DAY -> Field.whole(interval.days());
+          case MONTH -> Field.whole(month);
+          case QUARTER -> Field.whole(month / 3 + 1);
+          case YEAR -> Field.whole(year);
+          case DECADE -> Field.whole(year / 10);
+          case CENTURY -> Field.whole(year / 100);
+          case MILLENNIUM -> Field.whole(year / 1000);
+          default -> timeField(unit, interval.micros());
+        };
+    if (unit == TimeUnit.EPOCH) {
+      return Field.of(Numeric.of(epoch(interval)));
+    }
+    if (field == null) {
+      throw TimeUnit.notSupported(name.text, INTERVAL);
+    }
+    return field;
+  }
+
+  /** Seconds of an interval: years of 365.25 days, months of 30. */
+  static BigDecimal epoch(Interval interval) {
+    long quarterDays =
+        1461L * (interval.months() / 12) + 120L * (interval.months() % 12) + 4L * interval.days();
+    return BigDecimal.valueOf(quarterDays * 21_600)
+        .add(BigDecimal.valueOf(interval.micros(), 6))
+        .setScale(6, RoundingMode.UNNECESSARY);
+  }
+}
