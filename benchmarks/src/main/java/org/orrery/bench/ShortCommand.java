@@ -46,9 +46,15 @@ final class ShortCommand extends BenchCommand {
 
   @Option(
       names = "--seconds",
-      defaultValue = "2",
-      description = "Time for each figure, and for each warm-up (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+      defaultValue = "0.3",
+      description = "Time for one run of a figure (default: ${DEFAULT-VALUE}).")
+  private double seconds;
+
+  @Option(
+      names = "--rounds",
+      defaultValue = "5",
+      description = "Runs of which a figure is the median (default: ${DEFAULT-VALUE}).")
+  private int rounds;
 
   @Mixin private HeapOption heap = new HeapOption("4g");
 
@@ -56,7 +62,8 @@ final class ShortCommand extends BenchCommand {
   void run(PrintWriter out) throws Exception {
     List<Script> scripts = parts.stream().map(Script::named).toList();
     try (Targets opened = Targets.open(targets, heap.size, out)) {
-      new ShortStatements(scale, seconds, out).run(opened.all(), scripts, modes);
+      new ShortStatements(scale, Math.max(1, rounds), seconds, out)
+          .run(opened.all(), scripts, modes);
     }
   }
 }

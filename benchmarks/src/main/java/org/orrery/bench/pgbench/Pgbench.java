@@ -61,13 +61,14 @@ final class Pgbench {
    * Runs a script.
    *
    * @param mode {@code simple}, {@code extended} or {@code prepared}
+   * @param count transactions of each client; {@code pgbench} takes no time below a second
    * @throws CommandFailed when a transaction fails
    */
-  Result run(Script script, String mode, int clients, int seconds) throws IOException {
+  Result run(Script script, String mode, int clients, long count) throws IOException {
     Path directory = Files.createTempDirectory("orrery-pgbench");
     try {
       Path logs = Files.createDirectory(directory.resolve("logs"));
-      var options = new ArrayList<>(List.of("-n", "-M" + mode, "-c" + clients, "-T" + seconds));
+      var options = new ArrayList<>(List.of("-n", "-M" + mode, "-c" + clients, "-t" + count));
       options.add("-j" + Math.min(clients, Runtime.getRuntime().availableProcessors()));
       options.addAll(
           List.of("-l", "--sampling-rate=" + SAMPLED, "--log-prefix=" + logs.resolve("log")));
