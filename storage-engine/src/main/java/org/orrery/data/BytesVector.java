@@ -2,12 +2,17 @@ package org.orrery.data;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 
 /**
  * Byte strings: see {@link PhysicalKind#BYTES}. All values lie in one shared array, each at its own
  * offset, so a dictionary block decodes without copying values.
+ *
+ * <p>Long values may be held as {@link PackedBytes}. Copies between vectors keep them so. The first
+ * reader of {@link #data()} or {@link #offsets()} unpacks them all; threads that only read a vector
+ * may do that at the same time.
  */
 public final class BytesVector extends Vector {
 
@@ -22,6 +27,12 @@ public final class BytesVector extends Vector {
   private @Nullable Dictionary dictionary;
   private int @Nullable [] codes;
 
+  /** The values that are not in {@link #data} yet, by row. Readers never change this reference. */
+  private @Nullable PackedBytes @Nullable [] packed;
+
+  /** What the values in {@link #packed} take at most when unpacked; 0 when there are none. */
+  private volatile long packedBytes;
+
   /** A vector of {@code capacity} empty strings. */
   public BytesVector(int capacity) {
     super(capacity);
@@ -32,11 +43,13 @@ public final class BytesVector extends Vector {
 
   /** The array that all values lie in. Changes when values are set. */
   public byte[] data() {
+    unpack();
     return data;
   }
 
   /** Where each row's value begins in {@link #data()}. */
   public int[] offsets() {
+    unpack();
     return offsets;
   }
 
@@ -75,6 +88,84 @@ public final class BytesVector extends Vector {
     System.arraycopy(source, offset, data, at, length);
     offsets[row] = at;
     lengths[row] = length;
+    if (packed != null) {
+      packed[row] = null;
+    }
+  }
+
+  /** Sets a value without unpacking it. */
+  public synchronized void setPacked(int row, PackedBytes value) {
+    if (packed == null) {
+      packed = new PackedBytes[capacity()];
+    }
+    packed[row] = value;
+    packedBytes += value.length();
+    lengths[row] = value.length();
+    dictionary = null;
+    codes = null;
+  }
+
+  /** Whether any value may still be packed. */
+  public boolean hasPacked() {
+    return packed != null && packedBytes > 0;
+  }
+
+  /** A row's value if it is still packed; else null. */
+  public @Nullable PackedBytes packed(int row) {
+    return packed == null ? null : packed[row];
+  }
+
+  /** Copies a row's value to {@code target} from {@code at} on. Other rows stay packed. */
+  public void copyValue(int row, byte[] target, int at) {
+    if (packed == null) {
+      System.arraycopy(data, offsets[row], target, at, lengths[row]);
+      return;
+    }
+    synchronized (this) {
+      PackedBytes value = packed[row];
+      if (value == null) {
+        System.arraycopy(data, offsets[row], target, at, lengths[row]);
+      } else {
+        value.unpack(target, at);
+      }
+    }
+  }
+
+  private void unpack() {
+    if (packed != null && packedBytes > 0) {
+      unpackAll(packed);
+    }
+  }
+
+  /** A value that several rows have, as after a join, is unpacked once. */
+  private synchronized void unpackAll(@Nullable PackedBytes[] values) {
+    var starts = new IdentityHashMap<PackedBytes, Integer>();
+    long total = 0;
+    for (PackedBytes value : values) {
+      if (value != null && starts.putIfAbsent(value, (int) total) == null) {
+        total += value.length();
+      }
+    }
+    if (isDataShared || total > ByteArrays.BYTES_MAX) {
+      makeRoom(total);
+    }
+    int first = reserve((int) total);
+    starts.forEach((value, start) -> value.unpack(data, first + start));
+    for (int row = 0; row < values.length; row++) {
+      Integer start = starts.get(values[row]);
+      if (start != null) {
+        offsets[row] = first + start;
+        values[row] = null;
+      }
+    }
+    packedBytes = 0;
+  }
+
+  private void forgetPacked() {
+    if (packed != null) {
+      packed = null;
+      packedBytes = 0;
+    }
   }
 
   /** Makes room for values of so many bytes, so that it does not grow with each of them. */
@@ -96,6 +187,7 @@ public final class BytesVector extends Vector {
 
   /** The value of a row that is not NULL, decoded as UTF-8. Not for hot paths. */
   public String getString(int row) {
+    unpack();
     int length = lengths[row];
     if (length < HeapGuard.REQUEST_BYTES_MIN) {
       return new String(data, offsets[row], length, StandardCharsets.UTF_8);
@@ -106,6 +198,7 @@ public final class BytesVector extends Vector {
 
   /** The value of a row that is not NULL, copied. */
   public byte[] getBytes(int row) {
+    unpack();
     return ByteArrays.copy(data, offsets[row], lengths[row]);
   }
 
@@ -119,6 +212,7 @@ public final class BytesVector extends Vector {
 
   /** Whether two rows that are not NULL have the very same bytes, like {@link #repeats}. */
   public boolean isAt(int row, int other) {
+    unpack();
     return offsets[row] == offsets[other] && lengths[row] == lengths[other];
   }
 
@@ -126,12 +220,17 @@ public final class BytesVector extends Vector {
   public void repeat(int from, int row) {
     offsets[row] = offsets[from];
     lengths[row] = lengths[from];
+    if (packed != null) {
+      packed[row] = packed[from];
+    }
   }
 
   /** Copies rows, none of which is NULL; a value that {@link #repeats} is copied once. */
   public void copyRows(BytesVector source, int from, int at, int count) {
     for (int i = 0; i < count; i++) {
-      if (i > 0 && source.repeats(from + i)) {
+      if (source.hasPacked()) {
+        takeValue(source, from + i, at + i);
+      } else if (i > 0 && source.repeats(from + i)) {
         repeat(at + i - 1, at + i);
       } else {
         setBytes(at + i, source.data, source.offsets[from + i], source.lengths[from + i]);
@@ -141,6 +240,8 @@ public final class BytesVector extends Vector {
 
   /** Compares two values as unsigned bytes, which for UTF-8 is code-point order. */
   public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
+    a.unpack();
+    b.unpack();
     return Arrays.compareUnsigned(
         a.data,
         a.offsets[rowA],
@@ -155,6 +256,7 @@ public final class BytesVector extends Vector {
    * {@link #lengths()}, which the caller fills.
    */
   public void shareData(byte[] shared) {
+    forgetPacked();
     data = shared;
     dataUsed = shared.length;
     isDataShared = true;
@@ -206,6 +308,7 @@ public final class BytesVector extends Vector {
   @Override
   public void clear() {
     super.clear();
+    forgetPacked();
     if (isDataShared) {
       data = new byte[0];
       isDataShared = false;
@@ -219,6 +322,9 @@ public final class BytesVector extends Vector {
   void moveValues(int from, int to, int count) {
     System.arraycopy(offsets, from, offsets, to, count);
     System.arraycopy(lengths, from, lengths, to, count);
+    if (packed != null) {
+      System.arraycopy(packed, from, packed, to, count);
+    }
     if (codes != null) {
       System.arraycopy(codes, from, codes, to, count);
     }
@@ -230,8 +336,22 @@ public final class BytesVector extends Vector {
       setNull(targetRow);
     } else {
       setNotNull(targetRow);
-      var from = (BytesVector) source;
-      setBytes(targetRow, from.data, from.offsets[sourceRow], from.lengths[sourceRow]);
+      takeValue((BytesVector) source, sourceRow, targetRow);
+    }
+  }
+
+  private void takeValue(BytesVector source, int sourceRow, int row) {
+    if (!source.hasPacked()) {
+      setBytes(row, source.data, source.offsets[sourceRow], source.lengths[sourceRow]);
+      return;
+    }
+    PackedBytes value = source.packed(sourceRow);
+    if (value != null) {
+      setPacked(row, value);
+    } else {
+      synchronized (source) {
+        setBytes(row, source.data, source.offsets[sourceRow], source.lengths[sourceRow]);
+      }
     }
   }
 
@@ -253,6 +373,6 @@ public final class BytesVector extends Vector {
 
   @Override
   public long retainedBytes() {
-    return data.length + 8L * offsets.length;
+    return data.length + packedBytes + 8L * offsets.length;
   }
 }

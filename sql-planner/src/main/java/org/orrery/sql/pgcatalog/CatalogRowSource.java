@@ -17,8 +17,11 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
  * only the rows that they want, so that a migration does not pay for all tables after each step.
  */
 public final class CatalogRowSource implements RowSource {
-  /** After so many questions about one catalog value, all rows are made and kept. */
-  private static final int PARTIAL_ANSWERS_MAX = 8;
+  /**
+   * After so many questions about one catalog value, all rows are made and kept. Among a few
+   * hundred tables, these answers have then cost about as much as all rows do.
+   */
+  private static final int PARTIAL_ANSWERS_MAX = 64;
 
   private final RelationShape shape;
   private final DatabaseFiller filler;

@@ -100,7 +100,7 @@ final class AggregateLowering {
         grouped(aggregate, aggregate.getAggCallList(), input.over(keys.plan()), keys.keys());
     return Plans.isSameThroughout(all)
         ? new PhysicalPlan.KeyedRows(
-            each, all, compared.values(), context.estimates().rows(input.plan()))
+            each, all, compared.values(), context.estimates().rows(input.plan()), Long.MAX_VALUE)
         : null;
   }
 

@@ -103,7 +103,8 @@ final class PlanLowering {
   /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */
   PhysicalPlan keyed(RelNode plan) {
     PhysicalPlan each = lower(plan);
-    OuterKeys outer = OuterKeys.of(plan);
+    long rowsMax = severalFirstRows(each);
+    OuterKeys outer = OuterKeys.of(rowsMax == Long.MAX_VALUE ? plan : withoutLimit(plan));
     if (outer == null
         || !OuterValues.isRepeatable(plan)
         || Plans.hasSubqueries(each)
@@ -118,8 +119,35 @@ final class PlanLowering {
     }
     var all = new PhysicalPlan.Project(rows.plan(), columns);
     return Plans.isSameThroughout(all)
-        ? new PhysicalPlan.KeyedRows(each, all, compared.values(), context.estimates().rows(all))
+        ? new PhysicalPlan.KeyedRows(
+            each, all, compared.values(), context.estimates().rows(all), rowsMax)
         : each;
+  }
+
+  /**
+   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 does not
+   * count: storage knows the first row of each key.
+   */
+  private static long severalFirstRows(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> severalFirstRows(project.input());
+      case PhysicalPlan.Limit limit
+          when limit.offset() == null
+              && limit.tieKeys().isEmpty()
+              && limit.fetch() instanceof Expr.Constant(Long count, var _)
+              && count > 1 ->
+          count;
+      default -> Long.MAX_VALUE;
+    };
+  }
+
+  private static RelNode withoutLimit(RelNode plan) {
+    return switch (plan) {
+      case LogicalProject project ->
+          project.copy(project.getTraitSet(), List.of(withoutLimit(project.getInput())));
+      case Rels.Limit limit -> limit.getInput();
+      default -> plan;
+    };
   }
 
   /** A join of all pairs that satisfy a condition, by an index where one answers it. */

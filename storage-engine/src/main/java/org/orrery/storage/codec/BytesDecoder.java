@@ -1,7 +1,5 @@
 package org.orrery.storage.codec;
 
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
@@ -26,6 +24,9 @@ final class BytesDecoder {
 
   /** Each frame's length; negative when the frame is not wanted. */
   private final int[] frameBytes = new int[BlockLimits.BLOCK_ROWS_MAX];
+
+  /** For each frame that stays packed, the length of its value; else 0. */
+  private final int[] packedLengths = new int[BlockLimits.BLOCK_ROWS_MAX];
 
   private byte[] compressed = new byte[0];
   private @Nullable Dictionary dictionary;
@@ -97,15 +98,13 @@ final class BytesDecoder {
       compressed = new byte[Math.max(size, compressed.length * 2)];
     }
     cursor.getBytes(compressed, 0, size);
-    try {
-      long written = Zstd.decompressByteArray(target, at, total, compressed, 0, size);
-      Corruption.check(written == total, "compressed strings");
-    } catch (ZstdException e) {
-      throw Corruption.of("compressed strings").causedBy(e);
-    }
+    StringFrame.decompress(compressed, size, target, at, total);
   }
 
-  /** Reads the frames that have a wanted row; the values of the others are empty. */
+  /**
+   * Reads the frames that have a wanted row; the values of the others are empty. A long value that
+   * has a frame to itself stays packed.
+   */
   private void decodeFrames(
       DecodeCursor cursor, int rows, @Nullable RowSelection wanted, BytesVector target) {
     int count = cursor.getCount(rows);
@@ -130,16 +129,21 @@ final class BytesDecoder {
         frameBytes[frame] = -frameBytes[frame];
         isPartial = true;
       }
+      boolean staysPacked = isWanted && end - first == 1 && bytes >= StringFrame.BYTES_MIN;
+      packedLengths[frame] = staysPacked ? lengths[first] : 0;
+      if (staysPacked) {
+        lengths[first] = 0;
+      }
       total += isWanted ? bytes : 0;
       first = end;
     }
     Corruption.check(first == rows && total <= BlockLimits.BLOCK_BYTES_MAX, "string frames");
-    byte[] data = allocate((int) total);
-    readFrames(cursor, count, data);
-    place(data, rows, target);
+    place(allocate((int) totalLength(rows)), rows, target);
+    readFrames(cursor, count, target);
   }
 
-  private void readFrames(DecodeCursor cursor, int count, byte[] data) {
+  private void readFrames(DecodeCursor cursor, int count, BytesVector target) {
+    byte[] data = target.data();
     int at = 0;
     int row = 0;
     for (int frame = 0; frame < count; frame++) {
@@ -150,6 +154,11 @@ final class BytesDecoder {
       int size = frameBytes[frame];
       if (size < 0) {
         cursor.skip(-size);
+      } else if (packedLengths[frame] > 0) {
+        Corruption.check(size <= cursor.remaining(), "compressed length");
+        byte[] packed = allocate(size);
+        cursor.getBytes(packed, 0, size);
+        target.setPacked(row - 1, new StringFrame(packed, packedLengths[frame]));
       } else if (size == bytes) {
         cursor.getBytes(data, at, bytes);
       } else {

@@ -71,13 +71,17 @@ final class BytesEncoder {
           rows,
           BlockLimits.BLOCK_BYTES_MAX);
     }
+    if (vector.hasPacked() && hasLongValue(rows)) {
+      writeFrames(vector, from, rows, nulls, target);
+      return BlockCodec.ZSTD;
+    }
     int start = target.size();
     int dictionaryBytes = Integer.MAX_VALUE;
     if (buildDictionary(vector, from, rows, nulls)) {
       sortEntries(vector, rows);
       writeDictionary(vector, rows, target);
       dictionaryBytes = target.size() - start;
-      if (entryCount == 1 && dictionaryBytes < FRAME_BYTES) {
+      if (entryCount == 1 && dictionaryBytes < (rows == 1 ? StringFrame.BYTES_MIN : FRAME_BYTES)) {
         return BlockCodec.CONST;
       }
       if ((long) dictionaryBytes * DICT_GAIN <= total || total < ZSTD_BYTES_MIN) {
@@ -106,6 +110,15 @@ final class BytesEncoder {
       total += lengths[i];
     }
     return total;
+  }
+
+  private boolean hasLongValue(int rows) {
+    for (int i = 0; i < rows; i++) {
+      if (lengths[i] >= StringFrame.BYTES_MIN) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Renumbers the entries of a small dictionary in the order of their bytes. */
@@ -227,7 +240,7 @@ final class BytesEncoder {
       long @Nullable [] nulls,
       int total,
       EncodeBuffer target) {
-    if (total >= 2 * FRAME_BYTES) {
+    if (total >= 2 * FRAME_BYTES || (total >= StringFrame.BYTES_MIN && hasLongValue(rows))) {
       writeFrames(vector, from, rows, nulls, target);
       return BlockCodec.ZSTD;
     }
@@ -274,7 +287,9 @@ final class BytesEncoder {
     long bytes = 0;
     for (int row = 0; row < rows; row++) {
       bytes += lengths[row];
-      if (bytes >= FRAME_BYTES || row == rows - 1) {
+      if (bytes >= FRAME_BYTES
+          || row == rows - 1
+          || Math.max(lengths[row], lengths[row + 1]) >= StringFrame.BYTES_MIN) {
         frameRows[count] = row + 1 - first;
         frameBytes[count++] = writeFrame(vector, from, first, row + 1, nulls, (int) bytes);
         first = row + 1;
@@ -292,15 +307,21 @@ final class BytesEncoder {
   /** Appends the values of rows [first, end) to {@link #frames} and returns their length there. */
   private int writeFrame(
       BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
-    byte[] source = vector.data();
-    int offset = vector.offsets()[from + first];
-    if (end - first > 1) {
+    boolean isOneValue = end - first == 1 && total > 0;
+    if (isOneValue && vector.packed(from + first) instanceof StringFrame frame) {
+      return frame.writeTo(frames);
+    }
+    byte[] source;
+    int offset = 0;
+    if (isOneValue && !vector.hasPacked()) {
+      source = vector.data();
+      offset = vector.offsets()[from + first];
+    } else {
       gather(vector, from, first, end, nulls, total);
       source = gathered;
-      offset = 0;
     }
     int start = frames.size();
-    int written = compress(source, offset, total, frames);
+    int written = total < ZSTD_BYTES_MIN ? total : compress(source, offset, total, frames);
     if (written < total) {
       return written;
     }
@@ -317,9 +338,8 @@ final class BytesEncoder {
     int at = 0;
     for (int i = first; i < end; i++) {
       if (!NullMask.isNull(nulls, i)) {
-        int length = vector.lengths()[from + i];
-        System.arraycopy(vector.data(), vector.offsets()[from + i], gathered, at, length);
-        at += length;
+        vector.copyValue(from + i, gathered, at);
+        at += vector.lengths()[from + i];
       }
     }
   }

@@ -6,6 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Dictionary;
+import org.orrery.data.PackedBytes;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
@@ -107,7 +108,6 @@ public final class BytesColumn extends HotColumn {
 
   private void appendValues(
       int at, BytesVector source, int @Nullable [] positions, int from, int count) {
-    byte[] data = source.data();
     int last = -1;
     for (int i = 0; i < count; i++) {
       int position = positions == null ? from + i : positions[from + i];
@@ -115,8 +115,16 @@ public final class BytesColumn extends HotColumn {
         ints.set(at + i, 0);
         continue;
       }
-      int offset = source.offsets()[position];
       int length = source.lengths()[position];
+      byte[] data;
+      int offset = 0;
+      if (source.hasPacked()) {
+        data = new byte[length];
+        source.copyValue(position, data, 0);
+      } else {
+        data = source.data();
+        offset = source.offsets()[position];
+      }
       if (last < 0 || !dictionary.isEqual(last, data, offset, length)) {
         last = dictionary.codeOf(data, offset, length);
       }
@@ -130,7 +138,7 @@ public final class BytesColumn extends HotColumn {
     if (length < LargeValues.BYTES_MIN) {
       return false;
     }
-    large.add(row, source.data(), source.offsets()[position], length);
+    large.add(row, source, position);
     return true;
   }
 
@@ -152,9 +160,8 @@ public final class BytesColumn extends HotColumn {
     for (int i = 0; i < count; i++) {
       int position = positions == null ? from + i : positions[from + i];
       if (!source.isNull(position) && !isLarge(at + i, source, position)) {
-        int length = source.lengths()[position];
-        System.arraycopy(source.data(), source.offsets()[position], target, end, length);
-        end += length;
+        source.copyValue(position, target, end);
+        end += source.lengths()[position];
       }
       ints.set(at + i, end);
     }
@@ -255,12 +262,12 @@ public final class BytesColumn extends HotColumn {
 
   @Override
   public void readRow(int row, Vector target, int targetRow) {
-    byte[] value = large.get(row);
+    PackedBytes value = large.get(row);
     if (value == null) {
       readSmall(row, target, targetRow);
     } else {
       target.setNotNull(targetRow);
-      ((BytesVector) target).setBytes(targetRow, value, 0, value.length);
+      LargeValues.set(value, (BytesVector) target, targetRow);
     }
   }
 

@@ -3,6 +3,7 @@ package org.orrery.storage.hot;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PackedBytes;
 import org.orrery.data.RowSelection;
 
 /**
@@ -15,30 +16,49 @@ final class LargeValues {
   static final int BYTES_MIN = 4096;
 
   /** The first {@code count} are there, in the order of their rows. */
-  private record Values(int[] rows, byte[][] bytes, int count) {}
+  private record Values(int[] rows, PackedBytes[] bytes, int count) {}
 
-  private static final Values NONE = new Values(new int[0], new byte[0][], 0);
+  /** A value that came unpacked. */
+  private record Plain(byte[] bytes) implements PackedBytes {
+    @Override
+    public int length() {
+      return bytes.length;
+    }
+
+    @Override
+    public void unpack(byte[] target, int at) {
+      System.arraycopy(bytes, 0, target, at, bytes.length);
+    }
+  }
+
+  private static final Values NONE = new Values(new int[0], new PackedBytes[0], 0);
 
   private volatile Values values = NONE;
   private long bytes;
 
   /** Keeps the value of a row behind all so far. */
-  void add(int row, byte[] source, int from, int length) {
+  void add(int row, BytesVector source, int position) {
     Values all = values;
     int[] rows = all.rows;
-    byte[][] arrays = all.bytes;
+    PackedBytes[] arrays = all.bytes;
     if (all.count == rows.length) {
       rows = Arrays.copyOf(rows, Math.max(4, all.count * 2));
       arrays = Arrays.copyOf(arrays, Math.max(4, all.count * 2));
     }
     rows[all.count] = row;
-    arrays[all.count] = Arrays.copyOfRange(source, from, from + length);
-    bytes += length;
+    PackedBytes value = source.packed(position);
+    if (value == null) {
+      var copy = new byte[source.lengths()[position]];
+      source.copyValue(position, copy, 0);
+      value = new Plain(copy);
+    }
+    arrays[all.count] = value;
+    bytes += value.length();
     values = new Values(rows, arrays, all.count + 1);
   }
 
   /** The value of a row; null when it is not a large one. */
-  byte @Nullable [] get(int row) {
+  @Nullable PackedBytes get(int row) {
     Values all = values;
     int at = all.count == 0 ? -1 : Arrays.binarySearch(all.rows, 0, all.count, row);
     return at < 0 ? null : all.bytes[at];
@@ -58,9 +78,9 @@ final class LargeValues {
     if (wanted != null) {
       for (int i = 0; i < wanted.count(); i++) {
         int row = wanted.positions()[i];
-        byte[] value = get(from + row);
+        PackedBytes value = get(from + row);
         if (value != null) {
-          target.setBytes(row, value, 0, value.length);
+          set(value, target, row);
         }
       }
       return;
@@ -70,13 +90,13 @@ final class LargeValues {
     int end = first;
     long total = 0;
     while (end < all.count && all.rows[end] < from + count) {
-      total += all.bytes[end++].length;
+      total += copiedBytes(all.bytes[end++]);
     }
-    if (end > first) {
+    if (total > 0) {
       target.makeRoom(total);
     }
     for (int i = first; i < end; i++) {
-      target.setBytes(all.rows[i] - from, all.bytes[i], 0, all.bytes[i].length);
+      set(all.bytes[i], target, all.rows[i] - from);
     }
   }
 
@@ -90,22 +110,33 @@ final class LargeValues {
     }
     long total = 0;
     for (int i = from; i < from + count; i++) {
-      byte[] value = get(rows[i]);
-      total += value == null ? 0 : value.length;
+      total += copiedBytes(get(rows[i]));
     }
-    if (total == 0) {
-      return;
+    if (total > 0) {
+      target.makeRoom(total);
     }
-    target.makeRoom(total);
     for (int i = 0; i < count; i++) {
-      byte[] value = get(rows[from + i]);
+      PackedBytes value = get(rows[from + i]);
       if (value != null) {
-        target.setBytes(i, value, 0, value.length);
+        set(value, target, i);
       }
     }
   }
 
-  /** Heap taken, in bytes. */
+  /** Sets a row of a vector to a value that {@link #get} gave. */
+  static void set(PackedBytes value, BytesVector target, int row) {
+    if (value instanceof Plain(byte[] plain)) {
+      target.setBytes(row, plain, 0, plain.length);
+    } else {
+      target.setPacked(row, value);
+    }
+  }
+
+  private static int copiedBytes(@Nullable PackedBytes value) {
+    return value instanceof Plain ? value.length() : 0;
+  }
+
+  /** Heap taken, in bytes. Packed values count in full, because sealing unpacks them. */
   long bytes() {
     return bytes + 12L * values.rows.length;
   }

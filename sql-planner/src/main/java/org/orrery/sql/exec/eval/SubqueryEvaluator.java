@@ -6,6 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
@@ -16,6 +17,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.ArraysState;
 
 /**
@@ -40,6 +42,7 @@ final class SubqueryEvaluator implements Evaluator {
   private final Subplans.@Nullable Keyed byKey;
 
   private @Nullable Evaluator value;
+  private @Nullable ScalarKernel comparison;
   private @Nullable RowStore kept;
   private @Nullable MemberRows members;
   private final double rowsARun;
@@ -63,7 +66,8 @@ final class SubqueryEvaluator implements Evaluator {
     this.scratch = new Scratch(subquery.type().kind());
     this.isRepeatable = subquery.correlation() >= 0 && Plans.isRepeatable(subquery.plan());
     this.byKey =
-        subquery.kind() == Expr.Subquery.Kind.SCALAR
+        subquery.kind() != Expr.Subquery.Kind.EXISTS
+                && !subquery.isByKey()
                 && subquery.plan() instanceof PhysicalPlan.KeyedRows keyed
             ? operators.keyed(keyed)
             : null;
@@ -99,7 +103,11 @@ final class SubqueryEvaluator implements Evaluator {
     if (byKey != null) {
       int[] keys = byKey.find(subquery.correlation(), captured, selection, count);
       if (keys != null) {
-        scalars(byKey, keys, selection, count, result);
+        if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
+          scalars(byKey, keys, selection, count, result);
+        } else {
+          lists(byKey, keys, compared, selection, count, result);
+        }
         return result;
       }
     }
@@ -110,15 +118,14 @@ final class SubqueryEvaluator implements Evaluator {
       switch (subquery.kind()) {
         case SCALAR -> scalar(rows, row, result);
         case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
-        case ANY, ALL -> {
+        case ANY, ALL, ARRAY -> {
           if (subquery.isByKey()) {
             one[0] = row;
             new MemberRows(rows).test(compared, one, 1, result);
           } else {
-            result.set(row, quantified(rows, compared[0], row));
+            list(column(rows), rows.rowCount(), compared, row, result);
           }
         }
-        case ARRAY -> array(rows, result, row);
       }
     }
     return result;
@@ -132,7 +139,7 @@ final class SubqueryEvaluator implements Evaluator {
       if (subquery.kind() == Expr.Subquery.Kind.SCALAR) {
         scalar(rows, 0, one);
       } else {
-        array(rows, one, 0);
+        array(column(rows), rows.rowCount(), one, 0);
       }
       remember(one.retainedBytes());
       value = new ConstantEvaluator(subquery.type(), one.get(0));
@@ -152,6 +159,37 @@ final class SubqueryEvaluator implements Evaluator {
       } else {
         result.copyFrom(found.rows().columnOf(first, 0), RowStore.positionOf(first), row);
       }
+    }
+  }
+
+  private void lists(
+      Subplans.Keyed found,
+      int[] keys,
+      Vector[] compared,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    PhysicalKind kind = subquery.plan().types().getFirst().kind();
+    for (int i = 0; i < count; i++) {
+      context.checkCancelled();
+      int size = 0;
+      for (int at = found.first(keys[i]); at != Subplans.Keyed.NONE; at = found.next(at)) {
+        size++;
+      }
+      Vector values = Vector.allocate(kind, size);
+      for (int at = found.first(keys[i]), n = 0; n < size; at = found.next(at), n++) {
+        values.copyFrom(found.rows().columnOf(at, 0), RowStore.positionOf(at), n);
+      }
+      list(values, size, compared, selection == null ? i : selection[i], result);
+    }
+  }
+
+  /** Sets what ARRAY, ANY or ALL makes of the subquery's values for one row. */
+  private void list(Vector values, int count, Vector[] compared, int row, Vector result) {
+    if (subquery.kind() == Expr.Subquery.Kind.ARRAY) {
+      array(values, count, result, row);
+    } else {
+      result.set(row, quantified(values, count, compared[0], row));
     }
   }
 
@@ -189,35 +227,38 @@ final class SubqueryEvaluator implements Evaluator {
     }
   }
 
-  private @Nullable Long quantified(RowStore rows, Vector compared, int row) {
+  private @Nullable Long quantified(Vector values, int count, Vector compared, int row) {
     SqlType operandType = subquery.operands().getFirst().type();
-    SqlType type = subquery.plan().types().getFirst();
+    if (comparison == null) {
+      SqlType type = subquery.plan().types().getFirst();
+      comparison = ExpressionCompiler.kernel(subquery.operators().getFirst(), operandType, type);
+    }
     return Comparisons.quantify(
         context,
-        ExpressionCompiler.kernel(subquery.operators().getFirst(), operandType, type),
+        comparison,
         operandType,
         compared,
         row,
-        column(rows, type),
-        rows.rowCount(),
+        values,
+        count,
         subquery.kind() == Expr.Subquery.Kind.ALL);
   }
 
-  private void array(RowStore rows, Vector result, int row) {
+  private void array(Vector values, int count, Vector result, int row) {
     SqlType type = subquery.plan().types().getFirst();
-    Vector values = column(rows, type);
+
     if (type.isArray()) {
-      ArraysState.store(type, values, rows.rowCount(), result, row);
+      ArraysState.store(type, values, count, result, row);
     } else {
-      ArrayValue.of(type, values, rows.rowCount()).store((BytesVector) result, row);
+      ArrayValue.of(type, values, count).store((BytesVector) result, row);
     }
   }
 
-  private static Vector column(RowStore rows, SqlType type) {
+  private static Vector column(RowStore rows) {
     if (rows.rowCount() <= Batch.ROWS_MAX && rows.rowCount() > 0) {
       return rows.column(0, 0);
     }
-    Vector all = Vector.allocate(type.kind(), rows.rowCount());
+    Vector all = Vector.allocate(rows.types().getFirst().kind(), rows.rowCount());
     for (int i = 0; i < rows.rowCount(); i++) {
       all.copyFrom(rows.columnOf(i, 0), RowStore.positionOf(i), i);
     }

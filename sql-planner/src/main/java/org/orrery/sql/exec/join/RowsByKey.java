@@ -36,6 +36,10 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private int[] lastRow = new int[16];
   private int[] nextRow = new int[16];
+
+  /** For each key, how many rows are kept, where a LIMIT bounds them. */
+  private int[] rowCounts = new int[0];
+
   private boolean isRead;
   private boolean isHopeless;
   private boolean hasNothing;
@@ -170,11 +174,31 @@ public final class RowsByKey implements Subplans.Keyed {
     int width = plan.keys().size();
     var numbers = new int[batch.size()];
     keys.assign(Arrays.copyOf(batch.columns(), width), batch.selection(), batch.size(), numbers);
+    int[] selection = batch.selection();
+    int count = batch.size();
+    if (plan.rowsMax() < Long.MAX_VALUE) {
+      selection = new int[count];
+      count = keepFirst(batch, numbers, selection);
+    }
     var values =
         new Batch(
             Arrays.copyOfRange(batch.columns(), width, batch.columns().length), batch.rowCount());
-    values.select(batch.selection(), batch.size());
+    values.select(selection, count);
     append(values, numbers);
+  }
+
+  /** Selects the rows whose keys have room for them, moves their numbers up and counts them. */
+  private int keepFirst(Batch batch, int[] numbers, int[] selection) {
+    rowCounts = withRoom(rowCounts, keys.count());
+    int count = 0;
+    for (int i = 0; i < numbers.length; i++) {
+      if (rowCounts[numbers[i]] < plan.rowsMax()) {
+        rowCounts[numbers[i]]++;
+        selection[count] = batch.position(i);
+        numbers[count++] = numbers[i];
+      }
+    }
+    return count;
   }
 
   /** Reads what there is for a key that no row has, such as the count of nothing. */
@@ -198,7 +222,7 @@ public final class RowsByKey implements Subplans.Keyed {
     firstRow = withRoom(firstRow, keys.count() + 1);
     lastRow = withRoom(lastRow, keys.count() + 1);
     nextRow = withRoom(nextRow, rows.rowCount());
-    for (int i = 0; i < numbers.length; i++) {
+    for (int i = 0; i < batch.size(); i++) {
       int row = first + i + 1;
       int last = lastRow[numbers[i]];
       if (last == 0) {

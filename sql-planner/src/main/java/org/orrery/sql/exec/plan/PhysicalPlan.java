@@ -494,8 +494,10 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    *     nothing that changes during an execution.
    * @param keys expressions over rows around, comparable with the key columns in a hash table
    * @param rowsRead how many rows {@code all} reads, roughly
+   * @param rowsMax how many of each key's rows in {@code all} count: the first ones
    */
-  record KeyedRows(PhysicalPlan each, PhysicalPlan all, List<Expr> keys, double rowsRead)
+  record KeyedRows(
+      PhysicalPlan each, PhysicalPlan all, List<Expr> keys, double rowsRead, long rowsMax)
       implements Node {
     public KeyedRows {
       keys = List.copyOf(keys);
@@ -503,7 +505,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     /** The same keys of rows that further operators make of these. */
     public KeyedRows with(PhysicalPlan newEach, PhysicalPlan newAll) {
-      return new KeyedRows(newEach, newAll, keys, rowsRead);
+      return new KeyedRows(newEach, newAll, keys, rowsRead, rowsMax);
     }
 
     @Override

@@ -137,6 +137,13 @@ public final class VectorCopy {
       int count,
       BytesVector target,
       int targetRow) {
+    if (source.hasPacked()) {
+      for (int i = 0; i < count; i++) {
+        target.copyFrom(
+            source, selection == null ? first + i : selection[first + i], targetRow + i);
+      }
+      return;
+    }
     byte[] data = source.data();
     int[] offsets = source.offsets();
     int[] lengths = source.lengths();

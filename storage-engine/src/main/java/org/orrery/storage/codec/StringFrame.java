@@ -1,0 +1,55 @@
+package org.orrery.storage.codec;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import org.orrery.data.PackedBytes;
+
+/**
+ * A frame of {@link BytesEncoder#FRAMES} that holds one long string. It goes from block to block
+ * without being compressed again.
+ */
+final class StringFrame implements PackedBytes {
+
+  /** A string of this length gets a frame of its own. Shorter ones compress better together. */
+  static final int BYTES_MIN = 8 << 10;
+
+  /** A zstd frame, or the string itself when that is no longer. */
+  private final byte[] frame;
+
+  private final int length;
+
+  StringFrame(byte[] frame, int length) {
+    this.frame = frame;
+    this.length = length;
+  }
+
+  @Override
+  public int length() {
+    return length;
+  }
+
+  @Override
+  public void unpack(byte[] target, int at) {
+    if (frame.length == length) {
+      System.arraycopy(frame, 0, target, at, length);
+    } else {
+      decompress(frame, frame.length, target, at, length);
+    }
+  }
+
+  /** Appends the frame and returns its length. */
+  int writeTo(EncodeBuffer target) {
+    target.putBytes(frame, 0, frame.length);
+    return frame.length;
+  }
+
+  /** Decompresses a zstd frame of {@code size} bytes that holds {@code total} bytes. */
+  static void decompress(byte[] frame, int size, byte[] target, int at, int total) {
+    try {
+      long written = Zstd.decompressByteArray(target, at, total, frame, 0, size);
+      Corruption.check(written == total, "compressed strings");
+    } catch (ZstdException e) {
+      throw Corruption.of("compressed strings").causedBy(e);
+    }
+  }
+}
