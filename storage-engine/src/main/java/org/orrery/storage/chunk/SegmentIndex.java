@@ -65,6 +65,11 @@ final class SegmentIndex {
     return new SegmentIndex(handle, decoders);
   }
 
+  /** Whether an earlier version wrote the file, and its order cannot be trusted. */
+  boolean isOutdated() {
+    return handle.reader().hasDoubtfulColumn();
+  }
+
   /** The id of a segment's index: it tells segments of one name apart. */
   static UUID idOf(SegmentFile segment) {
     return new UUID(

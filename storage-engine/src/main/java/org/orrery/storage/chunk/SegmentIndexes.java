@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The indexes of one segment: files beside its own, {@code <chunk>-<container>.<columns>.oidx},
  * which no manifest names, since what is in them follows from the segment. A missing one makes
- * reads slower and nothing else; a damaged one is logged, removed and not used. Files are opened
- * when they are first asked for. Any thread.
+ * reads slower and nothing else; a damaged or outdated one is logged, removed and not used. Files
+ * are opened when they are first asked for. Any thread.
  */
 public final class SegmentIndexes {
 
@@ -147,15 +147,20 @@ public final class SegmentIndexes {
       return null;
     }
     try {
-      return opened(columnIds, path);
+      SegmentIndex index = opened(columnIds, path);
+      if (!index.isOutdated()) {
+        return index;
+      }
+      index.release();
+      LOG.info("index.outdated file={}", path.getFileName());
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
       LOG.error("index.damaged file={}", path.getFileName(), e);
-      AtomicFiles.delete(files.files(), path);
-      return null;
     }
+    AtomicFiles.delete(files.files(), path);
+    return null;
   }
 
   private SegmentIndex opened(List<Integer> columnIds, Path path) {

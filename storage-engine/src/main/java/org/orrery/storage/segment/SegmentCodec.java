@@ -103,18 +103,7 @@ final class SegmentCodec {
       sort.add(
           new SortColumn(columnId, (bits & SORT_DESCENDING) != 0, (bits & SORT_NULLS_FIRST) != 0));
     }
-    return new SegmentMeta(
-        meta.segmentId(),
-        meta.tableId(),
-        meta.chunkId(),
-        meta.schemaVersion(),
-        meta.level(),
-        meta.logIndexFirst(),
-        meta.logIndexLast(),
-        meta.csnMin(),
-        meta.csnMax(),
-        sort,
-        (int) source.getZigZag());
+    return meta.withKey(sort, (int) source.getZigZag());
   }
 
   static void encodeVersions(SegmentVersions versions, ColumnEncoder encoder, EncodeBuffer target) {

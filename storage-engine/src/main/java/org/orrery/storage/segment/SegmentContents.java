@@ -15,13 +15,15 @@ import org.orrery.storage.codec.DecodeCursor;
  * A segment's verified header, footer and sections.
  *
  * @param versions where the begin-csns of the rows are; null when all have the same
+ * @param hasDoubtfulColumn whether the file's writer may have sorted wrongly by some column
  */
 record SegmentContents(
     SegmentMeta meta,
     List<SegmentColumn> columns,
     BlockDirectory directory,
     SegmentSummary summary,
-    @Nullable SectionEntry versions) {
+    @Nullable SectionEntry versions,
+    boolean hasDoubtfulColumn) {
 
   /**
    * Verifies everything but the blocks.
@@ -40,6 +42,7 @@ record SegmentContents(
 
     private final SegmentBytes source;
     private final DecodeCursor cursor = new DecodeCursor();
+    private int minorVersion;
 
     Parser(SegmentBytes source) {
       this.source = source;
@@ -69,6 +72,8 @@ record SegmentContents(
       if (crc != Crc.of(header, 0, SegmentFormat.HEADER_CRC_AT)) {
         throw SegmentErrors.notASegment("checksum of the header");
       }
+      cursor.open(header, SegmentFormat.MINOR_AT, Short.BYTES);
+      minorVersion = (int) cursor.getTruncated(Short.BYTES);
       cursor.open(header, 0, SegmentFormat.HEADER_CRC_AT);
       return SegmentCodec.decodeHeader(cursor);
     }
@@ -152,7 +157,24 @@ record SegmentContents(
               meta.timeColumnId(),
               summaries(at, columns, rows, decoder));
       SectionEntry versions = table.get(SegmentFormat.SECTION_VERSIONS);
-      return new SegmentContents(meta, columns, directory, summary, versions);
+      List<Integer> doubtful = doubtfulColumnIds(summary);
+      if (meta.sortColumns().stream().anyMatch(sort -> doubtful.contains(sort.columnId()))) {
+        meta = meta.withKey(List.of(), meta.timeColumnId());
+      }
+      return new SegmentContents(meta, columns, directory, summary, versions, !doubtful.isEmpty());
+    }
+
+    /**
+     * A column without NULLs is doubtful too: a merge may have left them out after they did harm.
+     */
+    private List<Integer> doubtfulColumnIds(SegmentSummary summary) {
+      if (minorVersion > 0) {
+        return List.of();
+      }
+      return summary.columns().stream()
+          .filter(column -> column.max() instanceof Long max && max == Long.MAX_VALUE)
+          .map(BlockStats::columnId)
+          .toList();
     }
 
     private List<BlockStats> summaries(

@@ -35,4 +35,20 @@ public record SegmentMeta(
   public SegmentMeta {
     sortColumns = List.copyOf(sortColumns);
   }
+
+  /** This identity with another order and time dimension. */
+  SegmentMeta withKey(List<SortColumn> order, int timeColumn) {
+    return new SegmentMeta(
+        segmentId,
+        tableId,
+        chunkId,
+        schemaVersion,
+        level,
+        logIndexFirst,
+        logIndexLast,
+        csnMin,
+        csnMax,
+        order,
+        timeColumn);
+  }
 }

@@ -80,6 +80,14 @@ public final class SegmentReader implements AutoCloseable {
     return contents.meta();
   }
 
+  /**
+   * Whether the file's writer may have sorted wrongly by one of its columns ({@link
+   * SegmentFormat}). If that is a column of the sort key, {@link #meta} names no order.
+   */
+  public boolean hasDoubtfulColumn() {
+    return contents.hasDoubtfulColumn();
+  }
+
   /** Statistics of the whole segment. */
   public SegmentSummary summary() {
     return contents.summary();

@@ -5,22 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.Manifest;
+import org.orrery.storage.segment.SegmentFormat;
 
 class SegmentIndexTest {
 
@@ -91,6 +96,38 @@ class SegmentIndexTest {
 
     assertThat(store.list(ShardDouble.SEGMENTS)).contains(index().getFileName());
     assertThat(Tables.rows(again.chunk, NOW, one(4321))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oldFilesAreDistrustedWhereAKeyIsInfinite(boolean isInfinite) throws IOException {
+    fill();
+    var last = Tables.batch(new Row(isInfinite ? Long.MAX_VALUE : ROWS, "tag0", -1.0));
+    shard.apply((chunk, index) -> chunk.applyAppend(index, 10, last));
+    shard.seal(10);
+    makeOld(ShardDouble.SEGMENTS.resolve("42-1.oseg"));
+    makeOld(index());
+    var again = new ShardDouble(store, shard.log);
+
+    List<Row> atFirst = Tables.rows(again.chunk, NOW, one(4321));
+    again.chunk.buildMissedIndexes();
+
+    assertThat(atFirst.size() > 1).as("scanned").isEqualTo(isInfinite);
+    assertThat(Tables.rows(again.chunk, NOW, one(4321))).hasSize(1);
+    assertThat(SegmentFiles.isInOrder(again.chunk.version().segments()[0], Tables.CPU))
+        .isEqualTo(!isInfinite);
+  }
+
+  /** Gives a file the minor version 0. */
+  private void makeOld(Path path) throws IOException {
+    int crcAt = SegmentFormat.HEADER_BYTES - Integer.BYTES;
+    var header = ByteBuffer.wrap(store.content(path).clone(), 0, SegmentFormat.HEADER_BYTES);
+    header.order(ByteOrder.LITTLE_ENDIAN).putShort(10, (short) 0);
+    var crc = new CRC32C();
+    crc.update(header.array(), 0, crcAt);
+    try (StoredFile file = store.open(path, FileStore.Mode.WRITE)) {
+      file.write(0, header.putInt(crcAt, (int) crc.getValue()));
+    }
   }
 
   @Test

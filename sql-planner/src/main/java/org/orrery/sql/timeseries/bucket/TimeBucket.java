@@ -7,7 +7,6 @@ import org.orrery.data.Interval;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
-import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
  * The start of the bucket that a time lies in. Buckets of fixed width count from an origin, by
@@ -170,17 +169,24 @@ public final class TimeBucket {
    *
    * @param micros the instant
    * @param localOrigin origin in local time
-   * @param offset shift of the buckets, 0 for none
+   * @param offset shift of the buckets, 0 for none. Its months and days count in local time; the
+   *     rest is time that elapses, also while the clocks change
    */
   public static long inZone(
       Width width, long micros, ZoneOffsets zone, long localOrigin, Interval offset) {
     if (!Timestamps.isFinite(micros)) {
       return micros;
     }
-    // The instant is shifted, not its local time: clocks may change within the shift.
-    long shifted = TimeArithmetic.plus(micros, Timestamps.negate(offset), zone);
-    long start = Timestamps.plus(bucket(width, Zones.toLocal(shifted, zone), localOrigin), offset);
-    int inForce = zone.offsetSeconds(shifted);
+    long elapsed = offset.micros();
+    long shifted = Timestamps.plus(micros, -elapsed);
+    return Timestamps.plus(onCalendar(width, shifted, zone, localOrigin, offset), elapsed);
+  }
+
+  /** The bucket of a finite instant; only the months and days of {@code offset} count. */
+  private static long onCalendar(
+      Width width, long micros, ZoneOffsets zone, long localOrigin, Interval offset) {
+    long start = localStart(width, Zones.toLocal(micros, zone), localOrigin, offset);
+    int inForce = zone.offsetSeconds(micros);
     long sameOffset = start - inForce * Timestamps.SECOND;
     boolean isShort = width.isFixed() && width.micros() < Timestamps.DAY;
     if (isShort && zone.offsetSeconds(sameOffset) == inForce) {
@@ -193,6 +199,15 @@ public final class TimeBucket {
     }
     boolean wentBack = isShort && zone.offsetSeconds(utc) > inForce;
     return wentBack ? afterChange(width, micros, zone, localOrigin, offset, utc) : utc;
+  }
+
+  private static long localStart(Width width, long local, long origin, Interval offset) {
+    if (offset.months() == 0 && offset.days() == 0) {
+      return bucket(width, local, origin);
+    }
+    var whole = new Interval(offset.months(), offset.days(), 0);
+    return Timestamps.plus(
+        bucket(width, Timestamps.plus(local, Timestamps.negate(whole)), origin), whole);
   }
 
   /**
@@ -212,6 +227,6 @@ public final class TimeBucket {
         after = middle;
       }
     }
-    return inZone(width, before, zone, localOrigin, offset) > start ? after : start;
+    return onCalendar(width, before, zone, localOrigin, offset) > start ? after : start;
   }
 }

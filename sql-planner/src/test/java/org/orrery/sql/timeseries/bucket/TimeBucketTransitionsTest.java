@@ -18,7 +18,6 @@ import org.orrery.sql.function.kernel.Timestamps;
 /** Buckets in local time around every change of the clocks from 1970 to 2040. */
 class TimeBucketTransitionsTest {
 
-  private static final Interval NONE = new Interval(0, 0, 0);
   private static final Instant FIRST = Instant.parse("1970-01-01T00:00:00Z");
   private static final Instant LAST = Instant.parse("2040-12-31T00:00:00Z");
   private static final long STEP = 7 * Timestamps.MINUTE + Timestamps.MINUTE / 2;
@@ -32,6 +31,15 @@ class TimeBucketTransitionsTest {
           new Interval(0, 1, 0),
           new Interval(0, 7, 0),
           new Interval(1, 0, 0));
+
+  /** The changes of the clocks take them in turn. */
+  private static final List<Interval> OFFSETS =
+      List.of(
+          new Interval(0, 0, 0),
+          new Interval(0, 0, 15 * Timestamps.MINUTE),
+          new Interval(0, 0, -2 * Timestamps.HOUR),
+          new Interval(0, 1, 0),
+          new Interval(0, -3, 6 * Timestamps.HOUR));
 
   /**
    * Every time lies in a bucket that begins no later; a bucket's begin lies in that bucket; later
@@ -55,14 +63,18 @@ class TimeBucketTransitionsTest {
     ZoneOffsets zone = Objects.requireNonNull(TimeZones.named(name));
     for (Interval interval : WIDTHS) {
       var width = TimeBucket.Width.of(interval);
+      int turn = 0;
       for (ZoneOffsetTransition transition : transitions(ZoneId.of(name))) {
+        Interval offset = OFFSETS.get(turn++ % OFFSETS.size());
         long at = transition.toEpochSecond() * Timestamps.SECOND;
         long before = Long.MIN_VALUE;
         for (long time = at - AROUND; time <= at + AROUND; time += STEP) {
-          long bucket = bucket(width, time, zone);
-          if (bucket > time || bucket < before || bucket(width, bucket, zone) != bucket) {
-            assertThat(List.of(bucket, before, bucket(width, bucket, zone)))
-                .as("%s around %s: bucket, the one before, its own", interval, transition)
+          long bucket = bucket(width, time, zone, offset);
+          if (bucket > time || bucket < before || bucket(width, bucket, zone, offset) != bucket) {
+            assertThat(List.of(bucket, before, bucket(width, bucket, zone, offset)))
+                .as(
+                    "%s + %s around %s: bucket, the one before, its own",
+                    interval, offset, transition)
                 .isEqualTo(List.of(bucket, bucket, bucket));
           }
           before = bucket;
@@ -71,9 +83,9 @@ class TimeBucketTransitionsTest {
     }
   }
 
-  private static long bucket(TimeBucket.Width width, long time, ZoneOffsets zone) {
+  private static long bucket(TimeBucket.Width width, long time, ZoneOffsets zone, Interval offset) {
     long origin = width.isFixed() ? TimeBucket.DEFAULT_ORIGIN : 0;
-    return TimeBucket.inZone(width, time, zone, origin, NONE);
+    return TimeBucket.inZone(width, time, zone, origin, offset);
   }
 
   private static List<ZoneOffsetTransition> transitions(ZoneId zone) {
