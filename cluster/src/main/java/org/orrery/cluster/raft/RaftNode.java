@@ -1,6 +1,7 @@
 package org.orrery.cluster.raft;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -276,7 +277,7 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
   }
 
   @Override
-  public void received(String node, byte[] message) {
+  public void received(String node, ByteBuffer message) {
     Envelope envelope;
     try {
       envelope = Envelope.decode(message);

@@ -79,9 +79,9 @@ final class Seat {
   void send(String node, RaftMessage message) {
     var envelope = new Envelope(ballot.cluster(), ballot.incarnation(), ballot.term(), message);
     if (message.isAnswer()) {
-      transport.answer(node, envelope.encode());
+      transport.answer(node, envelope);
     } else {
-      transport.ask(node, envelope.encode());
+      transport.ask(node, envelope);
     }
   }
 

@@ -38,8 +38,13 @@ public final class Wire {
    * @throws OrreryException {@code XX001} when they end too early or hold an impossible value
    */
   public static <T> T decode(byte[] bytes, String what, Function<ByteBuffer, T> reader) {
+    return decode(ByteBuffer.wrap(bytes), what, reader);
+  }
+
+  /** The same for the rest of a buffer. */
+  public static <T> T decode(ByteBuffer bytes, String what, Function<ByteBuffer, T> reader) {
     try {
-      return reader.apply(ByteBuffer.wrap(bytes));
+      return reader.apply(bytes);
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw OrreryException.of(SqlState.DATA_CORRUPTED, "%s is damaged", what).causedBy(e);
     }

@@ -48,8 +48,8 @@ final class NodeChannels implements AutoCloseable {
   }
 
   /** A call that has not started. After a failed connection the next is tried without a pause. */
-  ClientCall<ByteBuffer, ByteBuffer> call(
-      Peer peer, MethodDescriptor<ByteBuffer, ByteBuffer> method, CallOptions options) {
+  <T> ClientCall<T, ByteBuffer> call(
+      Peer peer, MethodDescriptor<T, ByteBuffer> method, CallOptions options) {
     ManagedChannel channel = channels.computeIfAbsent(peer, this::open);
     if (isClosed) {
       var _ = channel.shutdownNow();

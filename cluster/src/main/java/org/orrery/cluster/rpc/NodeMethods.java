@@ -30,9 +30,6 @@ final class NodeMethods {
   static final Metadata.Key<byte[]> CLIENT =
       Metadata.Key.of("orrery-client-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-  static final MethodDescriptor<ByteBuffer, ByteBuffer> AGREE =
-      method(MethodType.BIDI_STREAMING, "orrery.Nodes/Agree");
-
   static final MethodDescriptor<ByteBuffer, ByteBuffer> RELAY =
       method(MethodType.BIDI_STREAMING, "orrery.Nodes/Relay");
 
@@ -63,7 +60,8 @@ final class NodeMethods {
     return MethodDescriptor.newBuilder(bytes, bytes).setType(type).setFullMethodName(name).build();
   }
 
-  private static final class Bytes implements MethodDescriptor.Marshaller<ByteBuffer> {
+  /** Bodies as they are. */
+  static class Bytes implements MethodDescriptor.Marshaller<ByteBuffer> {
 
     @Override
     public InputStream stream(ByteBuffer value) {
@@ -76,17 +74,21 @@ final class NodeMethods {
         if (!(stream instanceof KnownLength)) {
           return ByteBuffer.wrap(stream.readAllBytes());
         }
-        var bytes = new byte[stream.available()];
-        int _ = stream.readNBytes(bytes, 0, bytes.length);
-        return ByteBuffer.wrap(bytes);
+        int length = stream.available();
+        byte[] bytes = arrayFor(length);
+        return ByteBuffer.wrap(bytes, 0, stream.readNBytes(bytes, 0, length));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
+
+    byte[] arrayFor(int length) {
+      return new byte[length];
+    }
   }
 
   /** Lets gRPC copy a body once, into a buffer of the right size. */
-  private static final class Body extends ByteArrayInputStream implements KnownLength, Drainable {
+  static class Body extends ByteArrayInputStream implements KnownLength, Drainable {
 
     Body(byte[] bytes, int offset, int length) {
       super(bytes, offset, length);

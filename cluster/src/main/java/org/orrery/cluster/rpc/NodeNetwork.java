@@ -124,8 +124,8 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   }
 
   private List<ServerServiceDefinition> services(Host host) {
-    var methods = new ArrayList<ServerMethodDefinition<ByteBuffer, ByteBuffer>>();
-    methods.add(ServerMethodDefinition.create(NodeMethods.AGREE, links));
+    var methods = new ArrayList<ServerMethodDefinition<?, ?>>();
+    methods.add(ServerMethodDefinition.create(AgreeMethod.SERVED, links));
     methods.add(
         ServerMethodDefinition.create(
             NodeMethods.RELAY, (call, headers) -> admit(call, headers, host)));
@@ -133,7 +133,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
       methods.add(ServerMethodDefinition.create(NodeMethods.of(service), responder(service, host)));
     }
     var services = new HashMap<String, ServerServiceDefinition.Builder>();
-    for (ServerMethodDefinition<ByteBuffer, ByteBuffer> method : methods) {
+    for (ServerMethodDefinition<?, ?> method : methods) {
       services
           .computeIfAbsent(
               method.getMethodDescriptor().getServiceName(), ServerServiceDefinition::builder)

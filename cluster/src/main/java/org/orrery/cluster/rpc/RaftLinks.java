@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Raft's messages over one lasting call to each other node, and one from each. */
-final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBuffer> {
+final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, Transport.Message> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftLinks.class);
 
@@ -31,8 +31,7 @@ final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBu
   private final Supplier<Metadata> headers;
   private final Clock clock;
   private final Map<String, Link> outgoing = new HashMap<>();
-  private final Map<String, ServerCall<ByteBuffer, ByteBuffer>> incoming =
-      new ConcurrentHashMap<>();
+  private final Map<String, ServerCall<ByteBuffer, Message>> incoming = new ConcurrentHashMap<>();
 
   /** Why the last call to a node has failed, until one succeeds. */
   private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -53,21 +52,21 @@ final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBu
   private void deliver(String node, ByteBuffer message) {
     Receiver target = receiver;
     if (target != null) {
-      target.received(node, NodeMethods.bytes(message));
+      target.received(node, message);
     }
   }
 
   /** One call to another node. */
   private final class Link extends ClientCall.Listener<ByteBuffer> {
     private final Peer peer;
-    private final ClientCall<ByteBuffer, ByteBuffer> call;
+    private final ClientCall<Message, ByteBuffer> call;
     private final long beginNanos = clock.nanos();
     private volatile boolean isOpen;
     private volatile boolean isEnded;
 
     Link(Peer peer) {
       this.peer = peer;
-      this.call = channels.call(peer, NodeMethods.AGREE, CallOptions.DEFAULT);
+      this.call = channels.call(peer, AgreeMethod.CALLED, CallOptions.DEFAULT);
     }
 
     @Override
@@ -117,7 +116,7 @@ final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBu
   }
 
   @Override
-  public void ask(String node, ByteBuffer message) {
+  public void ask(String node, Message message) {
     Link link = outgoing.get(node);
     if (link != null && link.isOpen) {
       link.call.sendMessage(message);
@@ -125,8 +124,8 @@ final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBu
   }
 
   @Override
-  public void answer(String node, ByteBuffer message) {
-    ServerCall<ByteBuffer, ByteBuffer> call = incoming.get(node);
+  public void answer(String node, Message message) {
+    ServerCall<ByteBuffer, Message> call = incoming.get(node);
     if (call != null) {
       call.sendMessage(message);
     }
@@ -134,7 +133,7 @@ final class RaftLinks implements Transport, ServerCallHandler<ByteBuffer, ByteBu
 
   @Override
   public ServerCall.Listener<ByteBuffer> startCall(
-      ServerCall<ByteBuffer, ByteBuffer> call, Metadata said) {
+      ServerCall<ByteBuffer, Message> call, Metadata said) {
     String node = Objects.requireNonNull(said.get(NodeMethods.NODE));
     call.sendHeaders(new Metadata());
     call.request(Integer.MAX_VALUE);

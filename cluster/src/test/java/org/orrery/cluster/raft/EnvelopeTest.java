@@ -35,10 +35,7 @@ class EnvelopeTest {
           new RaftMessage.TakeOver());
 
   private static byte[] encode(RaftMessage message) {
-    ByteBuffer encoded = new Envelope(11, 12, 13, message).encode();
-    var bytes = new byte[encoded.remaining()];
-    encoded.get(bytes);
-    return bytes;
+    return Wire.encode(new Envelope(11, 12, 13, message)::write);
   }
 
   @Test
@@ -46,7 +43,7 @@ class EnvelopeTest {
     for (RaftMessage message : MESSAGES) {
       byte[] bytes = encode(message);
 
-      assertThat(Envelope.decode(Arrays.copyOf(bytes, bytes.length + 9)))
+      assertThat(Envelope.decode(ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length + 9))))
           .usingRecursiveComparison()
           .isEqualTo(new Envelope(11, 12, 13, message));
     }
@@ -60,7 +57,7 @@ class EnvelopeTest {
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       try {
         int length = random.nextBoolean() ? bytes.length : random.nextInt(bytes.length);
-        assertThat(Envelope.decode(Arrays.copyOf(bytes, length))).isNotNull();
+        assertThat(Envelope.decode(ByteBuffer.wrap(bytes, 0, length))).isNotNull();
       } catch (OrreryException e) {
         assertThat(e.state().code()).as("seed %d, round %d", SEED, round).isEqualTo("XX001");
       }

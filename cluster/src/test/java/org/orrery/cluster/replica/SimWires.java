@@ -13,6 +13,7 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.Transport;
+import org.orrery.cluster.raft.Wire;
 
 /**
  * The network of a {@link SimCluster}: delays messages, and while it is rough loses, repeats and
@@ -93,13 +94,12 @@ final class SimWires {
     public void connect(List<Peer> peers) {}
 
     @Override
-    public void ask(String node, ByteBuffer message) {
+    public void ask(String node, Message message) {
       List<String> way = List.of(name, node);
       if (!isIn() || cut.contains(way) || (isRough && rng.nextInt(10) == 0)) {
         return;
       }
-      var bytes = new byte[message.remaining()];
-      message.get(bytes);
+      byte[] bytes = Wire.encode(message::write);
       long now = time.now();
       long arrival = Math.max(now + rng.nextInt(2_000_000), arrivals.getOrDefault(way, 0L) + 1);
       arrivals.put(way, arrival);
@@ -117,13 +117,13 @@ final class SimWires {
               () -> {
                 Plug target = plugs.get(node);
                 if (target != null) {
-                  target.member().raft().received(name, bytes);
+                  target.member().raft().received(name, ByteBuffer.wrap(bytes));
                 }
               });
     }
 
     @Override
-    public void answer(String node, ByteBuffer message) {
+    public void answer(String node, Message message) {
       ask(node, message);
     }
 
