@@ -28,17 +28,12 @@ final class Compaction implements AutoCloseable {
   private final Maintenance maintenance;
   private final @Nullable DiskWatch disk;
   private final Clock clock;
-  private final Scheduler scheduler;
+  private final Rounds rounds;
   private final long intervalNanos;
   private final Consumer<OrreryException> fatal;
 
   /** Held during a merge. */
   private final ReentrantLock round = new ReentrantLock();
-
-  private volatile boolean isClosed;
-
-  @GuardedBy("round")
-  private Scheduler.@Nullable Task next;
 
   /**
    * A compaction that begins with {@link #start}.
@@ -59,25 +54,14 @@ final class Compaction implements AutoCloseable {
     this.maintenance = maintenance;
     this.disk = disk;
     this.clock = clock;
-    this.scheduler = scheduler;
+    this.rounds = new Rounds(scheduler, "compaction", round, this::run);
     this.intervalNanos = intervalNanos;
     this.fatal = fatal;
   }
 
   /** Begins, after {@code restNanos} if that is longer than the interval. */
   void start(long restNanos) {
-    schedule(Math.max(restNanos, intervalNanos));
-  }
-
-  private void schedule(long delayNanos) {
-    round.lock();
-    try {
-      if (!isClosed) {
-        next = scheduler.after(delayNanos, "compaction", this::run);
-      }
-    } finally {
-      round.unlock();
-    }
+    rounds.schedule(Math.max(restNanos, intervalNanos));
   }
 
   private void run() {
@@ -85,12 +69,12 @@ final class Compaction implements AutoCloseable {
     long delayNanos = intervalNanos;
     round.lock();
     try {
-      if (!isClosed) {
+      if (!rounds.isClosed()) {
         compactors.forEach(this::compact);
       }
     } catch (OrreryException e) {
       if (!Maintenance.isPassing(e)) {
-        isClosed = true;
+        rounds.stop();
         fatal.accept(e);
         return;
       }
@@ -99,7 +83,7 @@ final class Compaction implements AutoCloseable {
     } finally {
       round.unlock();
     }
-    schedule(Math.max(delayNanos, clock.nanos() - begin));
+    rounds.schedule(Math.max(delayNanos, clock.nanos() - begin));
   }
 
   private boolean hasRoom() {
@@ -114,11 +98,11 @@ final class Compaction implements AutoCloseable {
   private void compact(ShardCompactor compactor) {
     boolean hasRoom = hasRoom();
     if (hasRoom) {
-      compactor.buildMissedIndexes(() -> isClosed);
+      compactor.buildMissedIndexes(rounds::isClosed);
     }
     ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.plan(hasRoom));
     if (merge != null) {
-      publish(compactor, merge, () -> isClosed);
+      publish(compactor, merge, rounds::isClosed);
     }
   }
 
@@ -157,7 +141,7 @@ final class Compaction implements AutoCloseable {
       boolean isAny = maintenance.seal(shard, chunkId);
       ShardCompactor.Merge merge = maintenance.exclusively(() -> compactor.planFull(chunkId));
       while (merge != null
-          && publish(compactor, merge, () -> isClosed || isStopped.getAsBoolean())) {
+          && publish(compactor, merge, () -> rounds.isClosed() || isStopped.getAsBoolean())) {
         isAny = true;
         merge = maintenance.exclusively(() -> compactor.planFull(chunkId));
       }
@@ -171,14 +155,6 @@ final class Compaction implements AutoCloseable {
   /** Stops the merge at hand. */
   @Override
   public void close() {
-    isClosed = true;
-    round.lock();
-    try {
-      if (next != null) {
-        next.cancel();
-      }
-    } finally {
-      round.unlock();
-    }
+    rounds.close();
   }
 }

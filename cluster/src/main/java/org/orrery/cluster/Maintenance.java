@@ -42,15 +42,12 @@ final class Maintenance implements AutoCloseable {
   private final TimestampOracle oracle;
   private final @Nullable DiskWatch disk;
   private final Clock clock;
-  private final Scheduler scheduler;
+  private final Rounds rounds;
   private final long intervalNanos;
   private final Consumer<OrreryException> fatal;
 
   /** Held during a round. */
   private final ReentrantLock round = new ReentrantLock();
-
-  @GuardedBy("round")
-  private boolean isClosed;
 
   /** Why nothing may be written any more; null while all is well. */
   @GuardedBy("round")
@@ -61,9 +58,6 @@ final class Maintenance implements AutoCloseable {
 
   /** Until then nothing is sealed or released; of {@code Clock.nanos()}. */
   private volatile long restUntilNanos;
-
-  @GuardedBy("round")
-  private Scheduler.@Nullable Task next;
 
   /**
    * A housekeeper that begins with {@link #start}.
@@ -88,7 +82,7 @@ final class Maintenance implements AutoCloseable {
     this.oracle = oracle;
     this.disk = disk;
     this.clock = clock;
-    this.scheduler = scheduler;
+    this.rounds = new Rounds(scheduler, "maintenance", round, this::run);
     this.intervalNanos = intervalNanos;
     this.nextReleaseNanos = clock.nanos();
     this.restUntilNanos = nextReleaseNanos;
@@ -98,7 +92,7 @@ final class Maintenance implements AutoCloseable {
   /** Begins; leaves the chunks alone for {@code restNanos}. */
   void start(long restNanos) {
     restUntilNanos = clock.nanos() + restNanos;
-    schedule(intervalNanos);
+    rounds.schedule(intervalNanos);
   }
 
   /** Bytes that are durable, of all that the log ever held. */
@@ -106,22 +100,11 @@ final class Maintenance implements AutoCloseable {
     return log.usage().durableLsn();
   }
 
-  private void schedule(long delayNanos) {
-    round.lock();
-    try {
-      if (!isClosed) {
-        next = scheduler.after(delayNanos, "maintenance", this::run);
-      }
-    } finally {
-      round.unlock();
-    }
-  }
-
   private void run() {
     long delayNanos = intervalNanos;
     round.lock();
     try {
-      if (isClosed) {
+      if (rounds.isClosed()) {
         return;
       }
       try {
@@ -137,7 +120,7 @@ final class Maintenance implements AutoCloseable {
     } finally {
       round.unlock();
     }
-    schedule(delayNanos);
+    rounds.schedule(delayNanos);
   }
 
   @GuardedBy("round")
@@ -237,7 +220,7 @@ final class Maintenance implements AutoCloseable {
    */
   @GuardedBy("round")
   private void fail(OrreryException error) {
-    isClosed = true;
+    rounds.stop();
     failure = error;
     fatal.accept(error);
   }
@@ -263,14 +246,6 @@ final class Maintenance implements AutoCloseable {
   /** Ends with the round at hand. */
   @Override
   public void close() {
-    round.lock();
-    try {
-      isClosed = true;
-      if (next != null) {
-        next.cancel();
-      }
-    } finally {
-      round.unlock();
-    }
+    rounds.close();
   }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
@@ -33,18 +32,13 @@ final class Scrubbing implements AutoCloseable {
   private final List<ShardManifest> manifests;
   private final OpenSegments openSegments;
   private final Maintenance maintenance;
-  private final Scheduler scheduler;
+  private final Rounds rounds;
 
   /** Held during a round. */
   private final ReentrantLock round = new ReentrantLock();
 
   @GuardedBy("round")
   private final Deque<Candidate> candidates = new ArrayDeque<>();
-
-  @GuardedBy("round")
-  private Scheduler.@Nullable Task next;
-
-  private volatile boolean isClosed;
 
   /** A file that is to be read. */
   private record Candidate(ShardManifest manifest, long chunkId, SegmentFile file) {}
@@ -58,18 +52,11 @@ final class Scrubbing implements AutoCloseable {
     this.manifests = List.copyOf(manifests);
     this.openSegments = openSegments;
     this.maintenance = maintenance;
-    this.scheduler = scheduler;
+    this.rounds = new Rounds(scheduler, "scrubbing", round, this::run);
   }
 
   void start() {
-    round.lock();
-    try {
-      if (!isClosed) {
-        next = scheduler.after(ROUND_NANOS, "scrubbing", this::run);
-      }
-    } finally {
-      round.unlock();
-    }
+    rounds.schedule(ROUND_NANOS);
   }
 
   private void run() {
@@ -80,7 +67,7 @@ final class Scrubbing implements AutoCloseable {
         candidates.addAll(maintenance.exclusively(this::all));
       }
       long bytes = 0;
-      while (!candidates.isEmpty() && bytes < ROUND_BYTES && !isClosed) {
+      while (!candidates.isEmpty() && bytes < ROUND_BYTES && !rounds.isClosed()) {
         Candidate candidate = candidates.removeFirst();
         // Its keepers read a file that is away.
         if (!candidate.manifest().segments().isAway(candidate.file().fileName())) {
@@ -125,14 +112,6 @@ final class Scrubbing implements AutoCloseable {
   /** Stops after the file at hand. */
   @Override
   public void close() {
-    isClosed = true;
-    round.lock();
-    try {
-      if (next != null) {
-        next.cancel();
-      }
-    } finally {
-      round.unlock();
-    }
+    rounds.close();
   }
 }

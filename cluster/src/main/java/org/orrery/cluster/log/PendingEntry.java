@@ -12,16 +12,6 @@ public interface PendingEntry {
   void help();
 
   /**
-   * Helps, and waits until the entry is applied and as durable as it was proposed to be.
-   *
-   * @throws org.orrery.base.error.OrreryException what the future of {@link ReplicatedLog#append}
-   *     fails with
-   */
-  default void await() {
-    await(() -> {});
-  }
-
-  /**
    * The same, and has {@code then} run before it returns, unless it throws.
    *
    * @param then short, and throws nothing; it may run on the thread of another proposer

@@ -1,7 +1,5 @@
 package org.orrery.cluster.owner;
 
-import java.util.Arrays;
-
 /** A set of longs, for key hashes. Grows only. One thread. */
 final class LongSet {
 
@@ -58,12 +56,5 @@ final class LongSet {
       }
     }
     return false;
-  }
-
-  /** Forgets everything. */
-  void clear() {
-    Arrays.fill(slots, 0);
-    size = 0;
-    hasZero = false;
   }
 }

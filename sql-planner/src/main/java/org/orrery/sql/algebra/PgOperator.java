@@ -43,11 +43,6 @@ public final class PgOperator extends SqlFunction {
     return function;
   }
 
-  /** The call's type. */
-  public RelDataType resultType() {
-    return resultType;
-  }
-
   /**
    * The operator with its operands exchanged; null for what is no comparison. Calcite asks for it
    * only to compare calls, where {@code a > b} and {@code b < a} may count as one; it must not be

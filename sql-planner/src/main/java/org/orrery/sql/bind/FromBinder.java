@@ -9,7 +9,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -258,10 +257,5 @@ final class FromBinder {
         analysis.types,
         org.apache.calcite.sql.validate.SqlValidatorUtil.uniquify(names, true),
         types);
-  }
-
-  /** The condition that always holds. */
-  static RexNode always(Analysis analysis) {
-    return analysis.bool(true);
   }
 }

@@ -282,11 +282,6 @@ public final class AggregateChanges {
     }
   }
 
-  /** All rows of a chunk go or change. */
-  public void lost(ChunkRelation chunk) {
-    ChunkRemoval.lost(session, chunk);
-  }
-
   /**
    * All rows of a hypertable between two times go or change.
    *

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.privilege.Acl;
 
 /** What a catalog value knows of roles beside the roles: memberships, settings, privileges. */
 public final class Authorizations {
@@ -129,12 +128,6 @@ public final class Authorizations {
   /** The changed privileges on an object and its columns, or null. */
   public @Nullable AclEntry acl(int classOid, int oid) {
     return acls.get(new Part(classOid, oid));
-  }
-
-  /** The changed privileges on an object, or with an attribute number on a column; or null. */
-  public @Nullable Acl acl(int classOid, int oid, int part) {
-    AclEntry entry = acls.get(new Part(classOid, oid));
-    return entry == null ? null : entry.lists().get(part);
   }
 
   /** All privileges that new objects get. */

@@ -84,11 +84,6 @@ public final class CatalogKeys {
     return new CatalogObject.Key(kind(entry), entry.oid());
   }
 
-  /** The key of a table, view or index. */
-  public static CatalogObject.Key relation(int oid) {
-    return new CatalogObject.Key(RELATION, oid);
-  }
-
   private static int kind(CatalogEntry entry) {
     return switch (entry) {
       case SchemaEntry _ -> SCHEMA;

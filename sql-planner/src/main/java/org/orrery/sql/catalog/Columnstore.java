@@ -61,11 +61,6 @@ public record Columnstore(
     return new Columnstore(isEnabled, segmentBy, columns, chunkInterval, sparseIndexes);
   }
 
-  /** The same with other sparse indexes. */
-  public Columnstore indexedBy(List<SparseIndex> indexes) {
-    return new Columnstore(isEnabled, segmentBy, orderBy, chunkInterval, indexes);
-  }
-
   /** The same without the columns that a table has lost, and without the indexes on them. */
   public Columnstore over(List<Integer> present) {
     return new Columnstore(

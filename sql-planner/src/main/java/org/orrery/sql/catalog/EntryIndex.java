@@ -93,14 +93,6 @@ public final class EntryIndex {
     return Collections.unmodifiableCollection(byOid(type).values());
   }
 
-  /** The {@link ObjectEntry}s of all sorts, by OID. */
-  public List<ObjectEntry> objects() {
-    var found = new ArrayList<ObjectEntry>();
-    sorts.forEach((type, sort) -> collect(type, sort.byOid(), found));
-    found.sort(CatalogMaps.BY_OID);
-    return found;
-  }
-
   /** The {@link ObjectEntry}s of all sorts in a schema, relation or other object, by OID. */
   public List<ObjectEntry> objectsIn(int namespace) {
     var found = new ArrayList<ObjectEntry>();

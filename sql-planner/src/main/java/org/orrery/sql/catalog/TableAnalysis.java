@@ -54,9 +54,4 @@ public record TableAnalysis(
    */
   public record Spread(
       List<String> common, List<Float> shares, List<String> bounds, float correlation) {}
-
-  /** What is known of a column; null for nothing. */
-  public @Nullable Column column(int number) {
-    return columns.stream().filter(each -> each.number == number).findFirst().orElse(null);
-  }
 }

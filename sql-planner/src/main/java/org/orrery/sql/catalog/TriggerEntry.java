@@ -102,11 +102,6 @@ public record TriggerEntry(
     return type;
   }
 
-  /** Whether it fires in an ordinary session. */
-  public boolean isEnabled() {
-    return enabled == 'O' || enabled == 'A';
-  }
-
   /** The same under another name. */
   public TriggerEntry withName(String newName) {
     var copy = new Copy();

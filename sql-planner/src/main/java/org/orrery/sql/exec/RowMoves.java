@@ -81,19 +81,6 @@ public final class RowMoves {
     return found;
   }
 
-  /** Takes a move: from chunk and row to chunk and row. */
-  @FunctionalInterface
-  public interface Visitor {
-    void visit(long fromChunk, long fromRow, long toChunk, long toRow);
-  }
-
-  /** All of them, in order. */
-  public void forEach(Visitor visitor) {
-    for (int i = 0; i < count * WIDTH; i += WIDTH) {
-      visitor.visit(moves[i], moves[i + 1], moves[i + 2], moves[i + 3]);
-    }
-  }
-
   /** Forgets all but the first. */
   public void truncate(int newCount) {
     if (newCount < count) {

@@ -60,4 +60,11 @@ public interface Accumulator {
 
   /** Bytes of heap held, roughly. */
   long retainedBytes();
+
+  /**
+   * How many groups to make room for when {@code count} exceed the capacity: half as many again.
+   */
+  static int grown(int capacity, int count) {
+    return Math.max(count, Math.max(16, capacity + capacity / 2));
+  }
 }

@@ -173,11 +173,6 @@ public final class FunctionList {
                 List.of())));
   }
 
-  /** Declares a procedure that answers {@code 0A000}. */
-  public void refused(String name, List<Parameter> parameters) {
-    add(name, parameters, VOID, List.of(), VOLATILE, new Procedure(new Refusal(name)));
-  }
-
   /** Declares a function that answers {@code 0A000}. */
   public void refusedFunction(String name, List<Parameter> parameters) {
     add(name, parameters, VOID, List.of(), VOLATILE, new Scalar(new Refusal(name)));

@@ -24,13 +24,6 @@ public final class ReferencedParts {
         : catalog.foreignKey(inheritance.parents().getFirst());
   }
 
-  /**
-   * Whether a partition has a foreign key from its partitioned table, or a foreign key is a part.
-   */
-  public static boolean isInherited(Catalog catalog, ForeignKeyEntry key) {
-    return parent(catalog, key) != null;
-  }
-
   /** The foreign key that another is a part of in this way; null for others. */
   private static @Nullable ForeignKeyEntry above(Catalog catalog, ForeignKeyEntry key) {
     ForeignKeyEntry parent = parent(catalog, key);

@@ -72,11 +72,6 @@ final class Portal implements AutoCloseable {
     return columns;
   }
 
-  /** Whether DECLARE made it. */
-  boolean isCursor() {
-    return isCursor;
-  }
-
   /** Gives a cursor a memory of its rows. */
   void remember(CursorRows cursorRows) {
     rows = cursorRows;

@@ -477,21 +477,10 @@ public enum PgKeyword {
 
   /** The classes of key words. */
   public enum Category {
-    UNRESERVED('U'),
-    COLUMN_NAME('C'),
-    TYPE_OR_FUNCTION('T'),
-    RESERVED('R');
-
-    private final char code;
-
-    Category(char code) {
-      this.code = code;
-    }
-
-    /** {@code pg_get_keywords().catcode}. */
-    public char code() {
-      return code;
-    }
+    UNRESERVED,
+    COLUMN_NAME,
+    TYPE_OR_FUNCTION,
+    RESERVED;
   }
 
   private static final PgKeyword[] KEYWORDS = values();

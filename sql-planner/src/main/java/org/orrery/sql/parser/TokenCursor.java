@@ -124,10 +124,6 @@ public final class TokenCursor {
     return tokens.kind(i) == TokenBuffer.CHARACTER && tokens.code(i) == c;
   }
 
-  boolean isOperator(String symbol) {
-    return kind() == TokenBuffer.OPERATOR && text().equals(symbol);
-  }
-
   boolean isKeyword() {
     return kind() == TokenBuffer.KEYWORD;
   }

@@ -31,14 +31,6 @@ public final class OperatorText {
     this.path = path;
   }
 
-  /** An operator's symbol with its operands' types; its number when there is none. */
-  public static String of(Catalog catalog, SearchPath path, int oid) {
-    OperatorDef operator = catalog.functions().operator(oid);
-    return operator == null
-        ? Integer.toUnsignedString(oid)
-        : new OperatorText(catalog, path).signature(operator);
-  }
-
   /** The operator's symbol with its operands' types. */
   public String signature(OperatorDef operator) {
     SqlType left = operator.left();

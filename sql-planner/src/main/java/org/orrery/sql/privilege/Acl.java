@@ -184,9 +184,4 @@ public record Acl(List<AclItem> items) {
     }
     return next;
   }
-
-  /** Whether a role is in it. */
-  public boolean names(int role) {
-    return items.stream().anyMatch(item -> item.grantee() == role || item.grantor() == role);
-  }
 }

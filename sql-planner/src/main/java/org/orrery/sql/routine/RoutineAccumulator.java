@@ -8,6 +8,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.RowAccumulator;
 
 /**
  * States of a user's aggregate. A row's next state is known only after the one before, so functions
@@ -15,7 +16,7 @@ import org.orrery.sql.function.EvaluationContext;
  *
  * @see <a href="https://www.postgresql.org/docs/15/sql-createaggregate.html">CREATE AGGREGATE</a>
  */
-final class RoutineAccumulator implements Accumulator {
+final class RoutineAccumulator implements RowAccumulator {
 
   /** Heap of a state that is a number, with its place. */
   private static final int STATE_BYTES = 24;
@@ -71,25 +72,11 @@ final class RoutineAccumulator implements Accumulator {
   public void ensureGroups(int count) {
     int before = states.length;
     if (count > before) {
-      int capacity = Math.max(count, Math.max(16, before + before / 2));
+      int capacity = Accumulator.grown(before, count);
       states = Arrays.copyOf(states, capacity);
       isStarted = Arrays.copyOf(isStarted, capacity);
       counts = inverse == null ? counts : Arrays.copyOf(counts, capacity);
       Arrays.fill(states, before, capacity, initial);
-    }
-  }
-
-  @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], groups[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], group);
     }
   }
 
@@ -127,7 +114,8 @@ final class RoutineAccumulator implements Accumulator {
     return false;
   }
 
-  private void add(Vector[] arguments, int row, int group) {
+  @Override
+  public void addRow(Vector[] arguments, int row, int group) {
     if (isSkipped(arguments, row)) {
       return;
     }

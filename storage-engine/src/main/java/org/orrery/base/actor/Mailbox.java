@@ -125,11 +125,6 @@ public final class Mailbox implements AutoCloseable {
     return OrreryException.of(SqlState.ADMIN_SHUTDOWN, "%s is shutting down", name);
   }
 
-  /** Messages that wait. */
-  public int size() {
-    return queue.size();
-  }
-
   private void drain() {
     while (!isDrained) {
       Runnable message;

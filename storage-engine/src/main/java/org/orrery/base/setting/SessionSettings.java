@@ -328,11 +328,6 @@ public final class SessionSettings implements SettingView {
     state = undo.pop();
   }
 
-  /** How many transactions and savepoints are open. */
-  public int depth() {
-    return undo.size();
-  }
-
   /**
    * Reported settings whose value is another than when last asked, with that value as shown; all of
    * them the first time.

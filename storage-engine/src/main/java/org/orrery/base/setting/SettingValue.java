@@ -8,9 +8,4 @@ package org.orrery.base.setting;
  * @param number the number; 1 and 0 for a boolean; 0 for text
  * @param source where it came from
  */
-public record SettingValue(String text, double number, SettingSource source) {
-
-  SettingValue from(SettingSource other) {
-    return new SettingValue(text, number, other);
-  }
-}
+public record SettingValue(String text, double number, SettingSource source) {}

@@ -42,10 +42,6 @@ final class WordReader {
     return at == text.length();
   }
 
-  boolean startsWith(String prefix) {
-    return text.startsWith(prefix, at);
-  }
-
   void skip(int count) {
     at += count;
   }

@@ -40,11 +40,6 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) {
     this(new TreeMap<>(ORDER));
   }
 
-  /** A copy to be changed. */
-  public Hstore copy() {
-    return new Hstore(new TreeMap<>(pairs));
-  }
-
   /** Takes the bytes of a value apart. */
   public static Hstore read(byte[] bytes, int offset, int length) {
     ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);

@@ -48,22 +48,6 @@ public final class KeyConflicts {
     }
   }
 
-  /** How many rows were sent. */
-  public int size() {
-    return rowIds.length;
-  }
-
-  /** Which of the selected rows were not appended. */
-  public int[] indexes() {
-    int[] indexes = new int[count];
-    for (int i = 0, at = 0; at < count; i++) {
-      if (isConflict(i)) {
-        indexes[at++] = i;
-      }
-    }
-    return indexes;
-  }
-
   /** How many rows were not appended. */
   public int count() {
     return count;

@@ -3,7 +3,6 @@ package org.orrery.storage.chunk;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.ColumnSchema;
@@ -95,11 +94,6 @@ record KeyRanges(
   /** Whether all ranges are single values. */
   boolean isOneKey() {
     return isOne(ranges.getLast());
-  }
-
-  /** The kinds of the columns with a range. */
-  List<PhysicalKind> kinds() {
-    return columns.stream().map(ColumnSchema::kind).toList();
   }
 
   /** Whether a row of an index's columns is wanted. */

@@ -109,12 +109,6 @@ final class SegmentIndex {
     handle.release();
   }
 
-  /** Lets the file go and has it removed. */
-  void discard() {
-    handle.markObsolete();
-    handle.release();
-  }
-
   /** Reads entries in their order. */
   final class Opened implements AutoCloseable {
     private final SegmentReader reader = handle.reader();

@@ -88,11 +88,6 @@ public final class VersionRuns {
     return low;
   }
 
-  /** The commit that wrote {@code row}. */
-  public long csnOf(int row) {
-    return csns[runOf(row)];
-  }
-
   /**
    * Sets bit {@code row - from} of {@code mask} for each row of {@code [from, to)} that was
    * committed at or before {@code readTimestamp}; other bits are left as they are.

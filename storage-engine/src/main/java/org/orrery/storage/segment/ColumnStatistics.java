@@ -68,11 +68,6 @@ public final class ColumnStatistics {
     return grown;
   }
 
-  /** The column. */
-  public SegmentColumn column() {
-    return column;
-  }
-
   /** Byte in the file at which a block begins. */
   public long offset(int entry) {
     return offsets.getLong(entry);

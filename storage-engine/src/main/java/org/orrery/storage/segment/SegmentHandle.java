@@ -35,11 +35,6 @@ public final class SegmentHandle {
     return new SegmentHandle(files, path, SegmentReader.open(files, path));
   }
 
-  /** The file. */
-  public Path path() {
-    return path;
-  }
-
   /** The reader; valid while the caller holds a reference. */
   public SegmentReader reader() {
     return reader;

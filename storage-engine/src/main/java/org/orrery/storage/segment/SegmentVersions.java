@@ -49,41 +49,4 @@ public final class SegmentVersions {
   public long runEnd(int run) {
     return run + 1 < count ? starts[run + 1] : rows;
   }
-
-  /** The begin-csn of a row. */
-  public long csnAt(long ordinal) {
-    return csns[runOf(ordinal)];
-  }
-
-  private int runOf(long ordinal) {
-    int found = Arrays.binarySearch(starts, 0, count, ordinal);
-    return found >= 0 ? found : -found - 2;
-  }
-
-  /** The greatest begin-csn among rows [from, from + rowCount). */
-  public long csnMax(long from, int rowCount) {
-    long max = Long.MIN_VALUE;
-    for (int run = runOf(from); run < count && starts[run] < from + rowCount; run++) {
-      max = Math.max(max, csns[run]);
-    }
-    return max;
-  }
-
-  /**
-   * Writes the positions (relative to {@code from}) of rows begun at or before {@code snapshotCsn}
-   * to {@code selection} and returns their count.
-   */
-  public int select(long from, int rowCount, long snapshotCsn, int[] selection) {
-    int selected = 0;
-    long end = from + rowCount;
-    for (int run = runOf(from); run < count && starts[run] < end; run++) {
-      if (csns[run] <= snapshotCsn) {
-        long last = Math.min(end, runEnd(run));
-        for (long row = Math.max(from, starts[run]); row < last; row++) {
-          selection[selected++] = (int) (row - from);
-        }
-      }
-    }
-    return selected;
-  }
 }

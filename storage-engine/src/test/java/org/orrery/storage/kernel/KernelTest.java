@@ -33,16 +33,6 @@ class KernelTest {
   }
 
   @Test
-  void nanIsTheGreatestDouble() {
-    double[] values = {Double.NaN, 3, -1, Double.POSITIVE_INFINITY};
-
-    assertThat(MinMaxKernels.min(values, 0, 4)).isEqualTo(-1);
-    assertThat(MinMaxKernels.max(values, 0, 4)).isNaN();
-    assertThat(MinMaxKernels.max(values, 1, 4)).isInfinite();
-    assertThat(MinMaxKernels.min(values, 0, 1)).isNaN();
-  }
-
-  @Test
   void onlyWhatIsCountedGetsSorted() {
     long[] values = random.longs(1000).toArray();
     long[] expected = values.clone();

@@ -305,16 +305,13 @@ class SegmentTest {
 
     try (SegmentReader reader = SegmentReader.open(files, PATH)) {
       SegmentVersions versions = Objects.requireNonNull(reader.readVersions());
-      assertThat(versions.csnAt(1999)).isEqualTo(99);
-      for (int i = 2000; i < 3000; i++) {
-        assertThat(versions.csnAt(i)).isEqualTo(csns[i]);
+      var read = new long[csns.length];
+      for (int run = 0; run < versions.runCount(); run++) {
+        Arrays.fill(
+            read, (int) versions.runStart(run), (int) versions.runEnd(run), versions.runCsn(run));
       }
-      assertThat(versions.csnMax(0, 1024)).isEqualTo(99);
-      assertThat(versions.csnMax(1024, 1024)).isEqualTo(101);
-      var selection = new int[1024];
-      assertThat(versions.select(1024, 1024, 99, selection)).isEqualTo(2000 - 1024);
-      assertThat(versions.select(1024, 1024, 101, selection)).isEqualTo(1024);
-      assertThat(selection[1023]).isEqualTo(1023);
+      Arrays.fill(csns, 0, 2000, 99);
+      assertThat(read).isEqualTo(csns);
       new SegmentVerifier(reader).verify();
     }
   }

@@ -53,17 +53,6 @@ public final class OperatorCommands {
     this.session = session;
   }
 
-  /** The operators that users made, in the order in which they made them. */
-  public static List<OperatorEntry> all(CatalogValue catalog) {
-    var found = new ArrayList<OperatorEntry>();
-    for (OperatorDef operator : catalog.functions().allOperators()) {
-      if (operator.isUsers()) {
-        found.add(entry(catalog, operator));
-      }
-    }
-    return found;
-  }
-
   private static OperatorEntry entry(CatalogValue catalog, OperatorDef operator) {
     var key = new CatalogObject.Key(CatalogKeys.OPERATOR, operator.oid());
     return (OperatorEntry) Objects.requireNonNull(catalog.entry(key), "an operator without entry");

@@ -61,10 +61,6 @@ final class ValueSet {
     hasNull = true;
   }
 
-  long retainedBytes() {
-    return values.retainedBytes();
-  }
-
   /**
    * Looks rows up.
    *

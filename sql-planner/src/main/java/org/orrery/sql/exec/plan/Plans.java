@@ -294,18 +294,6 @@ public final class Plans {
     };
   }
 
-  /** Whether a plan reads the rows of a storage. */
-  public static boolean scansStorage(PhysicalPlan plan, long storageId) {
-    var scans = new boolean[1];
-    visit(
-        plan,
-        node ->
-            scans[0] |=
-                node instanceof PhysicalPlan.TableScan scan
-                    && scan.table().storageId() == storageId);
-    return scans[0];
-  }
-
   /** Whether a plan reads any table of users. */
   public static boolean scansStorage(PhysicalPlan plan) {
     var scans = new boolean[1];

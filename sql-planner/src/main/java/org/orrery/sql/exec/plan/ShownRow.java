@@ -36,16 +36,4 @@ public record ShownRow(int tableOid, List<Column> columns, Set<Integer> given) {
     }
     return new ShownRow(schema.tableOid(), columns, given);
   }
-
-  /** The same row in a table that has its columns in other places, -1 for none. */
-  public ShownRow at(List<Integer> places) {
-    var moved = new ArrayList<Column>();
-    for (Column column : columns) {
-      int place = places.get(column.place());
-      if (place >= 0) {
-        moved.add(new Column(column.number(), column.name(), place));
-      }
-    }
-    return new ShownRow(tableOid, moved, given);
-  }
 }

@@ -48,11 +48,6 @@ public final class BytesInterner {
         Arrays.copyOf(data, offsets[count]), Arrays.copyOf(offsets, Math.max(1, count) + 1));
   }
 
-  /** Numbers held so far. */
-  int count() {
-    return count;
-  }
-
   /**
    * The number of a row's value.
    *

@@ -82,15 +82,6 @@ public final class SpillPartitions implements AutoCloseable {
     return files;
   }
 
-  /** Bytes of heap held, roughly. */
-  public long retainedBytes() {
-    long bytes = (long) Integer.BYTES * COUNT * Batch.ROWS_MAX;
-    for (int partition = 0; partition < COUNT; partition++) {
-      bytes += pending[partition].retainedBytes() + files.get(partition).retainedBytes();
-    }
-    return bytes;
-  }
-
   @Override
   public void close() {
     files.forEach(SpillFile::close);

@@ -10,9 +10,10 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
 
 /** {@code array_agg} of plain values, NULLs included, in the order they come. */
-final class ArrayAccumulator implements Accumulator {
+final class ArrayAccumulator implements RowAccumulator {
 
   /** The values as a vector, as an array, and that in the vector of results. */
   private static final int RESULT_COPIES = 3;
@@ -37,27 +38,13 @@ final class ArrayAccumulator implements Accumulator {
   @Override
   public void ensureGroups(int count) {
     if (count > elements.length) {
-      elements =
-          Arrays.copyOf(
-              elements, Math.max(count, Math.max(16, elements.length + elements.length / 2)));
+      elements = Arrays.copyOf(elements, Accumulator.grown(elements.length, count));
     }
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments[0], selection == null ? i : selection[i], groups[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments[0], selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void addRow(Vector input, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
+    Vector input = arguments[0];
     Object value = input.get(row);
     list(group).add(value);
     retained += 24 + (value instanceof byte[] bytes ? bytes.length : 0);

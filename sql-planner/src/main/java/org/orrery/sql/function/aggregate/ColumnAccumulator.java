@@ -7,6 +7,7 @@ import org.orrery.sql.function.Accumulator;
 /** An accumulator that ignores rows whose first argument is NULL. */
 abstract class ColumnAccumulator implements Accumulator {
 
+  private int capacity;
   private int[] rows = new int[0];
   private int[] rowGroups = new int[0];
 
@@ -14,7 +15,9 @@ abstract class ColumnAccumulator implements Accumulator {
   abstract void grow(int count);
 
   /** Groups there is room for. */
-  abstract int capacity();
+  final int capacity() {
+    return capacity;
+  }
 
   /** Adds rows whose first argument is not NULL. */
   abstract void addRows(Vector[] arguments, int @Nullable [] selection, int count, int[] groups);
@@ -25,9 +28,10 @@ abstract class ColumnAccumulator implements Accumulator {
 
   @Override
   public final void ensureGroups(int count) {
-    int capacity = capacity();
     if (count > capacity) {
-      grow(Math.max(count, Math.max(16, capacity + (capacity >> 1))));
+      int larger = Accumulator.grown(capacity, count);
+      grow(larger);
+      capacity = larger;
     }
   }
 

@@ -31,11 +31,6 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     counts = Arrays.copyOf(counts, count);
     sums.grow(count);

@@ -50,10 +50,6 @@ final class DoubleSums {
   private double[] others = new double[0];
   private double[] errors = new double[0];
 
-  int capacity() {
-    return others.length;
-  }
-
   void grow(int count) {
     mantissas.grow(count);
     others = Arrays.copyOf(others, count);

@@ -29,11 +29,6 @@ public final class ExtremeAccumulator {
     }
 
     @Override
-    int capacity() {
-      return values.length;
-    }
-
-    @Override
     void grow(int count) {
       int from = values.length;
       values = Arrays.copyOf(values, count);
@@ -127,11 +122,6 @@ public final class ExtremeAccumulator {
 
     OfDoubles(boolean isMax) {
       this.isMax = isMax;
-    }
-
-    @Override
-    int capacity() {
-      return values.length;
     }
 
     @Override
@@ -255,11 +245,6 @@ public final class ExtremeAccumulator {
       this.isMax = isMax;
       this.kind = kind;
       this.order = order;
-    }
-
-    @Override
-    int capacity() {
-      return best.length;
     }
 
     @Override

@@ -23,11 +23,6 @@ final class FoldAccumulator extends ColumnAccumulator implements PortableAccumul
   }
 
   @Override
-  int capacity() {
-    return values.length;
-  }
-
-  @Override
   void grow(int count) {
     int from = values.length;
     values = Arrays.copyOf(values, count);

@@ -13,10 +13,6 @@ final class Int128Sums {
   private long[] low = new long[0];
   private long[] high = new long[0];
 
-  int capacity() {
-    return low.length;
-  }
-
   void grow(int count) {
     low = Arrays.copyOf(low, count);
     high = Arrays.copyOf(high, count);

@@ -31,11 +31,6 @@ final class IntegerSumAccumulator extends ColumnAccumulator implements PortableA
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     counts = Arrays.copyOf(counts, count);
     sums.grow(count);

@@ -24,11 +24,6 @@ final class IntervalSumAccumulator extends ColumnAccumulator implements Portable
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     int from = counts.length;
     counts = Arrays.copyOf(counts, count);

@@ -45,11 +45,6 @@ final class MovingNumericSum extends ColumnAccumulator {
   }
 
   @Override
-  int capacity() {
-    return scaleCounts.length;
-  }
-
-  @Override
   void grow(int count) {
     int from = scaleCounts.length;
     sums.grow(count);

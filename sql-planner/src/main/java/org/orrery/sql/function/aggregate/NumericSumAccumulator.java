@@ -38,11 +38,6 @@ final class NumericSumAccumulator extends ColumnAccumulator implements PortableA
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     int from = counts.length;
     sums.grow(count);

@@ -36,11 +36,6 @@ final class NumericVarianceAccumulator extends ColumnAccumulator implements Port
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     counts = Arrays.copyOf(counts, count);
     otherSums = Arrays.copyOf(otherSums, count);

@@ -16,6 +16,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
 import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.time.TimeArithmetic;
 
@@ -24,7 +25,7 @@ import org.orrery.sql.function.time.TimeArithmetic;
  * come in the order of WITHIN GROUP; the last argument is the sorted value, one before it is the
  * fraction or array of fractions. NULL values do not count.
  */
-final class OrderedSetAccumulator implements Accumulator {
+final class OrderedSetAccumulator implements RowAccumulator {
 
   /** What is made of the sorted values. */
   enum Result {
@@ -54,27 +55,14 @@ final class OrderedSetAccumulator implements Accumulator {
   @Override
   public void ensureGroups(int count) {
     if (count > values.length) {
-      int size = Math.max(count, Math.max(16, values.length + values.length / 2));
+      int size = Accumulator.grown(values.length, count);
       values = Arrays.copyOf(values, size);
       fractions = Arrays.copyOf(fractions, size);
     }
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], groups[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void addRow(Vector[] arguments, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
     Object value = arguments[arguments.length - 1].get(row);
     if (value == null) {
       return;

@@ -51,11 +51,6 @@ final class RegressionAccumulator extends ColumnAccumulator implements PortableA
   }
 
   @Override
-  int capacity() {
-    return states.length / WIDTH;
-  }
-
-  @Override
   void grow(int count) {
     states = Arrays.copyOf(states, count * WIDTH);
   }

@@ -5,9 +5,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
 
 /** Aggregates that keep an object for each group: for types whose values are no numbers. */
-final class StateAccumulator implements Accumulator {
+final class StateAccumulator implements RowAccumulator {
 
   /** What is known of a group. */
   interface State {
@@ -35,8 +36,7 @@ final class StateAccumulator implements Accumulator {
   @Override
   public void ensureGroups(int count) {
     if (count > states.length) {
-      states =
-          Arrays.copyOf(states, Math.max(count, Math.max(16, states.length + states.length / 2)));
+      states = Arrays.copyOf(states, Accumulator.grown(states.length, count));
     }
   }
 
@@ -50,17 +50,8 @@ final class StateAccumulator implements Accumulator {
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      state(groups[i]).add(arguments, selection == null ? i : selection[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      state(group).add(arguments, selection == null ? i : selection[i]);
-    }
+  public void addRow(Vector[] arguments, int row, int group) {
+    state(group).add(arguments, row);
   }
 
   @Override

@@ -18,11 +18,6 @@ final class StringAccumulator extends ColumnAccumulator {
   private byte[][] firstDelimiters = new byte[0][];
 
   @Override
-  int capacity() {
-    return texts.length;
-  }
-
-  @Override
   void grow(int count) {
     int from = texts.length;
     texts = Arrays.copyOf(texts, count);

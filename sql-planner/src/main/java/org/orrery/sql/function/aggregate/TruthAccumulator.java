@@ -19,11 +19,6 @@ final class TruthAccumulator extends ColumnAccumulator implements PortableAccumu
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     counts = Arrays.copyOf(counts, count);
     trueCounts = Arrays.copyOf(trueCounts, count);

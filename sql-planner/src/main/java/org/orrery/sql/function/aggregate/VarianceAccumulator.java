@@ -29,11 +29,6 @@ final class VarianceAccumulator extends ColumnAccumulator implements PortableAcc
   }
 
   @Override
-  int capacity() {
-    return counts.length;
-  }
-
-  @Override
   void grow(int count) {
     counts = Arrays.copyOf(counts, count);
     sums = Arrays.copyOf(sums, count);

@@ -10,12 +10,13 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.RowAccumulator;
 
 /**
  * {@code json_agg}, {@code json_object_agg} and those of jsonb: the text between the brackets, in
  * the order the rows come, NULLs included.
  */
-final class JsonAccumulator implements Accumulator {
+final class JsonAccumulator implements RowAccumulator {
 
   private final JsonPrinter printer;
   private final List<SqlType> types;
@@ -39,25 +40,12 @@ final class JsonAccumulator implements Accumulator {
   @Override
   public void ensureGroups(int count) {
     if (count > texts.length) {
-      texts = Arrays.copyOf(texts, Math.max(count, Math.max(16, texts.length + texts.length / 2)));
+      texts = Arrays.copyOf(texts, Accumulator.grown(texts.length, count));
     }
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], groups[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void addRow(Vector[] arguments, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
     ByteSink text = texts[group];
     if (text == null) {
       text = new ByteSink(32);

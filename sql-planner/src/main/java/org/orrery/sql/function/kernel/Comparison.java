@@ -127,26 +127,6 @@ public enum Comparison {
     return (holds(-1) ? 1 : 0) | (holds(0) ? 2 : 0) | (holds(1) ? 4 : 0);
   }
 
-  /**
-   * Compares dates with timestamps.
-   *
-   * @param date which of the two arguments is the date
-   */
-  ScalarKernel dateWithTimestamp(int date) {
-    int truths = truths();
-    int sign = date == 0 ? 1 : -1;
-    return (_, arguments, selection, count, result) -> {
-      long[] dates = ((LongVector) arguments[date]).values();
-      long[] times = ((LongVector) arguments[1 - date]).values();
-      long[] target = ((LongVector) result).values();
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        int order = sign * order(Timestamps.dateToMicrosClamped(dates[row]), times[row]);
-        target[row] = truths >> (order + 1) & 1;
-      }
-    };
-  }
-
   /** PostgreSQL's order of floats; zeros of both signs are equal. */
   public static int compare(double a, double b) {
     if (a < b) {

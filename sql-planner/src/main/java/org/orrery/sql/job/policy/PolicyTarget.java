@@ -10,7 +10,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
@@ -130,12 +129,6 @@ record PolicyTarget(TableEntry table, String name) {
       aggregate = catalog.aggregateKeptIn(source.oid());
     }
     return source;
-  }
-
-  /** Its name as SQL writes it. */
-  String sql(CatalogValue catalog) {
-    SchemaEntry schema = catalog.schema(table.schemaOid());
-    return Deparser.qualifiedName(List.of(schema == null ? "" : schema.name(), table.name()));
   }
 
   /** The time that was {@code age} ago, µs. */

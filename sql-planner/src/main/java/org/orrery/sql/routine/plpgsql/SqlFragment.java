@@ -123,10 +123,6 @@ final class SqlFragment {
     }
   }
 
-  Kind kind() {
-    return kind;
-  }
-
   String sql() {
     return sql;
   }

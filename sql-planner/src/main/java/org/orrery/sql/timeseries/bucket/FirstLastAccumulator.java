@@ -38,7 +38,7 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   public void ensureGroups(int count) {
     int capacity = isSet.length;
     if (count > capacity) {
-      int larger = Math.max(count, Math.max(16, capacity + (capacity >> 1)));
+      int larger = Accumulator.grown(capacity, count);
       isSet = Arrays.copyOf(isSet, larger);
       values.grow(larger);
       times.grow(larger);

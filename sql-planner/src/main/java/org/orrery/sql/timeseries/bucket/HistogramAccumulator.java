@@ -1,7 +1,6 @@
 package org.orrery.sql.timeseries.bucket;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
@@ -12,13 +11,14 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RowAccumulator;
 import org.orrery.sql.function.StateTransfer;
 
 /**
  * {@code histogram(value, min, max, nbuckets)}: how many values lie below {@code min}, in each of
  * {@code nbuckets} equal parts, and at or above {@code max}.
  */
-public final class HistogramAccumulator implements PortableAccumulator {
+public final class HistogramAccumulator implements RowAccumulator, PortableAccumulator {
 
   private int[][] counts = new int[0][];
 
@@ -26,26 +26,13 @@ public final class HistogramAccumulator implements PortableAccumulator {
   public void ensureGroups(int count) {
     if (count > counts.length) {
       int from = counts.length;
-      counts = Arrays.copyOf(counts, Math.max(count, Math.max(16, from + (from >> 1))));
+      counts = Arrays.copyOf(counts, Accumulator.grown(from, count));
       Arrays.fill(counts, from, counts.length, new int[0]);
     }
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], groups[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      addRow(arguments, selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void addRow(Vector[] arguments, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
     if (arguments[0].isNull(row)) {
       return;
     }

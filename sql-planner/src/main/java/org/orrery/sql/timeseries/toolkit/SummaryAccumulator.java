@@ -8,13 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
+import org.orrery.sql.function.RowAccumulator;
 import org.orrery.sql.function.StateTransfer;
 
 /**
  * Aggregates rows, or summaries of the same kind, to one summary for each group. Rows with a NULL
  * do not count; a group without others is NULL.
  */
-final class SummaryAccumulator<S extends Summary<S>> implements PortableAccumulator {
+final class SummaryAccumulator<S extends Summary<S>>
+    implements RowAccumulator, PortableAccumulator {
 
   private static final int EMPTY_BYTES = 8;
 
@@ -42,20 +44,7 @@ final class SummaryAccumulator<S extends Summary<S>> implements PortableAccumula
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groupOfRow) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], groupOfRow[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void add(Vector[] arguments, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
     for (Vector argument : arguments) {
       if (argument.isNull(row)) {
         return;

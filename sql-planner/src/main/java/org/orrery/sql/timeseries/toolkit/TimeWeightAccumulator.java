@@ -11,12 +11,13 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.TimeWeight;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
 
 /**
  * {@code time_weight(method, ts, value)}: keeps the points of each group until all are there, since
  * they may come in any order. Among points at one time the first counts.
  */
-final class TimeWeightAccumulator implements Accumulator {
+final class TimeWeightAccumulator implements RowAccumulator {
 
   private static final int POINTS_MIN = 8;
 
@@ -78,25 +79,12 @@ final class TimeWeightAccumulator implements Accumulator {
   @Override
   public void ensureGroups(int count) {
     if (count > groups.length) {
-      groups = Arrays.copyOf(groups, Math.max(count, groups.length + groups.length / 2 + 16));
+      groups = Arrays.copyOf(groups, Accumulator.grown(groups.length, count));
     }
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groupOfRow) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], groupOfRow[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      add(arguments, selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void add(Vector[] arguments, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
     if (arguments[1].isNull(row) || arguments[2].isNull(row)) {
       return;
     }

@@ -3,16 +3,16 @@ package org.orrery.sql.timeseries.toolkit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.TimeWeight;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.RowAccumulator;
 
 /** {@code rollup(timeweightsummary)}: joins summaries of times that do not overlap. */
-final class TimeWeightRollup implements Accumulator {
+final class TimeWeightRollup implements RowAccumulator {
 
   private static final int SUMMARY_BYTES = 80;
   private static final int EMPTY_BYTES = 40;
@@ -30,20 +30,8 @@ final class TimeWeightRollup implements Accumulator {
   }
 
   @Override
-  public void add(Vector[] arguments, int @Nullable [] selection, int count, int[] groupOfRow) {
-    for (int i = 0; i < count; i++) {
-      add(arguments[0], selection == null ? i : selection[i], groupOfRow[i]);
-    }
-  }
-
-  @Override
-  public void addToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
-    for (int i = 0; i < count; i++) {
-      add(arguments[0], selection == null ? i : selection[i], group);
-    }
-  }
-
-  private void add(Vector summaries, int row, int group) {
+  public void addRow(Vector[] arguments, int row, int group) {
+    Vector summaries = arguments[0];
     if (!summaries.isNull(row)) {
       groups.get(group).add(TimeWeights.at((BytesVector) summaries, row));
       bytes += SUMMARY_BYTES;
