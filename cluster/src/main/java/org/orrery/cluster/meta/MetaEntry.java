@@ -1,7 +1,7 @@
 package org.orrery.cluster.meta;
 
 import java.util.List;
-import org.orrery.cluster.placement.Point;
+import org.orrery.cluster.placement.SpacePoint;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Slice;
@@ -34,11 +34,11 @@ public sealed interface MetaEntry {
     }
 
     /** Where the row is beside time. */
-    Point point() {
+    SpacePoint point() {
       if (cells.isEmpty()) {
-        return Point.NONE;
+        return SpacePoint.NONE;
       }
-      return new Point(
+      return new SpacePoint(
           cells.stream().mapToLong(cell -> cell.slice().dimensionId()).toArray(),
           cells.stream().mapToLong(Cell::coordinate).toArray());
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
-import org.orrery.cluster.placement.Point;
 import org.orrery.cluster.placement.ShardLoads;
+import org.orrery.cluster.placement.SpacePoint;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
@@ -117,7 +117,7 @@ final class MetaState {
 
   MetaResult ensureChunk(MetaEntry.EnsureChunk entry) {
     ChunkIndex index = indexes.computeIfAbsent(entry.storageId(), _ -> new ChunkIndex());
-    Point point = entry.point();
+    SpacePoint point = entry.point();
     ChunkPlace known = index.find(entry.time(), point);
     if (known != null) {
       return new MetaResult.Placed(known);

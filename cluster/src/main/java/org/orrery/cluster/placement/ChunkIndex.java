@@ -20,7 +20,7 @@ public final class ChunkIndex {
   /** Chunks of one range of time; see {@link ChunkInfo} for its bounds. */
   private record Column(Slice time, List<ChunkPlace> places) {
 
-    @Nullable ChunkPlace find(Point point) {
+    @Nullable ChunkPlace find(SpacePoint point) {
       for (ChunkPlace place : places) {
         if (place.contains(point)) {
           return place;
@@ -41,7 +41,7 @@ public final class ChunkIndex {
 
   /** The chunk of a table without dimensions beside time that holds {@code time}, or null. */
   public @Nullable ChunkPlace find(long time) {
-    return find(time, Point.NONE);
+    return find(time, SpacePoint.NONE);
   }
 
   /**
@@ -49,7 +49,7 @@ public final class ChunkIndex {
    *
    * @param point where it is beside time
    */
-  public @Nullable ChunkPlace find(long time, Point point) {
+  public @Nullable ChunkPlace find(long time, SpacePoint point) {
     Column column = column(time);
     return column == null ? null : column.find(point);
   }
@@ -103,7 +103,7 @@ public final class ChunkIndex {
    *
    * @param wanted a slice for each dimension of the point, around its coordinate
    */
-  public List<Slice> cut(long time, Point point, List<Slice> wanted) {
+  public List<Slice> cut(long time, SpacePoint point, List<Slice> wanted) {
     Column there = wanted.isEmpty() ? null : column(time);
     if (there == null) {
       return wanted;
@@ -118,7 +118,7 @@ public final class ChunkIndex {
   }
 
   /** Cuts the first slice in which the point lies beside the chunk. */
-  private static void cut(List<Slice> slices, Point point, ChunkPlace place) {
+  private static void cut(List<Slice> slices, SpacePoint point, ChunkPlace place) {
     for (int i = 0; i < slices.size(); i++) {
       Slice own = slices.get(i);
       Slice other = place.slice(own.dimensionId());

@@ -29,7 +29,7 @@ public record ChunkPlace(ChunkInfo info, int shard, List<Slice> slices) {
   }
 
   /** Whether a row at a point goes here, if its time allows it. */
-  public boolean contains(Point point) {
+  public boolean contains(SpacePoint point) {
     for (int i = 0; i < slices.size(); i++) {
       Slice slice = slices.get(i);
       for (int j = 0; j < point.size(); j++) {

@@ -15,7 +15,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.cluster.meta.MetaEntry;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
-import org.orrery.cluster.placement.Point;
+import org.orrery.cluster.placement.SpacePoint;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -61,7 +61,7 @@ final class BatchRouter {
     private final TableSchema.Partitioning partitioning;
     private final long[] times;
     private final Vector[] columns;
-    private final Point point;
+    private final SpacePoint point;
 
     /**
      * Coordinates of rows.
@@ -75,7 +75,7 @@ final class BatchRouter {
       this.times = ((LongVector) columnOf.apply(partitioning.timeColumnId())).values();
       int count = partitioning.further().size();
       this.columns = new Vector[count];
-      this.point = new Point(new long[count], new long[count]);
+      this.point = new SpacePoint(new long[count], new long[count]);
       for (int i = 0; i < count; i++) {
         point.dimensionIds()[i] = partitioning.further().get(i).id();
         columns[i] = columnOf.apply(partitioning.further().get(i).columnId());
@@ -83,7 +83,7 @@ final class BatchRouter {
     }
 
     /** Where a row is beside time; the next call changes it. */
-    Point point(int position) {
+    SpacePoint point(int position) {
       for (int i = 0; i < columns.length; i++) {
         PartitionHash hash = partitioning.further().get(i).hash();
         point.coordinates()[i] =
@@ -250,7 +250,7 @@ final class BatchRouter {
   private @Nullable ChunkPlace find(Coordinates coordinates, int position) {
     long storageId = coordinates.schema.storageId();
     long time = coordinates.times[position];
-    Point point = coordinates.point(position);
+    SpacePoint point = coordinates.point(position);
     ChunkPlace own = ownChunks.view().find(storageId, time, point);
     ChunkIndex index = context.meta().index(storageId);
     return own != null || index == null ? own : index.find(time, point);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.placement.ChunkPlace;
-import org.orrery.cluster.placement.Point;
+import org.orrery.cluster.placement.SpacePoint;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.Slice;
 
@@ -43,7 +43,7 @@ public final class ChunkViews {
     }
 
     /** The placed chunk that holds a row; null when none does. */
-    @Nullable ChunkPlace find(long storageId, long time, Point point) {
+    @Nullable ChunkPlace find(long storageId, long time, SpacePoint point) {
       for (ChunkPlace place : placed) {
         if (place.info().storageId() == storageId
             && place.contains(time)

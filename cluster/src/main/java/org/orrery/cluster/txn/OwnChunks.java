@@ -12,7 +12,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.cluster.meta.MetaEntry;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
-import org.orrery.cluster.placement.Point;
+import org.orrery.cluster.placement.SpacePoint;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.PlacedChunk;
@@ -86,7 +86,7 @@ final class OwnChunks {
    * @param wanted the slices that the chunk has when no other is in the way, that of time first
    * @return whether it has made the chunk
    */
-  boolean fitsIn(MetaEntry.EnsureChunk entry, Point point, List<Slice> wanted) {
+  boolean fitsIn(MetaEntry.EnsureChunk entry, SpacePoint point, List<Slice> wanted) {
     if (view.placed().isEmpty()) {
       return false;
     }

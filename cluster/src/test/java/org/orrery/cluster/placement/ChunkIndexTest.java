@@ -78,8 +78,8 @@ class ChunkIndexTest {
     }
   }
 
-  private static Point at(long coordinate) {
-    return new Point(new long[] {7}, new long[] {coordinate});
+  private static SpacePoint at(long coordinate) {
+    return new SpacePoint(new long[] {7}, new long[] {coordinate});
   }
 
   private ChunkPlace place(long time, long coordinate, Slice... wanted) {

@@ -15,7 +15,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.ArraySlices;
-import org.orrery.sql.function.geometry.ShapeParts;
+import org.orrery.sql.function.geometry.ShapeSubscripts;
 import org.orrery.sql.function.scalar.HstoreParts;
 import org.orrery.sql.function.text.NameBytes;
 import org.orrery.sql.parser.ast.Expression;
@@ -117,7 +117,7 @@ final class ArrayBinder {
             -1,
             array.position());
       }
-      ShapeParts parts = ShapeParts.of(array.type());
+      ShapeSubscripts parts = ShapeSubscripts.of(array.type());
       if (parts != null || array.type() == BuiltinTypes.NAME) {
         FunctionDef part = parts == null ? NameBytes.SUBSCRIPT : parts.getter();
         List<RexNode> numbers = numbersOfParts(subscript.indexes());

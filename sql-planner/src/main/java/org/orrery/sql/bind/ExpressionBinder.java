@@ -183,7 +183,7 @@ final class ExpressionBinder {
           calls.bind(
               Expression.FunctionCall.of(
                   List.of("pg_catalog", "timezone"), List.of(zone, operand), position));
-      case Expression.SqlValueFunction function -> ValueFunctions.bind(this, function);
+      case Expression.SqlValueFunction function -> KeywordFunctions.bind(this, function);
       case Expression.Grouping grouping -> grouping(grouping);
       case Expression.SetToDefault(int position) ->
           throw OrreryException.of(SqlState.SYNTAX_ERROR, "DEFAULT is not allowed in this context")

@@ -10,10 +10,10 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.function.CastDef.Context;
-import org.orrery.sql.function.array.ArrayParts;
+import org.orrery.sql.function.array.ArrayAssignment;
 import org.orrery.sql.function.array.SliceAssignment;
-import org.orrery.sql.function.geometry.ShapeParts;
-import org.orrery.sql.function.json.JsonbParts;
+import org.orrery.sql.function.geometry.ShapeSubscripts;
+import org.orrery.sql.function.json.JsonbAssignment;
 import org.orrery.sql.function.scalar.HstoreParts;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.AssignmentTarget.Indirection;
@@ -119,14 +119,14 @@ final class PartAssignment {
     if (whole.type() == BuiltinTypes.JSONB) {
       operands.add(converted(value, BuiltinTypes.JSONB, -1, requires, whole.position()));
       operands.addAll(binder.arrays().keys(indexes));
-      return analysis.call(JsonbParts.PUT, BuiltinTypes.JSONB, operands);
+      return analysis.call(JsonbAssignment.PUT, BuiltinTypes.JSONB, operands);
     }
     if (whole.type() == BuiltinTypes.HSTORE && rest.isEmpty()) {
       operands.add(converted(value, BuiltinTypes.TEXT, -1, requires, whole.position()));
       operands.add(binder.arrays().hstoreKey(indexes));
       return analysis.call(HstoreParts.PUT, BuiltinTypes.HSTORE, operands);
     }
-    ShapeParts parts = ShapeParts.of(whole.type());
+    ShapeSubscripts parts = ShapeSubscripts.of(whole.type());
     if (parts != null && rest.isEmpty()) {
       operands.add(converted(value, parts.partType(), -1, requires, whole.position()));
       operands.addAll(binder.arrays().numbersOfParts(indexes));
@@ -169,7 +169,7 @@ final class PartAssignment {
       operands.add(changed(part, rest, value));
     }
     operands.addAll(numbers);
-    return analysis.call(ArrayParts.PUT, whole.type(), operands);
+    return analysis.call(ArrayAssignment.PUT, whole.type(), operands);
   }
 
   /** Only a whole column has a default. */

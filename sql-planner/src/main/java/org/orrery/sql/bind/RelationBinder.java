@@ -349,7 +349,7 @@ final class RelationBinder {
     int width = columns.size();
     if (relation instanceof SystemRelation) {
       // Nobody knows when its rows have changed.
-      return item.withWriter(RowWriter.current(analysis));
+      return item.withWriter(XminColumn.current(analysis));
     }
     if (relation instanceof ViewEntry || scan.getRowType().getFieldCount() <= width) {
       return item;
@@ -360,7 +360,7 @@ final class RelationBinder {
     RexNode row = analysis.rex.makeInputRef(scan, width + 1);
     RexNode place = isOfTree ? analysis.rex.makeInputRef(scan, width + 2) : chunk;
     return item.withNames(isInChunks || isOfTree ? place : null, row)
-        .withWriter(hasWriters(relation, isOfTree) ? RowWriter.of(analysis, chunk, row) : null);
+        .withWriter(hasWriters(relation, isOfTree) ? XminColumn.of(analysis, chunk, row) : null);
   }
 
   /** Whether the rows of a table, and of those that it stands for, say who has written them. */

@@ -173,7 +173,7 @@ public final class TableExpressionBinder {
       computed.add(new Computed(position++, key.type(), value));
     }
     if (table.hasWriters()) {
-      computed.add(new Computed(position, BuiltinTypes.XID, RowWriter.current(analysis)));
+      computed.add(new Computed(position, BuiltinTypes.XID, XminColumn.current(analysis)));
     }
     return computed;
   }

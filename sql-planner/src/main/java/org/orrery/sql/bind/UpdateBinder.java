@@ -212,7 +212,7 @@ final class UpdateBinder {
     var items = new ArrayList<>(rows.scope().items());
     Namespace.Item written = items.getFirst();
     items.set(
-        0, written.writer() == null ? written : written.withWriter(RowWriter.current(analysis)));
+        0, written.writer() == null ? written : written.withWriter(XminColumn.current(analysis)));
     rows.scope().setItems(items, rows.rel().getRowType());
     return write(rows, input, PhysicalPlan.Modify.Kind.UPDATE, update.returning());
   }

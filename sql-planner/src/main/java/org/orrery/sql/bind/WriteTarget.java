@@ -643,7 +643,7 @@ final class WriteTarget {
       scope.setUpdater(behind(PhysicalPlan.Modify.UPDATER_AT, BuiltinTypes.INT8));
     }
     if (table.hasWriters()) {
-      item = item.withWriter(RowWriter.current(analysis));
+      item = item.withWriter(XminColumn.current(analysis));
     }
     scope.setItems(List.of(item), input.getRowType());
     return scope;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.search.Configuration;
 import org.orrery.sql.function.search.Configuration.Step;
-import org.orrery.sql.function.search.Dictionary;
+import org.orrery.sql.function.search.SearchDictionary;
 import org.orrery.sql.function.search.SearchObjects;
 import org.orrery.sql.function.search.Token;
 
@@ -31,7 +31,7 @@ public record CatalogSearch(Catalog catalog) implements SearchObjects {
   }
 
   @Override
-  public @Nullable Dictionary dictionary(int oid) {
+  public @Nullable SearchDictionary dictionary(int oid) {
     SearchDictionaryEntry entry = TextObjects.DICTIONARIES.find(catalog, oid);
     return entry == null ? null : entry.dictionary();
   }

@@ -12,8 +12,8 @@ import org.orrery.sql.catalog.SearchDictionaryEntry.Option;
 import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.search.Accents;
-import org.orrery.sql.function.search.Dictionary;
 import org.orrery.sql.function.search.Language;
+import org.orrery.sql.function.search.SearchDictionary;
 
 /** Makes a dictionary of a template and its options. The only files are the built-in lists. */
 final class DictionaryOptions {
@@ -40,7 +40,7 @@ final class DictionaryOptions {
   }
 
   /** Throws {@code 22023} for an option that is wrong, {@code F0000} for an unknown file. */
-  static Dictionary dictionary(Template template, List<Option> options) {
+  static SearchDictionary dictionary(Template template, List<Option> options) {
     return switch (template) {
       case SIMPLE ->
           new DictionaryOptions(options, "simple dictionary", STOP_WORDS, "Accept").simple();
@@ -50,8 +50,8 @@ final class DictionaryOptions {
     };
   }
 
-  private Dictionary simple() {
-    return new Dictionary.Simple(
+  private SearchDictionary simple() {
+    return new SearchDictionary.Simple(
         stopWords(),
         switch (values.getOrDefault("Accept", "on").toLowerCase(Locale.ROOT)) {
           case "on", "true", "1" -> true;
@@ -61,11 +61,11 @@ final class DictionaryOptions {
         });
   }
 
-  private Dictionary stemming() {
+  private SearchDictionary stemming() {
     String name = required("Language");
     for (Language language : Language.values()) {
       if (language.configuration().equalsIgnoreCase(name)) {
-        return new Dictionary.Stemming(language, stopWords());
+        return new SearchDictionary.Stemming(language, stopWords());
       }
     }
     throw OrreryException.of(
@@ -74,11 +74,11 @@ final class DictionaryOptions {
         name);
   }
 
-  private Dictionary filter() {
+  private SearchDictionary filter() {
     if (!required("Rules").equals("unaccent")) {
       throw noFile("unaccent", required("Rules"), "rules");
     }
-    return new Dictionary.Filter(Accents::removed);
+    return new SearchDictionary.Filter(Accents::removed);
   }
 
   private String required(String name) {

@@ -3,8 +3,8 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.orrery.sql.function.search.Dictionary;
 import org.orrery.sql.function.search.Language;
+import org.orrery.sql.function.search.SearchDictionary;
 import org.orrery.sql.function.search.StandardSearch;
 
 /** A text search dictionary: a template with options. */
@@ -71,7 +71,7 @@ public record SearchDictionaryEntry(
   }
 
   /** The dictionary at work; throws when its options are wrong. */
-  public Dictionary dictionary() {
+  public SearchDictionary dictionary() {
     return DictionaryOptions.dictionary(template, options);
   }
 

@@ -39,9 +39,9 @@ final class PgTrgm {
   }
 
   static void declare(FunctionList list) {
-    Likeness similarity = Trigrams::similarity;
-    Likeness word = (a, b) -> Trigrams.ofPart(a, b, false);
-    Likeness strict = (a, b) -> Trigrams.ofPart(a, b, true);
+    Likeness similarity = TrigramSimilarity::similarity;
+    Likeness word = (a, b) -> TrigramSimilarity.ofPart(a, b, false);
+    Likeness strict = (a, b) -> TrigramSimilarity.ofPart(a, b, true);
     operators(list, "similarity", similarity, SimilarityLimit.WHOLE);
     operators(list, "word_similarity", word, SimilarityLimit.WORD);
     operators(list, "strict_word_similarity", strict, SimilarityLimit.STRICT_WORD);
@@ -55,7 +55,7 @@ final class PgTrgm {
         Volatility.IMMUTABLE,
         Kernels.rows(
             (_, a, row, result) ->
-                store(Trigrams.of(textAt(a, 0, row)), (BytesVector) result, row)));
+                store(TrigramSimilarity.of(textAt(a, 0, row)), (BytesVector) result, row)));
     list.strict(
         "show_limit",
         List.of(),

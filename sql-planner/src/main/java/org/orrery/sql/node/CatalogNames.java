@@ -28,9 +28,9 @@ import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.pgcatalog.InternalFunctions;
 import org.orrery.sql.pgcatalog.OperatorText;
 import org.orrery.sql.pgcatalog.SqlNames;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
@@ -130,10 +130,10 @@ final class CatalogNames implements ObjectNames {
   private @Nullable String functionName(Catalog catalog, int oid, String regType) {
     FunctionDef function = catalog.functions().function(oid);
     if (function == null) {
-      String name = InternalFunctions.name(oid);
+      String name = UncallableFunctions.name(oid);
       return name == null || regType.equals("regproc")
           ? name
-          : InternalFunctions.argumentTypes(oid).stream()
+          : UncallableFunctions.argumentTypes(oid).stream()
               .map(type -> Objects.requireNonNullElse(nameOf(BuiltinTypes.REGTYPE, type), "???"))
               .collect(Collectors.joining(",", name + "(", ")"));
     }
@@ -271,7 +271,7 @@ final class CatalogNames implements ObjectNames {
           String.join(".", parts));
     }
     return functions.isEmpty()
-        ? InternalFunctions.oid(parts.getLast())
+        ? UncallableFunctions.oid(parts.getLast())
         : Integer.toUnsignedLong(functions.getFirst().oid());
   }
 
@@ -328,7 +328,7 @@ final class CatalogNames implements ObjectNames {
         return Integer.toUnsignedLong(function.oid());
       }
     }
-    return InternalFunctions.oid(parts.getLast(), types);
+    return UncallableFunctions.oid(parts.getLast(), types);
   }
 
   /** The types between commas, but for those within a type's modifiers or a quoted name. */

@@ -14,9 +14,9 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.SystemRelation;
-import org.orrery.sql.pgcatalog.InternalFunctions;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SampleSession;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.pgcatalog.information.CatalogQueries;
 
 class SystemRelationsTest {
@@ -77,8 +77,8 @@ class SystemRelationsTest {
 
   @Test
   void inputFunctionsOfTypesHaveNames() {
-    assertThat(InternalFunctions.name(InternalFunctions.oid("array_in"))).isEqualTo("array_in");
-    assertThat(InternalFunctions.oid("nothing")).isZero();
+    assertThat(UncallableFunctions.name(UncallableFunctions.oid("array_in"))).isEqualTo("array_in");
+    assertThat(UncallableFunctions.oid("nothing")).isZero();
   }
 
   @Test

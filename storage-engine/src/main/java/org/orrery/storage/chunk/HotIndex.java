@@ -19,7 +19,7 @@ import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.hot.LongColumn;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.SortColumn;
-import org.orrery.storage.segment.ValueOrder;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Hot rows in the order of columns: sorted runs of row numbers, each at least twice as long as the
@@ -231,8 +231,8 @@ final class HotIndex {
     Runs before = runs;
     int count = end - before.end;
     int[] run =
-        RowOrder.of(
-            RowOrder.columns(rows, before.end, columnIds),
+        ColumnOrder.of(
+            ColumnOrder.columns(rows, before.end, columnIds),
             count,
             IntStream.range(0, count).toArray());
     for (int i = 0; i < count; i++) {
@@ -290,7 +290,7 @@ final class HotIndex {
         b[i].clear();
         columns[i].readRow(rowA, a[i], 0);
         columns[i].readRow(rowB, b[i], 0);
-        int order = ValueOrder.compare(ASCENDING, a[i], 0, b[i], 0);
+        int order = StoredOrder.compare(ASCENDING, a[i], 0, b[i], 0);
         if (order != 0) {
           return order;
         }
@@ -405,7 +405,7 @@ final class HotIndex {
       }
       value[column].clear();
       columns[column].readRow(row, value[column], 0);
-      return ValueOrder.compare(ASCENDING, value[column], 0, bounds[column], bound);
+      return StoredOrder.compare(ASCENDING, value[column], 0, bounds[column], bound);
     }
 
     /** What was found below {@code rowCount}, and the rows from {@code end} on that are wanted. */

@@ -45,8 +45,8 @@ final class HotRun extends SortedRun {
     }
     HotRun unsorted = of(rows, seen, columnIds, wanted);
     int[] order =
-        RowOrder.of(
-            RowOrder.columns(rows, from, columnIds), to - from, Arrays.copyOf(wanted, count));
+        ColumnOrder.of(
+            ColumnOrder.columns(rows, from, columnIds), to - from, Arrays.copyOf(wanted, count));
     for (int i = 0; i < order.length; i++) {
       order[i] += from;
     }

@@ -10,7 +10,7 @@ import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.segment.SortColumn;
-import org.orrery.storage.segment.ValueOrder;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * A place between the entries of an index, which are ascending with NULLs last.
@@ -29,7 +29,7 @@ record IndexPlace(Vector[] values, boolean isBehind) {
   /** Whether an entry lies before this place. */
   boolean isAfter(Vector[] keys, int row) {
     for (int i = 0; i < values.length; i++) {
-      int order = ValueOrder.compare(ASCENDING, keys[i], row, values[i], 0);
+      int order = StoredOrder.compare(ASCENDING, keys[i], row, values[i], 0);
       if (order != 0) {
         return order < 0;
       }

@@ -73,7 +73,7 @@ record KeyRanges(
   private static boolean isOne(ColumnRange range) {
     Object low = range.low();
     Object high = range.high();
-    return low != null && high != null && Ranges.compare(low, high) == 0;
+    return low != null && high != null && BoxedOrder.compare(low, high) == 0;
   }
 
   /** How much the ranges leave out, roughly: single values, then lists, then ranges. */

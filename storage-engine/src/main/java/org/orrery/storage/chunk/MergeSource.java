@@ -9,7 +9,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.SortColumn;
-import org.orrery.storage.segment.ValueOrder;
+import org.orrery.storage.segment.StoredOrder;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -157,7 +157,7 @@ final class MergeSource implements AutoCloseable {
 
   private int compare(int row, MergeSource other) {
     for (int i = 0; i < keys.length; i++) {
-      int result = ValueOrder.compare(order.get(i), keys[i], row, other.keys[i], other.position);
+      int result = StoredOrder.compare(order.get(i), keys[i], row, other.keys[i], other.position);
       if (result != 0) {
         return result;
       }

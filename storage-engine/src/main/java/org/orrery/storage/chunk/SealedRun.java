@@ -33,7 +33,7 @@ abstract class SealedRun extends SortedRun {
         Object wanted = value.get(0);
         return known == null || known.min() == null || wanted == null
             ? 0
-            : Ranges.compare(known.min(), wanted);
+            : BoxedOrder.compare(known.min(), wanted);
       }
 
       @Override

@@ -46,7 +46,7 @@ public final class Sealer {
     long[] range = csnRange(table, kept);
     long csnMin = range[0];
     long csnMax = range[1];
-    int[] order = RowOrder.of(table.rows(), table.rowCount(), kept, frozen.schema());
+    int[] order = ColumnOrder.of(table.rows(), table.rowCount(), kept, frozen.schema());
     int[] ordinals = new int[table.rowCount()];
     Arrays.fill(ordinals, -1);
     for (int i = 0; i < order.length; i++) {
@@ -99,7 +99,7 @@ public final class Sealer {
             new SegmentFiles.Origin(part.firstIndex(), part.frozenIndex(), id, id));
     int[] all = new int[part.count()];
     Arrays.setAll(all, i -> i);
-    int[] order = isSorted ? RowOrder.of(part.rows(), all.length, all, part.schema()) : all;
+    int[] order = isSorted ? ColumnOrder.of(part.rows(), all.length, all, part.schema()) : all;
     SegmentFile file =
         files.create(
             meta,

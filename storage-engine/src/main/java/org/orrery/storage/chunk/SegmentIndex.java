@@ -21,7 +21,7 @@ import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DecoderPool;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentReader;
-import org.orrery.storage.segment.ValueOrder;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * A segment's rows by some columns. The file is a segment itself: the columns and {@link #ORDINAL},
@@ -156,7 +156,7 @@ final class SegmentIndex {
       int entry = block % PAGE_BLOCKS_MAX;
       return value.isNull(0) || !known.hasBounds(entry) || known.minima().isNull(entry)
           ? 0
-          : ValueOrder.compare(IndexPlace.ASCENDING, known.minima(), entry, value, 0);
+          : StoredOrder.compare(IndexPlace.ASCENDING, known.minima(), entry, value, 0);
     }
 
     /** The blocks with which sorted runs begin, then the number of blocks. */
@@ -190,7 +190,7 @@ final class SegmentIndex {
         decode(column.columnId(), block - 1, last);
         decode(column.columnId(), block, first);
         int order =
-            ValueOrder.compare(
+            StoredOrder.compare(
                 IndexPlace.ASCENDING, last, reader.blockRows(block - 1) - 1, first, 0);
         if (order != 0) {
           return order < 0;

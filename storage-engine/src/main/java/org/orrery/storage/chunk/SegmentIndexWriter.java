@@ -26,7 +26,7 @@ final class SegmentIndexWriter {
   private final Vector[] output;
 
   /** A column in memory, a vector for each block of the run. */
-  private static final class Key implements RowOrder.Column {
+  private static final class Key implements ColumnOrder.Column {
     private final int columnId;
     private final PhysicalKind kind;
     private final List<Vector> blocks = new ArrayList<>();
@@ -96,7 +96,7 @@ final class SegmentIndexWriter {
   }
 
   private void writeRun(int from, int count, SegmentWriter target) {
-    int[] order = RowOrder.of(List.copyOf(keys), count, IntStream.range(0, count).toArray());
+    int[] order = ColumnOrder.of(List.copyOf(keys), count, IntStream.range(0, count).toArray());
     Invariant.check(order.length == count, "an index leaves no row out");
     var ordinals = (LongVector) output[keys.size()];
     for (int at = 0; at < count; at += Batch.ROWS_MAX) {

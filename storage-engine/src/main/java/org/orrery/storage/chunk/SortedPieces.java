@@ -71,7 +71,7 @@ final class SortedPieces implements AutoCloseable {
   private MergeSource piece(SegmentView segment, HotRows rows, int[] origins, int[] ordinals) {
     int[] order = new int[rows.rowCount()];
     Arrays.setAll(order, i -> i);
-    int[] sorted = RowOrder.of(rows, order.length, order, input.schema());
+    int[] sorted = ColumnOrder.of(rows, order.length, order, input.schema());
     int container = nextContainer++;
     SegmentFile file =
         files.create(

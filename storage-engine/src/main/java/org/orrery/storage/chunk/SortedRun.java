@@ -1,7 +1,7 @@
 package org.orrery.storage.chunk;
 
 import org.orrery.data.Vector;
-import org.orrery.storage.segment.ValueOrder;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Rows of a container in the order of an index's columns, ascending with NULLs last, walked from
@@ -58,7 +58,7 @@ abstract class SortedRun {
   final int compare(SortedRun other) {
     for (int i = 0; i < keys.length; i++) {
       int order =
-          ValueOrder.compare(IndexPlace.ASCENDING, keys[i], keyRow, other.keys[i], other.keyRow);
+          StoredOrder.compare(IndexPlace.ASCENDING, keys[i], keyRow, other.keys[i], other.keyRow);
       if (order != 0) {
         return order;
       }

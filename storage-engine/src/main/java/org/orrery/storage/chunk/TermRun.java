@@ -23,7 +23,7 @@ record TermRun(long[] firsts, long[] lasts, int[] rows, long[] farthest) {
 
   private static final int PIECE = 64;
 
-  private record Numbers(long[] values) implements RowOrder.Column {
+  private record Numbers(long[] values) implements ColumnOrder.Column {
     @Override
     public PhysicalKind kind() {
       return PhysicalKind.LONG;
@@ -39,7 +39,7 @@ record TermRun(long[] firsts, long[] lasts, int[] rows, long[] farthest) {
   static TermRun of(TermList list) {
     int count = list.count();
     int[] order =
-        RowOrder.of(
+        ColumnOrder.of(
             List.of(new Numbers(list.firsts())), count, IntStream.range(0, count).toArray());
     boolean hasLasts = list.lasts().length > 0;
     var firsts = new long[count];

@@ -33,7 +33,7 @@ final class CodecChooser {
   private final long[] distances = new long[BlockLimits.BLOCK_ROWS_MAX];
 
   private IntegerCodec codec = IntegerCodec.CONST;
-  private Line line = new Line(0, 0, 0);
+  private FittedLine line = new FittedLine(0, 0, 0);
   private long min;
   private long factor;
   private int rawBytes;
@@ -66,7 +66,7 @@ final class CodecChooser {
   }
 
   /** The line of LINEAR-FOR. */
-  Line line() {
+  FittedLine line() {
     return line;
   }
 
@@ -139,7 +139,7 @@ final class CodecChooser {
   }
 
   private int chooseLine(long[] values, int count, int best) {
-    Line candidate = Line.along(values, count);
+    FittedLine candidate = FittedLine.along(values, count);
     if (!isWorthALine(sampleDistances(candidate, values, count), count, best)) {
       return best;
     }
@@ -155,7 +155,7 @@ final class CodecChooser {
   }
 
   /** The extent of a few distances from a line; the extent of all is no narrower. */
-  private static Extent sampleDistances(Line line, long[] values, int count) {
+  private static Extent sampleDistances(FittedLine line, long[] values, int count) {
     long least = 0;
     long greatest = 0;
     for (int i = 0; i < count; i += LINE_SAMPLE_STEP) {

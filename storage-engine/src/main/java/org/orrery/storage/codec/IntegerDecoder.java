@@ -25,7 +25,7 @@ final class IntegerDecoder {
 
   private final boolean isPart;
   private IntegerCodec codec = IntegerCodec.CONST;
-  private Line line = new Line(0, 0, 0);
+  private FittedLine line = new FittedLine(0, 0, 0);
   private long factor;
   private int count;
   private int width;
@@ -89,10 +89,10 @@ final class IntegerDecoder {
     first = codec == IntegerCodec.DELTA_FOR ? cursor.getZigZag() : 0;
     if (codec == IntegerCodec.LINEAR_FOR) {
       line =
-          new Line(
+          new FittedLine(
               cursor.getZigZag(),
               cursor.getZigZag(),
-              cursor.getCount((1 << Line.FRACTION_BITS) - 1));
+              cursor.getCount((1 << FittedLine.FRACTION_BITS) - 1));
     }
     base = cursor.getZigZag();
     exceptionCount = cursor.getCount(count);

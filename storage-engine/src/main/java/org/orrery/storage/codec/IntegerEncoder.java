@@ -51,7 +51,7 @@ final class IntegerEncoder {
       }
       case LINEAR_FOR -> {
         target.putByte(chooser.window().width());
-        Line line = chooser.line();
+        FittedLine line = chooser.line();
         target.putZigZag(line.first());
         target.putZigZag(line.step());
         target.putVarint(line.fraction());

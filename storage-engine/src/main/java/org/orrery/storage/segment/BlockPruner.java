@@ -114,10 +114,10 @@ public final class BlockPruner {
     }
     if (listed >= 0) {
       int first = firstFrom(minima, block);
-      return first < listed && ValueOrder.compare(wanted, first, maxima, block) <= 0;
+      return first < listed && StoredOrder.compare(wanted, first, maxima, block) <= 0;
     }
-    return (wanted.isNull(0) || ValueOrder.compare(wanted, 0, maxima, block) <= 0)
-        && (wanted.isNull(1) || ValueOrder.compare(wanted, 1, minima, block) >= 0);
+    return (wanted.isNull(0) || StoredOrder.compare(wanted, 0, maxima, block) <= 0)
+        && (wanted.isNull(1) || StoredOrder.compare(wanted, 1, minima, block) >= 0);
   }
 
   /** Whether a value, of a vector of the column's kind, is wanted; NULL is not. */
@@ -127,10 +127,10 @@ public final class BlockPruner {
     }
     if (listed >= 0) {
       int first = firstFrom(values, row);
-      return first < listed && ValueOrder.compare(wanted, first, values, row) == 0;
+      return first < listed && StoredOrder.compare(wanted, first, values, row) == 0;
     }
-    return (wanted.isNull(0) || ValueOrder.compare(wanted, 0, values, row) <= 0)
-        && (wanted.isNull(1) || ValueOrder.compare(wanted, 1, values, row) >= 0);
+    return (wanted.isNull(0) || StoredOrder.compare(wanted, 0, values, row) <= 0)
+        && (wanted.isNull(1) || StoredOrder.compare(wanted, 1, values, row) >= 0);
   }
 
   /** The first of some ascending values, NULLs last, that may be wanted. */
@@ -153,7 +153,7 @@ public final class BlockPruner {
     int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      int order = sorted.isNull(middle) ? 1 : ValueOrder.compare(sorted, middle, wanted, bound);
+      int order = sorted.isNull(middle) ? 1 : StoredOrder.compare(sorted, middle, wanted, bound);
       if (order < 0 || (isGreater && order == 0)) {
         low = middle + 1;
       } else {
@@ -183,7 +183,7 @@ public final class BlockPruner {
     int high = listed;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (ValueOrder.compare(wanted, middle, minima, block) < 0) {
+      if (StoredOrder.compare(wanted, middle, minima, block) < 0) {
         low = middle + 1;
       } else {
         high = middle;

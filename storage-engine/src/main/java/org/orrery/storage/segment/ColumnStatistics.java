@@ -131,8 +131,8 @@ public final class ColumnStatistics {
         return false;
       }
       if (entry > 0
-          && (ValueOrder.compare(minima, entry - 1, minima, entry) > 0
-              || ValueOrder.compare(maxima, entry - 1, maxima, entry) > 0)) {
+          && (StoredOrder.compare(minima, entry - 1, minima, entry) > 0
+              || StoredOrder.compare(maxima, entry - 1, maxima, entry) > 0)) {
         return false;
       }
     }

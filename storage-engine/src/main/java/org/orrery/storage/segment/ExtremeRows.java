@@ -78,9 +78,9 @@ record ExtremeRows(int least, int greatest, int nulls) {
         least = i;
         greatest = i;
       } else if (!isRepeated(vector, i)) {
-        if (ValueOrder.compare(vector, i, vector, least) < 0) {
+        if (StoredOrder.compare(vector, i, vector, least) < 0) {
           least = i;
-        } else if (ValueOrder.compare(vector, i, vector, greatest) > 0) {
+        } else if (StoredOrder.compare(vector, i, vector, greatest) > 0) {
           greatest = i;
         }
       }

@@ -126,7 +126,7 @@ public final class SegmentVerifier {
 
   private static int compare(List<SortColumn> order, Vector[] a, int rowA, Vector[] b, int rowB) {
     for (int i = 0; i < a.length; i++) {
-      int result = ValueOrder.compare(order.get(i), a[i], rowA, b[i], rowB);
+      int result = StoredOrder.compare(order.get(i), a[i], rowA, b[i], rowB);
       if (result != 0) {
         return result;
       }

@@ -186,7 +186,7 @@ final class StatisticsCollector {
     if (source.isNull(entry)) {
       return;
     }
-    if (total.isNull(0) || ValueOrder.compare(source, entry, total, 0) * sign > 0) {
+    if (total.isNull(0) || StoredOrder.compare(source, entry, total, 0) * sign > 0) {
       total.copyFrom(source, entry, 0);
     }
   }

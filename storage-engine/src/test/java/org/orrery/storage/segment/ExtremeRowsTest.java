@@ -46,8 +46,9 @@ class ExtremeRowsTest {
         nulls++;
         continue;
       }
-      least = least < 0 || ValueOrder.compare(vector, i, vector, least) < 0 ? i : least;
-      greatest = greatest < 0 || ValueOrder.compare(vector, i, vector, greatest) > 0 ? i : greatest;
+      least = least < 0 || StoredOrder.compare(vector, i, vector, least) < 0 ? i : least;
+      greatest =
+          greatest < 0 || StoredOrder.compare(vector, i, vector, greatest) > 0 ? i : greatest;
     }
     assertThat(ExtremeRows.of(vector, from, end))
         .isEqualTo(new ExtremeRows(least, greatest, nulls));

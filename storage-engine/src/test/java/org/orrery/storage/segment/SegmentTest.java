@@ -136,8 +136,8 @@ class SegmentTest {
       int block = reader.blockOf(row);
       boolean isWanted =
           !values.isNull(row)
-              && (bounds.isNull(0) || ValueOrder.compare(values, row, bounds, 0) >= 0)
-              && (bounds.isNull(1) || ValueOrder.compare(values, row, bounds, 1) <= 0)
+              && (bounds.isNull(0) || StoredOrder.compare(values, row, bounds, 0) >= 0)
+              && (bounds.isNull(1) || StoredOrder.compare(values, row, bounds, 1) <= 0)
               && (range.anyOf() == null || isListed(range.anyOf(), values.get(row)));
       boolean isKept = (candidates[block >> 6] & (1L << block)) != 0;
       assertThat(isKept || !isWanted).as("row " + row).isTrue();
@@ -193,7 +193,7 @@ class SegmentTest {
       return Double.doubleToRawLongBits(doubles.getDouble(rowA))
           == Double.doubleToRawLongBits(((DoubleVector) b).getDouble(rowB));
     }
-    return ValueOrder.compare(a, rowA, b, rowB) == 0;
+    return StoredOrder.compare(a, rowA, b, rowB) == 0;
   }
 
   @Test

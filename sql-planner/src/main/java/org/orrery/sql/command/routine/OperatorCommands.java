@@ -34,9 +34,9 @@ import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.pgcatalog.InternalFunctions;
 import org.orrery.sql.pgcatalog.OperatorText;
 import org.orrery.sql.pgcatalog.SqlNames;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -212,7 +212,7 @@ public final class OperatorCommands {
       return 0;
     }
     List<FunctionDef> found = session.catalog().functionsNamed(name.name());
-    int internal = InternalFunctions.oid(name.name());
+    int internal = UncallableFunctions.oid(name.name());
     if (found.isEmpty() && internal == 0) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,

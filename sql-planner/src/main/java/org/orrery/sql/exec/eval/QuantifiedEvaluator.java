@@ -86,7 +86,7 @@ final class QuantifiedEvaluator implements Evaluator {
       ArrayValue elements = ArrayValue.read(elementType, arrays, row);
       result.set(
           row,
-          Comparisons.quantify(
+          QuantifiedComparison.quantify(
               context,
               kernel,
               operandType,

@@ -233,7 +233,7 @@ final class SubqueryEvaluator implements Evaluator {
       SqlType type = subquery.plan().types().getFirst();
       comparison = ExpressionCompiler.kernel(subquery.operators().getFirst(), operandType, type);
     }
-    return Comparisons.quantify(
+    return QuantifiedComparison.quantify(
         context,
         comparison,
         operandType,

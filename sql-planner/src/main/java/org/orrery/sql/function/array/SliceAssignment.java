@@ -141,6 +141,6 @@ public final class SliceAssignment {
         place[d] = 0;
       }
     }
-    return ArrayParts.made(array.elementType(), sizes, first, elements);
+    return ArrayAssignment.made(array.elementType(), sizes, first, elements);
   }
 }

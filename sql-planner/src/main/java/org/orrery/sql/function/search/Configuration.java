@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
 public record Configuration(Map<Token.Kind, List<Step>> mappings) {
 
   /** A dictionary and its OID. */
-  public record Step(int oid, Dictionary dictionary) {}
+  public record Step(int oid, SearchDictionary dictionary) {}
 
   List<Step> stepsOf(Token.Kind kind) {
     return mappings.getOrDefault(kind, List.of());
   }
 
   /**
-   * The word that a token stands for. A stop word is {@link Dictionary#STOP} and has a position;
-   * null stands for a token that no dictionary knows, which has none.
+   * The word that a token stands for. A stop word is {@link SearchDictionary#STOP} and has a
+   * position; null stands for a token that no dictionary knows, which has none.
    */
   @Nullable String word(Token token) {
     String text = token.text();
     for (Step step : stepsOf(token.kind())) {
       String word = step.dictionary.lexize(text);
-      if (word != null && !(step.dictionary instanceof Dictionary.Filter)) {
+      if (word != null && !(step.dictionary instanceof SearchDictionary.Filter)) {
         return word;
       }
       text = word == null ? text : word;

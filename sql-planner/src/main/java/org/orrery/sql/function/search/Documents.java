@@ -78,7 +78,7 @@ public record Documents(EvaluationContext context, Configuration configuration) 
       boolean hasWords = false;
       for (String word : words(text)) {
         position++;
-        if (!word.equals(Dictionary.STOP)) {
+        if (!word.equals(SearchDictionary.STOP)) {
           builder.add(word, List.of(Position.of(position, 0)));
           hasWords = true;
         }
@@ -162,7 +162,7 @@ public record Documents(EvaluationContext context, Configuration configuration) 
     int distance = 0;
     for (String word : words(written.word())) {
       distance += operator == Operator.PHRASE ? 1 : 0;
-      if (!word.equals(Dictionary.STOP)) {
+      if (!word.equals(SearchDictionary.STOP)) {
         var node = new Word(word, written.weights(), written.isPrefix());
         all = TsQuery.join(operator, all, node, distance);
         distance = 0;

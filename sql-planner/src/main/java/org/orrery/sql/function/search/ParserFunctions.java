@@ -58,7 +58,8 @@ final class ParserFunctions {
     if (word == null) {
       result.setNull(row);
     } else {
-      TextArrays.storeTexts(word.equals(Dictionary.STOP) ? List.of() : List.of(word), result, row);
+      TextArrays.storeTexts(
+          word.equals(SearchDictionary.STOP) ? List.of() : List.of(word), result, row);
     }
   }
 

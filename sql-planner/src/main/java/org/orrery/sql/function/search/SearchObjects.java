@@ -14,7 +14,7 @@ public interface SearchObjects {
   @Nullable Configuration configuration(int oid);
 
   /** The dictionary of an OID, or null. */
-  @Nullable Dictionary dictionary(int oid);
+  @Nullable SearchDictionary dictionary(int oid);
 
   /** The configuration that an argument names, built in or not. */
   static Configuration configuration(EvaluationContext context, long oid) {
@@ -26,7 +26,7 @@ public interface SearchObjects {
   }
 
   /** The dictionary that an argument names, built in or not. */
-  static Dictionary dictionary(EvaluationContext context, long oid) {
+  static SearchDictionary dictionary(EvaluationContext context, long oid) {
     StandardSearch standard = StandardSearch.ofDictionary(oid);
     return standard != null
         ? standard.dictionary()

@@ -22,7 +22,7 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
 
   private static final int SIMPLE_OID = 3748;
   private static final int FIRST_LANGUAGE_OID = 13_152;
-  private static final Step SIMPLE = new Step(3765, new Dictionary.Simple(Set.of(), true));
+  private static final Step SIMPLE = new Step(3765, new SearchDictionary.Simple(Set.of(), true));
 
   /** All, by OID. */
   public static final List<StandardSearch> ALL = all();
@@ -31,7 +31,8 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
     var stems = new EnumMap<Language, Step>(Language.class);
     for (Language language : Language.values()) {
       Set<String> stopWords = Language.stopWords(language.configuration());
-      var dictionary = new Dictionary.Stemming(language, stopWords == null ? Set.of() : stopWords);
+      var dictionary =
+          new SearchDictionary.Stemming(language, stopWords == null ? Set.of() : stopWords);
       stems.put(language, new Step(FIRST_LANGUAGE_OID + 2 * stems.size() - 1, dictionary));
     }
     var all = new ArrayList<>(List.of(new StandardSearch(SIMPLE_OID, null, of(SIMPLE, SIMPLE))));
@@ -92,7 +93,7 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
   }
 
   /** The dictionary. */
-  public Dictionary dictionary() {
+  public SearchDictionary dictionary() {
     return own().dictionary();
   }
 

@@ -36,7 +36,7 @@ public final class CatalogFunctions {
     AclFunctions.addTo(to);
     Sizes.addTo(to);
     SizeTexts.addTo(to);
-    Encodings.addTo(to);
+    EncodingNames.addTo(to);
     SearchQueries.addTo(to);
     to.add(new FunctionContribution.Own(SortKeys.FUNCTION));
     to.text(

@@ -18,14 +18,17 @@ final class CallOutputs {
    * @throws OrreryException {@code 42601} when an output argument is no variable
    */
   static List<PlpgsqlStatement.Target> targets(
-      RoutineEntry procedure, List<Expression.Argument> arguments, Scope scope, Frame frame) {
+      RoutineEntry procedure,
+      List<Expression.Argument> arguments,
+      VariableScope scope,
+      Frame frame) {
     var targets = new ArrayList<PlpgsqlStatement.Target>();
     for (int i = 0; i < procedure.parameters().size(); i++) {
       RoutineEntry.Parameter parameter = procedure.parameters().get(i);
       if (!parameter.isOutput()) {
         continue;
       }
-      Scope.Found found =
+      VariableScope.Found found =
           switch (argument(arguments, i, parameter.name())) {
             case Expression.ColumnRef reference when !reference.star() ->
                 scope.find(reference.names());

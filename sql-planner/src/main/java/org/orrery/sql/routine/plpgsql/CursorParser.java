@@ -31,15 +31,15 @@ final class CursorParser {
   }
 
   /** The variable whose name is here; null for none. The place stays. */
-  private @Nullable Variable peek(Scope scope) {
+  private @Nullable Variable peek(VariableScope scope) {
     int mark = cursor.mark();
-    Scope.Found found = reader.isVariableName() ? scope.find(reader.dottedName()) : null;
+    VariableScope.Found found = reader.isVariableName() ? scope.find(reader.dottedName()) : null;
     cursor.reset(mark);
     return found == null ? null : declarations.variables().get(found.variable());
   }
 
   /** A variable of a cursor. */
-  Variable variable(Scope scope) {
+  Variable variable(VariableScope scope) {
     int at = cursor.position();
     Variable variable = peek(scope);
     List<String> names = reader.dottedName();
@@ -62,7 +62,7 @@ final class CursorParser {
   }
 
   /** The cursor that a FOR loop runs over; null when no cursor is named here. */
-  @Nullable Query ofLoop(Scope scope) {
+  @Nullable Query ofLoop(VariableScope scope) {
     int at = cursor.position();
     Variable named = peek(scope);
     if (named == null || named.type() != BuiltinTypes.REFCURSOR) {
@@ -77,7 +77,7 @@ final class CursorParser {
     return new Query.OfCursor(named.number(), arguments(scope, named.name(), bound.parameters()));
   }
 
-  PlpgsqlStatement open(Scope scope, int line) {
+  PlpgsqlStatement open(VariableScope scope, int line) {
     Variable variable = variable(scope);
     Variable.Cursor bound = variable.cursor();
     if (bound != null) {
@@ -94,7 +94,7 @@ final class CursorParser {
   }
 
   /** The arguments of a bound cursor, in the order of its parameters. */
-  private List<SqlFragment> arguments(Scope scope, String name, List<Variable> parameters) {
+  private List<SqlFragment> arguments(VariableScope scope, String name, List<Variable> parameters) {
     if (cursor.is('(') == parameters.isEmpty()) {
       throw error(
           "cursor \"" + name + "\" has " + (parameters.isEmpty() ? "no " : "") + "arguments",
@@ -149,7 +149,7 @@ final class CursorParser {
   }
 
   /** FETCH or MOVE behind its first word, which is at {@code start}. */
-  PlpgsqlStatement fetch(Scope scope, int line, int start, boolean isMove) {
+  PlpgsqlStatement fetch(VariableScope scope, int line, int start, boolean isMove) {
     FetchDirection direction = FetchDirection.FORWARD;
     long count = 1;
     SqlFragment computed = null;

@@ -64,11 +64,11 @@ final class DeclarationParser {
   }
 
   /** What declarations make of a scope. */
-  record Declared(Scope scope, List<Variable> variables) {}
+  record Declared(VariableScope scope, List<Variable> variables) {}
 
   /** Declarations up to BEGIN. */
-  Declared read(Scope outer) {
-    Scope scope = outer;
+  Declared read(VariableScope outer) {
+    VariableScope scope = outer;
     var declared = new ArrayList<Variable>();
     var names = new HashSet<String>();
     while (!reader.isWord("begin")) {
@@ -96,7 +96,7 @@ final class DeclarationParser {
   }
 
   /** The name of a new variable; {@code taken} are those of its block. */
-  private String newName(Set<String> taken, Scope scope) {
+  private String newName(Set<String> taken, VariableScope scope) {
     int mark = cursor.mark();
     int at = cursor.position();
     String name = reader.name();
@@ -118,10 +118,10 @@ final class DeclarationParser {
     return name;
   }
 
-  private Variable alias(Scope scope) {
+  private Variable alias(VariableScope scope) {
     int start = cursor.position();
     List<String> names = reader.dottedName();
-    Scope.Found found = scope.find(names);
+    VariableScope.Found found = scope.find(names);
     if (found == null) {
       throw OrreryException.of(
               SqlState.UNDEFINED_OBJECT, "variable \"%s\" does not exist", String.join(".", names))
@@ -130,7 +130,7 @@ final class DeclarationParser {
     return variables.get(found.variable());
   }
 
-  private Variable plain(String name, Scope scope, int line) {
+  private Variable plain(String name, VariableScope scope, int line) {
     boolean isConstant = reader.accept("constant");
     TypeReference type = type(scope);
     Integer collationOid = collation(type.type());
@@ -197,11 +197,11 @@ final class DeclarationParser {
         || (reader.isWord("no") && reader.isNext("scroll"));
   }
 
-  private Variable cursorVariable(String name, Scope scope, int line) {
+  private Variable cursorVariable(String name, VariableScope scope, int line) {
     Boolean scroll = reader.scroll();
     reader.expect("cursor");
     var parameters = new ArrayList<Variable>();
-    Scope inner = scope.inside(name);
+    VariableScope inner = scope.inside(name);
     if (cursor.accept('(')) {
       var names = new HashSet<String>();
       do {
@@ -242,7 +242,7 @@ final class DeclarationParser {
   /** The collation that came with the last type, through %TYPE; null for none. */
   private @Nullable Integer copiedCollation;
 
-  private TypeReference type(Scope scope) {
+  private TypeReference type(VariableScope scope) {
     copiesType = false;
     copiedCollation = null;
     int start = cursor.position();
@@ -323,8 +323,8 @@ final class DeclarationParser {
   }
 
   /** {@code variable%TYPE} and {@code table.column%TYPE}; null when there is no such thing. */
-  private @Nullable TypeReference typeOf(List<String> names, Scope scope, int start) {
-    Scope.Found found = scope.find(names);
+  private @Nullable TypeReference typeOf(List<String> names, VariableScope scope, int start) {
+    VariableScope.Found found = scope.find(names);
     if (found != null && found.rest().isEmpty()) {
       Variable variable = variables.get(found.variable());
       copiedCollation = variable.collationOid();

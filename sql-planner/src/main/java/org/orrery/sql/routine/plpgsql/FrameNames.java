@@ -38,7 +38,7 @@ final class FrameNames implements Variables {
   private record Use(@Nullable Row shape, @Nullable Boolean isEmpty) {}
 
   private final Frame frame;
-  private final Scope scope;
+  private final VariableScope scope;
   private final List<Source> sources = new ArrayList<>();
   private final Map<Integer, Use> rows = new HashMap<>();
   private final List<Relation> tables = new ArrayList<>();
@@ -46,14 +46,14 @@ final class FrameNames implements Variables {
   /** Types of variables that take the type of their values, by number. */
   private final Map<Integer, SqlType> held = new HashMap<>();
 
-  FrameNames(Frame frame, Scope scope) {
+  FrameNames(Frame frame, VariableScope scope) {
     this.frame = frame;
     this.scope = scope;
   }
 
   @Override
   public @Nullable Variable find(List<String> name) {
-    Scope.Found found = scope.find(name);
+    VariableScope.Found found = scope.find(name);
     if (found == null || found.rest().size() > 1) {
       return null;
     }
@@ -121,7 +121,7 @@ final class FrameNames implements Variables {
 
   @Override
   public void refuse(List<String> name) {
-    Scope.Found found = scope.find(name);
+    VariableScope.Found found = scope.find(name);
     if (found == null || found.rest().isEmpty() || !frame.variable(found.variable()).isRow()) {
       return;
     }

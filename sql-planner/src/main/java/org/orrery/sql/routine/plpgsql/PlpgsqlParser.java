@@ -63,7 +63,7 @@ final class PlpgsqlParser {
   Program routine(RoutineEntry routine, List<SqlType> argumentTypes, String name) {
     others.setRoutine(routine);
     declarations.checksShadows = reader.isChecking();
-    Scope scope = Scope.of(routine.name());
+    VariableScope scope = VariableScope.of(routine.name());
     var arguments = new ArrayList<Integer>();
     var outputs = new ArrayList<Integer>();
     for (RoutineEntry.Parameter parameter : routine.parameters()) {
@@ -122,17 +122,21 @@ final class PlpgsqlParser {
   /** Parses the block of DO. */
   Program anonymous() {
     return program(
-        "inline_code_block", Scope.of("inline_code_block"), List.of(), List.of(), new HashMap<>());
+        "inline_code_block",
+        VariableScope.of("inline_code_block"),
+        List.of(),
+        List.of(),
+        new HashMap<>());
   }
 
-  private Scope withEventVariables(
-      RoutineEntry routine, Scope outer, Map<String, Integer> special) {
+  private VariableScope withEventVariables(
+      RoutineEntry routine, VariableScope outer, Map<String, Integer> special) {
     if (!routine.parameters().isEmpty()) {
       throw OrreryException.of(
           SqlState.INVALID_FUNCTION_DEFINITION,
           "event trigger functions cannot have declared arguments");
     }
-    Scope scope = outer;
+    VariableScope scope = outer;
     for (String name : List.of("tg_event", "tg_tag")) {
       Variable variable = declarations.add(name, BuiltinTypes.TEXT);
       special.put(name, variable.number());
@@ -141,8 +145,8 @@ final class PlpgsqlParser {
     return scope;
   }
 
-  private Scope withTriggerVariables(Scope outer, Map<String, Integer> special) {
-    Scope scope = outer;
+  private VariableScope withTriggerVariables(VariableScope outer, Map<String, Integer> special) {
+    VariableScope scope = outer;
     var types = new LinkedHashMap<String, SqlType>();
     types.put("new", BuiltinTypes.RECORD);
     types.put("old", BuiltinTypes.RECORD);
@@ -166,13 +170,13 @@ final class PlpgsqlParser {
 
   private Program program(
       String name,
-      Scope outer,
+      VariableScope outer,
       List<Integer> arguments,
       List<Integer> outputs,
       Map<String, Integer> special) {
     Options options = Options.read(reader, session);
     Variable found = declarations.add("found", BuiltinTypes.BOOL);
-    Scope scope = outer.with(found);
+    VariableScope scope = outer.with(found);
     Block body = block(scope, label());
     cursor.accept(';');
     if (!cursor.isEnd()) {
@@ -223,8 +227,8 @@ final class PlpgsqlParser {
     }
   }
 
-  private Block block(Scope outer, @Nullable String label) {
-    Scope scope = outer.inside(label);
+  private Block block(VariableScope outer, @Nullable String label) {
+    VariableScope scope = outer.inside(label);
     List<Variable> declared = List.of();
     if (reader.accept("declare")) {
       DeclarationParser.Declared all = declarations.read(scope);
@@ -240,7 +244,7 @@ final class PlpgsqlParser {
       Variable state = declarations.addConstant("sqlstate", BuiltinTypes.TEXT);
       Variable message = declarations.addConstant("sqlerrm", BuiltinTypes.TEXT);
       errors = new ErrorVariables(state.number(), message.number());
-      Scope inner = scope.with(state).with(message);
+      VariableScope inner = scope.with(state).with(message);
       if (!reader.isWord("when")) {
         throw cursor.syntaxError();
       }
@@ -253,7 +257,7 @@ final class PlpgsqlParser {
     return new Block(line, label, declared, body, handlers, errors);
   }
 
-  private Handler handler(Scope scope) {
+  private Handler handler(VariableScope scope) {
     var conditions = new ArrayList<ErrorCondition>();
     do {
       String name = reader.name();
@@ -267,7 +271,7 @@ final class PlpgsqlParser {
   }
 
   /** Statements up to one of the words, which is not consumed. */
-  private List<PlpgsqlStatement> statements(Scope scope, Set<String> ends) {
+  private List<PlpgsqlStatement> statements(VariableScope scope, Set<String> ends) {
     var statements = new ArrayList<PlpgsqlStatement>();
     while (!(cursor.isPlainWord() && ends.contains(cursor.text()))) {
       if (cursor.isEnd()) {
@@ -278,7 +282,7 @@ final class PlpgsqlParser {
     return statements;
   }
 
-  private PlpgsqlStatement statement(Scope scope) {
+  private PlpgsqlStatement statement(VariableScope scope) {
     String label = label();
     int line = reader.line();
     int start = cursor.position();
@@ -304,7 +308,7 @@ final class PlpgsqlParser {
   }
 
   /** The target when an assignment starts here, which is then read up to its operator. */
-  private @Nullable Target assigned(Scope scope) {
+  private @Nullable Target assigned(VariableScope scope) {
     if (!reader.isVariableName()) {
       return null;
     }
@@ -315,7 +319,7 @@ final class PlpgsqlParser {
       cursor.reset(mark);
       return null;
     }
-    Scope.Found found = scope.find(names);
+    VariableScope.Found found = scope.find(names);
     if (found == null) {
       throw SimpleStatementParser.unknown(names, at);
     }
@@ -340,7 +344,7 @@ final class PlpgsqlParser {
         found.variable(), found.rest().isEmpty() ? null : found.rest().getFirst(), path);
   }
 
-  private Subscript subscript(Scope scope) {
+  private Subscript subscript(VariableScope scope) {
     Set<String> ends = Set.of("]", ":");
     SqlFragment first = cursor.isText(":") ? null : reader.expression(scope, "]", ends);
     if (!reader.acceptText(":")) {
@@ -352,13 +356,13 @@ final class PlpgsqlParser {
     return new Subscript(first, upper, true);
   }
 
-  private Assignment assignment(Scope scope, int line, int start, Target target) {
+  private Assignment assignment(VariableScope scope, int line, int start, Target target) {
     SqlFragment value = reader.fragment(Kind.ASSIGNMENT, start, scope, ";", END);
     cursor.expect(';');
     return new Assignment(line, target, value);
   }
 
-  private PlpgsqlStatement branches(Scope scope, int line) {
+  private PlpgsqlStatement branches(VariableScope scope, int line) {
     var branches = new ArrayList<Branch>();
     do {
       cursor.advance();
@@ -375,7 +379,7 @@ final class PlpgsqlParser {
     return new PlpgsqlStatement.If(line, branches, otherwise);
   }
 
-  private PlpgsqlStatement choice(Scope scope, int line) {
+  private PlpgsqlStatement choice(VariableScope scope, int line) {
     cursor.advance();
     SqlFragment operand =
         reader.isWord("when") ? null : reader.expression(scope, "when", Set.of("when"));
@@ -401,8 +405,8 @@ final class PlpgsqlParser {
         line, operand, held == null ? -1 : held.number(), branches, otherwise);
   }
 
-  private PlpgsqlStatement loop(Scope outer, @Nullable String label, int line) {
-    Scope scope = outer.loop(label);
+  private PlpgsqlStatement loop(VariableScope outer, @Nullable String label, int line) {
+    VariableScope scope = outer.loop(label);
     if (reader.accept("while")) {
       SqlFragment condition = reader.expression(scope, "loop", Set.of("loop"));
       return new PlpgsqlStatement.Loop(line, label, condition, loopBody(scope, label));
@@ -430,7 +434,7 @@ final class PlpgsqlParser {
     return counted(scope, label, line);
   }
 
-  private PlpgsqlStatement counted(Scope scope, @Nullable String label, int line) {
+  private PlpgsqlStatement counted(VariableScope scope, @Nullable String label, int line) {
     int mark = cursor.mark();
     int at = cursor.position();
     List<String> names = reader.dottedName();
@@ -482,7 +486,7 @@ final class PlpgsqlParser {
   }
 
   private PlpgsqlStatement integers(
-      Scope scope, @Nullable String label, int line, String name, boolean isReverse) {
+      VariableScope scope, @Nullable String label, int line, String name, boolean isReverse) {
     SqlFragment lower = reader.expression(scope, "..", Set.of(".."));
     cursor.advance();
     SqlFragment upper = reader.expression(scope, "loop", Set.of("loop", "by"));
@@ -500,7 +504,7 @@ final class PlpgsqlParser {
         loopBody(scope.with(variable), label));
   }
 
-  private List<PlpgsqlStatement> loopBody(Scope scope, @Nullable String label) {
+  private List<PlpgsqlStatement> loopBody(VariableScope scope, @Nullable String label) {
     reader.expect("loop");
     List<PlpgsqlStatement> body = statements(scope, Set.of("end"));
     reader.expect("end");

@@ -53,7 +53,7 @@ final class SimpleStatementParser {
     routine = newRoutine;
   }
 
-  PlpgsqlStatement read(Scope scope, int line) {
+  PlpgsqlStatement read(VariableScope scope, int line) {
     int start = cursor.position();
     String word = cursor.text();
     switch (word) {
@@ -107,7 +107,7 @@ final class SimpleStatementParser {
     return statement;
   }
 
-  private PlpgsqlStatement sql(Scope scope, int line, int start, String word) {
+  private PlpgsqlStatement sql(VariableScope scope, int line, int start, String word) {
     var into = new Into[1];
     SqlFragment statement = reader.statement(start, scope, () -> into[0] = into(scope));
     boolean isDo = word.equals("do");
@@ -116,13 +116,13 @@ final class SimpleStatementParser {
         : new PlpgsqlStatement.Sql(line, statement, into[0]);
   }
 
-  private Into into(Scope scope) {
+  private Into into(VariableScope scope) {
     boolean isStrict = reader.accept("strict");
     return new Into(targets(scope), isStrict);
   }
 
   /** Variables and fields between commas. */
-  List<Target> targets(Scope scope) {
+  List<Target> targets(VariableScope scope) {
     var targets = new ArrayList<Target>();
     do {
       int at = cursor.position();
@@ -156,10 +156,10 @@ final class SimpleStatementParser {
         .at(at);
   }
 
-  private Target target(Scope scope) {
+  private Target target(VariableScope scope) {
     int at = cursor.position();
     List<String> names = reader.dottedName();
-    Scope.Found found = scope.find(names);
+    VariableScope.Found found = scope.find(names);
     if (found == null || found.rest().size() > 1) {
       throw unknown(names, at);
     }
@@ -176,11 +176,11 @@ final class SimpleStatementParser {
     }
   }
 
-  private PlpgsqlStatement exit(Scope scope, int line, int start, boolean isContinue) {
+  private PlpgsqlStatement exit(VariableScope scope, int line, int start, boolean isContinue) {
     int at = cursor.position();
     String written = cursor.text();
     String label = cursor.is(';') || reader.isWord("when") ? null : reader.name();
-    Scope left = scope.enclosing(label);
+    VariableScope left = scope.enclosing(label);
     if (left == null && label == null) {
       throw OrreryException.of(
               SqlState.SYNTAX_ERROR,
@@ -206,7 +206,7 @@ final class SimpleStatementParser {
     return new PlpgsqlStatement.Exit(line, isContinue, label, condition);
   }
 
-  private PlpgsqlStatement result(Scope scope, int line, int start) {
+  private PlpgsqlStatement result(VariableScope scope, int line, int start) {
     if (reader.isWord("next")) {
       requireSet("RETURN NEXT", start);
       cursor.advance();
@@ -269,13 +269,13 @@ final class SimpleStatementParser {
   }
 
   /** A query up to the semicolon, or EXECUTE. */
-  Query query(Scope scope) {
+  Query query(VariableScope scope) {
     return reader.accept("execute")
         ? dynamic(scope, END)
         : new Query.Written(reader.query(scope, ";", END));
   }
 
-  private Query.Dynamic dynamic(Scope scope, Set<String> ends) {
+  private Query.Dynamic dynamic(VariableScope scope, Set<String> ends) {
     var all = new HashSet<>(ends);
     all.add("using");
     String end = ends.iterator().next();
@@ -286,7 +286,7 @@ final class SimpleStatementParser {
   }
 
   /** What a FOR loop runs over, up to LOOP. */
-  Query loopQuery(Scope scope) {
+  Query loopQuery(VariableScope scope) {
     Set<String> ends = Set.of("loop");
     if (reader.accept("execute")) {
       return dynamic(scope, ends);
@@ -295,7 +295,7 @@ final class SimpleStatementParser {
     return ofCursor != null ? ofCursor : new Query.Written(reader.query(scope, "loop", ends));
   }
 
-  private PlpgsqlStatement perform(Scope scope, int line, int start) {
+  private PlpgsqlStatement perform(VariableScope scope, int line, int start) {
     int at = cursor.position();
     String rest =
         cursor.is(';') ? "" : reader.unchecked(Kind.EXPRESSION, at, scope, ";", END).sql();
@@ -305,7 +305,7 @@ final class SimpleStatementParser {
         reader.checked(new SqlFragment(Kind.STATEMENT, sql, sql, Math.max(start, at - 7), scope)));
   }
 
-  private PlpgsqlStatement execute(Scope scope, int line) {
+  private PlpgsqlStatement execute(VariableScope scope, int line) {
     SqlFragment text = reader.expression(scope, ";", Set.of("into", "using", ";"));
     Into into = null;
     List<SqlFragment> parameters = List.of();
@@ -321,7 +321,7 @@ final class SimpleStatementParser {
     return new PlpgsqlStatement.Execute(line, new Query.Dynamic(text, parameters), into);
   }
 
-  private PlpgsqlStatement diagnostics(Scope scope, int line, int start) {
+  private PlpgsqlStatement diagnostics(VariableScope scope, int line, int start) {
     boolean isStacked = reader.accept("stacked");
     boolean _ = reader.accept("current");
     reader.expect("diagnostics");
@@ -375,7 +375,7 @@ final class SimpleStatementParser {
     return cursor.expectString();
   }
 
-  private PlpgsqlStatement raise(Scope scope, int line) {
+  private PlpgsqlStatement raise(VariableScope scope, int line) {
     if (cursor.is(';')) {
       return new PlpgsqlStatement.Raise(line, null, null, null, null, List.of(), List.of(), true);
     }

@@ -163,22 +163,23 @@ final class SourceReader {
    *
    * @param wanted what must follow, for the error of its absence
    */
-  SqlFragment expression(Scope scope, String wanted, Set<String> ends) {
+  SqlFragment expression(VariableScope scope, String wanted, Set<String> ends) {
     return fragment(Kind.EXPRESSION, cursor.position(), scope, wanted, ends);
   }
 
   /** A query up to one of {@code ends}. */
-  SqlFragment query(Scope scope, String wanted, Set<String> ends) {
+  SqlFragment query(VariableScope scope, String wanted, Set<String> ends) {
     return fragment(Kind.STATEMENT, cursor.position(), scope, wanted, ends);
   }
 
   /** A statement or assignment that starts at {@code start}; its end is not consumed. */
-  SqlFragment fragment(Kind kind, int start, Scope scope, String wanted, Set<String> ends) {
+  SqlFragment fragment(Kind kind, int start, VariableScope scope, String wanted, Set<String> ends) {
     return checked(unchecked(kind, start, scope, wanted, ends));
   }
 
   /** As {@link #fragment}, for a piece that is no SQL by itself. */
-  SqlFragment unchecked(Kind kind, int start, Scope scope, String wanted, Set<String> ends) {
+  SqlFragment unchecked(
+      Kind kind, int start, VariableScope scope, String wanted, Set<String> ends) {
     int from = cursor.position();
     skipTo(kind, wanted, ends);
     int end = cursor.previousEnd();
@@ -253,7 +254,7 @@ final class SourceReader {
    *
    * @param start where it starts
    */
-  SqlFragment statement(int start, Scope scope, TargetReader into) {
+  SqlFragment statement(int start, VariableScope scope, TargetReader into) {
     var text = new StringBuilder();
     int copied = start;
     @Nullable String previous = null;
@@ -302,7 +303,7 @@ final class SourceReader {
   }
 
   /** Expressions between commas up to {@code end}, which is not consumed. */
-  List<SqlFragment> expressions(Scope scope, String end, Set<String> ends) {
+  List<SqlFragment> expressions(VariableScope scope, String end, Set<String> ends) {
     var list = new ArrayList<SqlFragment>();
     var all = new HashSet<>(ends);
     all.add(",");

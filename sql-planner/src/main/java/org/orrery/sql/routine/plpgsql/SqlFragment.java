@@ -55,7 +55,7 @@ final class SqlFragment {
   private final String sql;
   private final String shown;
   private final int offset;
-  private final Scope scope;
+  private final VariableScope scope;
 
   private @Nullable Statement parsed;
   private @Nullable Planned planned;
@@ -79,7 +79,7 @@ final class SqlFragment {
    * @param offset where it starts in the routine's source
    * @param scope the names that count there
    */
-  SqlFragment(Kind kind, String sql, String shown, int offset, Scope scope) {
+  SqlFragment(Kind kind, String sql, String shown, int offset, VariableScope scope) {
     this.kind = kind;
     this.sql = sql;
     this.shown = shown;
@@ -127,7 +127,7 @@ final class SqlFragment {
     return sql;
   }
 
-  Scope scope() {
+  VariableScope scope() {
     return scope;
   }
 
@@ -158,7 +158,7 @@ final class SqlFragment {
   /** The variable whose name the whole fragment is; -1 when it is more than that. */
   int variable() {
     if (variable == UNKNOWN) {
-      Scope.Found found =
+      VariableScope.Found found =
           statement() instanceof SelectStatement select
                   && select.isBare()
                   && select.body() instanceof QueryBody.Select body

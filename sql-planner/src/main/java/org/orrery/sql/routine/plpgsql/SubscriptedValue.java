@@ -15,8 +15,8 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.SliceAssignment;
-import org.orrery.sql.function.geometry.ShapeParts;
-import org.orrery.sql.function.json.JsonbParts;
+import org.orrery.sql.function.geometry.ShapeSubscripts;
+import org.orrery.sql.function.json.JsonbAssignment;
 import org.orrery.sql.function.scalar.HstoreParts;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscript;
 
@@ -40,7 +40,7 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
       }
       return withOnePart(HstoreParts.PUT, subscripts.getFirst(), part, partType);
     }
-    ShapeParts parts = ShapeParts.of(type);
+    ShapeSubscripts parts = ShapeSubscripts.of(type);
     if (parts != null) {
       if (subscripts.stream().anyMatch(Subscript::isSlice)) {
         throw OrreryException.notSupported("slices of fixed-length arrays not implemented");
@@ -122,7 +122,7 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
       types.add(BuiltinTypes.TEXT);
       values.add(evaluated(subscript.upper(), BuiltinTypes.TEXT));
     }
-    return call(JsonbParts.PUT, types, values);
+    return call(JsonbAssignment.PUT, types, values);
   }
 
   /** With one slice, a subscript alone is a slice from 1 to it. */

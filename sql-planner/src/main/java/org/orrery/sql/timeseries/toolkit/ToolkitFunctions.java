@@ -16,7 +16,7 @@ public final class ToolkitFunctions {
     TDigest.declare(list);
     Candlestick.declare(list);
     HyperLogLog.declare(list);
-    Counter.declare(list);
+    CounterSummary.declare(list);
     TimeVector.declare(list);
     Extremes.declare(list);
     StateFunctions.declare(list);

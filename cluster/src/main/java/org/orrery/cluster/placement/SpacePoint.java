@@ -7,10 +7,10 @@ package org.orrery.cluster.placement;
  * @param coordinates the row's value in each, or its hash; may be set anew for the next row
  */
 @SuppressWarnings("ArrayRecordComponent") // Made for the loop over a batch's rows.
-public record Point(long[] dimensionIds, long[] coordinates) {
+public record SpacePoint(long[] dimensionIds, long[] coordinates) {
 
   /** The point of every row in a table whose only dimension is time. */
-  public static final Point NONE = new Point(new long[0], new long[0]);
+  public static final SpacePoint NONE = new SpacePoint(new long[0], new long[0]);
 
   /** How many dimensions there are. */
   public int size() {

@@ -39,7 +39,7 @@ import org.orrery.sql.timeseries.toolkit.CounterSegment.Point;
  * shows; and {@code gauge_agg}, a number that goes up and down. Keeps points until all are there,
  * and summaries of times that do not overlap.
  */
-final class Counter implements Summary<Counter> {
+final class CounterSummary implements Summary<CounterSummary> {
 
   private static final int SEGMENT_BYTES = 200;
 
@@ -48,7 +48,7 @@ final class Counter implements Summary<Counter> {
   private final Points points = new Points();
   private final List<CounterSegment> segments = new ArrayList<>();
 
-  private Counter(boolean isGauge) {
+  private CounterSummary(boolean isGauge) {
     this.isGauge = isGauge;
   }
 
@@ -61,16 +61,19 @@ final class Counter implements Summary<Counter> {
     var functions = new SummaryFunctions<>(list, type, bytes -> decode(bytes, isGauge));
     String kind = isGauge ? "gauge" : "counter";
     functions.aggregate(
-        kind + "_agg", List.of(TIMESTAMPTZ, FLOAT8), (_, _) -> new Counter(isGauge), Counter::add);
+        kind + "_agg",
+        List.of(TIMESTAMPTZ, FLOAT8),
+        (_, _) -> new CounterSummary(isGauge),
+        CounterSummary::add);
     functions.aggregate(
         kind + "_agg",
         List.of(TIMESTAMPTZ, FLOAT8, TSTZRANGE),
         (a, row) -> {
-          var counter = new Counter(isGauge);
+          var counter = new CounterSummary(isGauge);
           counter.bounds = bounds(a[2], row);
           return counter;
         },
-        Counter::add);
+        CounterSummary::add);
     functions.rollup();
     functions.reader("delta", FLOAT8, counter -> counter.whole().delta());
     functions.reader("time_delta", FLOAT8, counter -> counter.whole().seconds());
@@ -108,7 +111,7 @@ final class Counter implements Summary<Counter> {
   }
 
   private static void extrapolated(
-      SummaryFunctions<Counter> functions,
+      SummaryFunctions<CounterSummary> functions,
       String name,
       boolean isGauge,
       Function<CounterSegment, @Nullable Double> read) {
@@ -138,7 +141,7 @@ final class Counter implements Summary<Counter> {
   }
 
   private static void interpolated(
-      FunctionList list, SummaryFunctions<Counter> functions, String name, boolean isRate) {
+      FunctionList list, SummaryFunctions<CounterSummary> functions, String name, boolean isRate) {
     SqlType type = functions.type();
     String none = "NULL::" + type.name();
     list.scalar(
@@ -165,7 +168,7 @@ final class Counter implements Summary<Counter> {
    * The counter from a time for a while, its ends between those of neighbours where there are any.
    */
   private static @Nullable CounterSegment filled(
-      EvaluationContext context, SummaryFunctions<Counter> functions, @Nullable Object[] a) {
+      EvaluationContext context, SummaryFunctions<CounterSummary> functions, @Nullable Object[] a) {
     if (a[0] == null || !(a[1] instanceof Long start) || !(a[2] instanceof Interval interval)) {
       return null;
     }
@@ -217,14 +220,14 @@ final class Counter implements Summary<Counter> {
   }
 
   @Override
-  public void merge(Counter other) {
+  public void merge(CounterSummary other) {
     points.addAll(other.points);
     segments.addAll(other.segments);
     bounds = bounds.with(other.bounds);
   }
 
-  private static Counter decode(ByteBuffer bytes, boolean isGauge) {
-    var counter = new Counter(isGauge);
+  private static CounterSummary decode(ByteBuffer bytes, boolean isGauge) {
+    var counter = new CounterSummary(isGauge);
     counter.segments.add(CounterSegment.decode(bytes, isGauge));
     return counter;
   }

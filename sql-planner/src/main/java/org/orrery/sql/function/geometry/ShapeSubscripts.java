@@ -19,13 +19,13 @@ import org.orrery.sql.function.kernel.Kernels;
  * Subscripts of shapes, from 0: the coordinates of a point, the coefficients of a line, the ends of
  * a segment and the corners of a box. These functions have no rows in {@code pg_proc}.
  */
-public final class ShapeParts {
-  private static final Map<SqlType, ShapeParts> BY_TYPE =
+public final class ShapeSubscripts {
+  private static final Map<SqlType, ShapeSubscripts> BY_TYPE =
       Map.of(
-          GeometricTypes.POINT, new ShapeParts(GeometricTypes.POINT, Shape.Kind.POINT, 1),
-          GeometricTypes.LINE, new ShapeParts(GeometricTypes.LINE, Shape.Kind.LINE, 1),
-          GeometricTypes.LSEG, new ShapeParts(GeometricTypes.LSEG, Shape.Kind.LSEG, 2),
-          GeometricTypes.BOX, new ShapeParts(GeometricTypes.BOX, Shape.Kind.BOX, 2));
+          GeometricTypes.POINT, new ShapeSubscripts(GeometricTypes.POINT, Shape.Kind.POINT, 1),
+          GeometricTypes.LINE, new ShapeSubscripts(GeometricTypes.LINE, Shape.Kind.LINE, 1),
+          GeometricTypes.LSEG, new ShapeSubscripts(GeometricTypes.LSEG, Shape.Kind.LSEG, 2),
+          GeometricTypes.BOX, new ShapeSubscripts(GeometricTypes.BOX, Shape.Kind.BOX, 2));
 
   /** The functions' numbers count down from here, beyond those of the selectors of fields. */
   private static final int FIRST_OID = -10_000;
@@ -36,14 +36,14 @@ public final class ShapeParts {
   /** How many numbers a part has. */
   private final int width;
 
-  private ShapeParts(SqlType type, Shape.Kind kind, int width) {
+  private ShapeSubscripts(SqlType type, Shape.Kind kind, int width) {
     this.type = type;
     this.kind = kind;
     this.width = width;
   }
 
   /** The parts of a type; null when it is no shape with subscripts. */
-  public static @Nullable ShapeParts of(SqlType type) {
+  public static @Nullable ShapeSubscripts of(SqlType type) {
     return BY_TYPE.get(type);
   }
 

@@ -13,9 +13,9 @@ import java.util.TreeSet;
  *
  * @see <a href="https://www.postgresql.org/docs/15/pgtrgm.html">PostgreSQL, F.35</a>
  */
-final class Trigrams {
+final class TrigramSimilarity {
 
-  private Trigrams() {}
+  private TrigramSimilarity() {}
 
   /**
    * The trigrams of a text's words, word by word.

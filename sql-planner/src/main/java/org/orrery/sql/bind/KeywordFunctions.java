@@ -7,9 +7,9 @@ import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.parser.ast.Expression;
 
 /** CURRENT_DATE and its kin, as calls of the functions behind them. */
-final class ValueFunctions {
+final class KeywordFunctions {
 
-  private ValueFunctions() {}
+  private KeywordFunctions() {}
 
   static Bound bind(ExpressionBinder binder, Expression.SqlValueFunction function) {
     return binder.analysis.accesses.quietly(() -> value(binder, function));

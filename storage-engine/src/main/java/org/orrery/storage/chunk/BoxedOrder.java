@@ -5,9 +5,9 @@ import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
 
 /** Comparing values as of {@link org.orrery.data.Vector#get} in PostgreSQL's order. */
-final class Ranges {
+final class BoxedOrder {
 
-  private Ranges() {}
+  private BoxedOrder() {}
 
   /** Compares two values of one kind; NaN is greatest and equals itself, -0 equals 0. */
   static int compare(Object a, Object b) {

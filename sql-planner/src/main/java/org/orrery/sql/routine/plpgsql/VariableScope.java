@@ -12,36 +12,36 @@ import org.jspecify.annotations.Nullable;
  * @param isRow whether the variable has fields
  * @param isLoop whether the block that begins here is a loop
  */
-record Scope(
-    @Nullable Scope outer,
+record VariableScope(
+    @Nullable VariableScope outer,
     @Nullable String block,
     @Nullable String name,
     int variable,
     boolean isRow,
     boolean isLoop) {
   /** A scope with one more name of a variable in the same block. */
-  Scope with(String newName, Variable named) {
-    return new Scope(this, block, newName, named.number(), named.isRow(), false);
+  VariableScope with(String newName, Variable named) {
+    return new VariableScope(this, block, newName, named.number(), named.isRow(), false);
   }
 
   /** A scope with one more variable in the same block. */
-  Scope with(Variable declared) {
+  VariableScope with(Variable declared) {
     return with(declared.name(), declared);
   }
 
   /** A scope for a block inside of this one. */
-  Scope inside(@Nullable String label) {
-    return new Scope(this, label, null, -1, false, false);
+  VariableScope inside(@Nullable String label) {
+    return new VariableScope(this, label, null, -1, false, false);
   }
 
   /** A scope for a loop inside of this one. */
-  Scope loop(@Nullable String label) {
-    return new Scope(this, label, null, -1, false, true);
+  VariableScope loop(@Nullable String label) {
+    return new VariableScope(this, label, null, -1, false, true);
   }
 
   /** The outermost scope, whose block is the routine. */
-  static Scope of(String routine) {
-    return new Scope(null, routine, null, -1, false, false);
+  static VariableScope of(String routine) {
+    return new VariableScope(null, routine, null, -1, false, false);
   }
 
   /** A variable, and the parts of the name behind its own. */
@@ -49,7 +49,7 @@ record Scope(
 
   /** The variable that a name begins with, or null. */
   @Nullable Found find(List<String> names) {
-    for (Scope scope = this; scope != null; scope = scope.outer) {
+    for (VariableScope scope = this; scope != null; scope = scope.outer) {
       if (scope.name == null) {
         continue;
       }
@@ -67,8 +67,8 @@ record Scope(
   }
 
   /** The beginning of the block or loop of a label, or of the innermost loop; null for none. */
-  @Nullable Scope enclosing(@Nullable String label) {
-    for (Scope scope = this; scope != null; scope = scope.outer) {
+  @Nullable VariableScope enclosing(@Nullable String label) {
+    for (VariableScope scope = this; scope != null; scope = scope.outer) {
       if (scope.name == null && (label == null ? scope.isLoop : label.equals(scope.block))) {
         return scope;
       }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Names of character encodings, by PostgreSQL's numbers. */
-final class Encodings {
+final class EncodingNames {
 
   private static final List<String> NAMES =
       List.of(
@@ -54,7 +54,7 @@ final class Encodings {
           "JOHAB",
           "SHIFT_JIS_2004");
 
-  private Encodings() {}
+  private EncodingNames() {}
 
   static void addTo(Contributions to) {
     to.text(

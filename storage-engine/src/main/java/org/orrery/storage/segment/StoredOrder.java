@@ -8,9 +8,9 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 
 /** PostgreSQL's order of values that are not NULL; strings compare as unsigned bytes. */
-public final class ValueOrder {
+public final class StoredOrder {
 
-  private ValueOrder() {}
+  private StoredOrder() {}
 
   /** Compares two values of vectors of one kind. */
   static int compare(Vector a, int rowA, Vector b, int rowB) {

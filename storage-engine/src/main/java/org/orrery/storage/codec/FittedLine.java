@@ -8,7 +8,7 @@ package org.orrery.storage.codec;
  * @param step whole part of the slope
  * @param fraction what the slope has beyond that, in 2^−20, 0 to 2^20 − 1
  */
-record Line(long first, long step, int fraction) {
+record FittedLine(long first, long step, int fraction) {
 
   static final int FRACTION_BITS = 20;
 
@@ -16,14 +16,15 @@ record Line(long first, long step, int fraction) {
    * A line along {@code values[0..count)}, {@code count} at least 2, from the first value: its
    * slope is that between the means of the two halves, which noise moves less than the ends'.
    */
-  static Line along(long[] values, int count) {
+  static FittedLine along(long[] values, int count) {
     int half = count / 2;
     // The difference is wrong only for values more than 2^54 apart, and any line is a valid one.
     double rise = sum(values, count - half, count) - sum(values, 0, half);
     double slope = rise / half / (count - half);
     double whole = Math.floor(slope);
     int fraction = (int) ((slope - whole) * (1 << FRACTION_BITS));
-    return new Line(values[0], (long) whole, Math.clamp(fraction, 0, (1 << FRACTION_BITS) - 1));
+    return new FittedLine(
+        values[0], (long) whole, Math.clamp(fraction, 0, (1 << FRACTION_BITS) - 1));
   }
 
   private static long sum(long[] values, int from, int end) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.FoldedText;
 
 /** A text search dictionary: says which word a token stands for. */
-public sealed interface Dictionary {
+public sealed interface SearchDictionary {
 
   /** What a stop word becomes. */
   String STOP = "";
@@ -15,7 +15,7 @@ public sealed interface Dictionary {
   @Nullable String lexize(String token);
 
   /** Makes letters small, and drops stop words; passes other words on unless it accepts them. */
-  record Simple(Set<String> stopWords, boolean accepts) implements Dictionary {
+  record Simple(Set<String> stopWords, boolean accepts) implements SearchDictionary {
     @Override
     public @Nullable String lexize(String token) {
       String small = FoldedText.of(token);
@@ -24,7 +24,7 @@ public sealed interface Dictionary {
   }
 
   /** Drops stop words, and cuts other words to their stems. */
-  record Stemming(Language language, Set<String> stopWords) implements Dictionary {
+  record Stemming(Language language, Set<String> stopWords) implements SearchDictionary {
     @Override
     public String lexize(String token) {
       String small = FoldedText.of(token);
@@ -33,7 +33,7 @@ public sealed interface Dictionary {
   }
 
   /** Changes a token for the dictionaries after it. */
-  record Filter(UnaryOperator<String> change) implements Dictionary {
+  record Filter(UnaryOperator<String> change) implements SearchDictionary {
     @Override
     public @Nullable String lexize(String token) {
       String changed = change.apply(token);

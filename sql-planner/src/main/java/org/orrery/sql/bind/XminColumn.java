@@ -15,18 +15,18 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 
 /** {@code xmin}: the transaction that has written a row, by the lower half of its number. */
-final class RowWriter {
+final class XminColumn {
 
   private static final long LOWER_HALF = 0xffff_ffffL;
 
   /** The running transaction. */
-  private static final FunctionDef CURRENT = function(3, List.of(), RowWriter::current);
+  private static final FunctionDef CURRENT = function(3, List.of(), XminColumn::current);
 
   /** The one that has written a row, of a chunk and a name. */
   private static final FunctionDef OF_ROW =
-      function(4, List.of(BuiltinTypes.INT8, BuiltinTypes.INT8), RowWriter::ofRows);
+      function(4, List.of(BuiltinTypes.INT8, BuiltinTypes.INT8), XminColumn::ofRows);
 
-  private RowWriter() {}
+  private XminColumn() {}
 
   /** A function without a row in {@code pg_proc}. */
   private static FunctionDef function(int number, List<SqlType> arguments, ScalarKernel kernel) {

@@ -8,9 +8,9 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 
 /** Comparison of one value with many, for ANY and ALL. */
-final class Comparisons {
+final class QuantifiedComparison {
 
-  private Comparisons() {}
+  private QuantifiedComparison() {}
 
   /**
    * Whether the comparison holds for any (or all) of {@code count} candidates: 1, 0, or null for

@@ -18,7 +18,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Arrays with another value in one place. */
-public final class ArrayParts {
+public final class ArrayAssignment {
 
   /** The array, the value and the subscripts to the new array; it has no row in {@code pg_proc}. */
   public static final FunctionDef PUT =
@@ -39,7 +39,7 @@ public final class ArrayParts {
                               row,
                               (BytesVector) result))));
 
-  private ArrayParts() {}
+  private ArrayAssignment() {}
 
   private static OrreryException wrong(String message) {
     return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);

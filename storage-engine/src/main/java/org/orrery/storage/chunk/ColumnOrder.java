@@ -22,7 +22,7 @@ import org.orrery.storage.hot.SeriesDictionary;
  * so, and indexes hold rows so. Every column becomes a column of 64-bit ranks, and the rows are
  * sorted by radix from the last column to the first.
  */
-final class RowOrder {
+final class ColumnOrder {
 
   /** From so many rows on, a pass over them costs more than the counters of a wider digit. */
   private static final int MANY_ROWS = 4_096;
@@ -32,7 +32,7 @@ final class RowOrder {
   /** The greatest rank. */
   private static final long OF_NULL = -1L;
 
-  private RowOrder() {}
+  private ColumnOrder() {}
 
   /** A column to sort by. */
   interface Column {
@@ -242,10 +242,10 @@ final class RowOrder {
         order[present++] = row;
       }
     }
-    Arrays.sort(order, 0, present, (a, b) -> Ranges.compare(values[a], values[b]));
+    Arrays.sort(order, 0, present, (a, b) -> BoxedOrder.compare(values[a], values[b]));
     long rank = 0;
     for (int i = 0; i < present; i++) {
-      if (i > 0 && Ranges.compare(values[order[i - 1]], values[order[i]]) != 0) {
+      if (i > 0 && BoxedOrder.compare(values[order[i - 1]], values[order[i]]) != 0) {
         rank++;
       }
       ranks[order[i]] = rank;

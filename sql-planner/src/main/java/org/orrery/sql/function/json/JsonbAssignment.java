@@ -18,7 +18,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** jsonb with another value in one place, which is made when it is not there. */
-public final class JsonbParts {
+public final class JsonbAssignment {
 
   /** The jsonb, the value and the subscripts as text to the new one; not in {@code pg_proc}. */
   public static final FunctionDef PUT =
@@ -34,7 +34,7 @@ public final class JsonbParts {
   private final List<String> path;
   private final JsonValue value;
 
-  private JsonbParts(List<String> path, JsonValue value) {
+  private JsonbAssignment(List<String> path, JsonValue value) {
     this.path = path;
     this.value = value;
   }
@@ -49,7 +49,7 @@ public final class JsonbParts {
       path.add(Kernels.textAt(a, i, row));
     }
     JsonValue value = a[1].isNull(row) ? JsonNull.INSTANCE : Jsons.at(a, 1, row);
-    return new JsonbParts(path, value).at(a[0].isNull(row) ? null : Jsons.at(a, 0, row), 0);
+    return new JsonbAssignment(path, value).at(a[0].isNull(row) ? null : Jsons.at(a, 0, row), 0);
   }
 
   private JsonValue at(@Nullable JsonValue here, int level) {

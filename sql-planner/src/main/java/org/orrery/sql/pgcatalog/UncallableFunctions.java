@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Functions that catalogs name and that SQL cannot call, such as the input and output functions of
  * types: {@code 'array_in'::regproc} must find them. Thread-safe.
  */
-public final class InternalFunctions {
+public final class UncallableFunctions {
 
   private static final Map<String, Integer> BY_NAME = new HashMap<>();
 
@@ -28,7 +28,7 @@ public final class InternalFunctions {
     }
   }
 
-  private InternalFunctions() {}
+  private UncallableFunctions() {}
 
   /** The OID of a name; 0 when there is none. */
   public static int oid(String name) {
