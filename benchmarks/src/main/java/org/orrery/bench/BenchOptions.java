@@ -36,7 +36,7 @@ final class BenchOptions {
       names = "--seconds",
       defaultValue = "10",
       description =
-          "Short queries run again for so long, all targets together, at most "
+          "Short queries run again for so long, each target for an equal share, at most "
               + Repetition.RUNS_MAX
               + " times (default: ${DEFAULT-VALUE}).")
   private int seconds;

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -34,6 +35,7 @@ import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.FirstRowsScan;
 import org.orrery.storage.chunk.HeldSegments;
 import org.orrery.storage.chunk.Quarantine;
 import org.orrery.storage.chunk.SegmentIndexes;
@@ -345,6 +347,12 @@ final class LocalTables implements TableAccess {
   @Override
   public ScanCursor open(ScanRequest request, Split split) {
     return chunk(split).cursor(request);
+  }
+
+  @Override
+  public Function<Split, ScanCursor> firstRows(ScanRequest request) {
+    var scan = new FirstRowsScan(request);
+    return split -> scan.open(chunk(split));
   }
 
   @Override

@@ -5,11 +5,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.bench.target.Dialect;
 import org.orrery.bench.target.Target;
 
@@ -68,19 +70,42 @@ public final class Measurement implements AutoCloseable {
         }
       }
     }
-    Map<Target, LongStream.Builder> nanos = new LinkedHashMap<>();
-    sessions.keySet().forEach(target -> nanos.put(target, LongStream.builder()));
-    long total = 0;
-    for (int run = 0; repetition.goesOn(run, total); run++) {
-      for (var each : nanos.entrySet()) {
-        Target target = each.getKey();
-        long taken = time(session(target), question.sql(target, run));
-        each.getValue().add(taken);
-        total += taken;
-      }
+    List<Runs> all = sessions.keySet().stream().map(Runs::new).toList();
+    for (Runs next = nextTurn(all); next != null; next = nextTurn(all)) {
+      next.add(time(session(next.target), question.sql(next.target, next.count)));
     }
-    nanos.forEach(
-        (target, each) -> report.query(name, target.name(), new Timings(each.build().toArray())));
+    for (Runs runs : all) {
+      report.query(name, runs.target.name(), new Timings(runs.nanos.build().toArray()));
+    }
+  }
+
+  /**
+   * The target that has taken the least time and goes on; null for none. So a slow target does not
+   * leave the others with a few runs, all of them cold.
+   */
+  private @Nullable Runs nextTurn(List<Runs> all) {
+    return all.stream()
+        .filter(runs -> repetition.goesOn(runs.count, runs.totalNanos, all.size()))
+        .min(Comparator.comparingLong(runs -> runs.totalNanos))
+        .orElse(null);
+  }
+
+  /** The times of one question on one target. */
+  private static final class Runs {
+    private final Target target;
+    private final LongStream.Builder nanos = LongStream.builder();
+    private int count;
+    private long totalNanos;
+
+    Runs(Target target) {
+      this.target = target;
+    }
+
+    void add(long taken) {
+      nanos.add(taken);
+      count++;
+      totalNanos += taken;
+    }
   }
 
   private Connection session(Target target) {

@@ -3,6 +3,7 @@ package org.orrery.storage.api;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All tables of the database, wherever their chunks are. Thread-safe. */
@@ -39,6 +40,14 @@ public interface TableAccess extends ChunkLookup {
 
   /** Opens a split of {@link #splits}. The snapshot of the request must stay in use meanwhile. */
   ScanCursor open(ScanRequest request, Split split);
+
+  /**
+   * Opens the splits of one scan that has {@link ScanRequest#firstOf}, in any thread. A split may
+   * lack the rows that are worse than rows of the splits before it, so the best should come first.
+   */
+  default Function<Split, ScanCursor> firstRows(ScanRequest request) {
+    return split -> open(request, split);
+  }
 
   /**
    * Holds a split in place of opening it, which touches no file.

@@ -64,6 +64,13 @@ final class BestRows {
     areNull[key] = isNull;
   }
 
+  /** Whether a key has a row with a better time than this one. */
+  boolean beats(int key, boolean isNull, long time) {
+    return key < heads.length
+        && heads[key] != NOBODY
+        && compare(isNull, time, areNull[key], times[key]) > 0;
+  }
+
   /** Negative when the first time is better. */
   private int compare(boolean isNull, long time, boolean isOtherNull, long other) {
     if (isNull || isOtherNull) {

@@ -565,17 +565,12 @@ public final class Chunk implements AutoCloseable {
 
   /** Opens a scan of the rows that the request's snapshot sees now. */
   public ScanCursor cursor(ScanRequest request) {
-    ChunkVersion seen = StagedNames.lasting(this, request);
-    RowLookup lookup = RowLookup.of(request);
-    ScanCursor cursor = ChunkScan.open(seen, request, lookup);
-    while (cursor == null) {
-      seen = newerThan(seen);
-      cursor = ChunkScan.open(seen, request, lookup);
-    }
-    if (lookup != null && lookup.hasMissed()) {
-      indexes.miss(request.schema());
-    }
-    return cursor;
+    return ChunkScan.open(this, request, List.of());
+  }
+
+  /** Notes that a scan would have used an index that a segment lacks. */
+  void missIndex(TableSchema schema) {
+    indexes.miss(schema);
   }
 
   /** See {@link org.orrery.storage.api.TableAccess#openInOrder}. */

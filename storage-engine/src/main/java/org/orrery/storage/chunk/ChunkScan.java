@@ -25,13 +25,32 @@ final class ChunkScan {
   private ChunkScan() {}
 
   /**
+   * A cursor over the rows that the request's snapshot sees now.
+   *
+   * @param rivals see {@link FirstRowsSource#of}
+   */
+  static ScanCursor open(Chunk chunk, ScanRequest request, List<BetterRows> rivals) {
+    ChunkVersion seen = StagedNames.lasting(chunk, request);
+    RowLookup lookup = RowLookup.of(request);
+    ScanCursor cursor = open(seen, request, lookup, null, rivals);
+    while (cursor == null) {
+      seen = chunk.newerThan(seen);
+      cursor = open(seen, request, lookup, null, rivals);
+    }
+    if (lookup != null && lookup.hasMissed()) {
+      chunk.missIndex(request.schema());
+    }
+    return cursor;
+  }
+
+  /**
    * A cursor; null when a segment of the version was let go.
    *
    * @param lookup finds rows by an index; null for none
    */
   static @Nullable ScanCursor open(
       ChunkVersion version, ScanRequest request, @Nullable RowLookup lookup) {
-    return open(version, request, lookup, null);
+    return open(version, request, lookup, null, List.of());
   }
 
   /** The same for one who reads with others that have {@code shared}; null for the first. */
@@ -39,13 +58,17 @@ final class ChunkScan {
       ChunkVersion version,
       ScanRequest request,
       @Nullable RowLookup lookup,
-      @Nullable Stripes shared) {
+      @Nullable Stripes shared,
+      List<BetterRows> rivals) {
     long readTimestamp = request.snapshot().readTimestamp();
     StagedRows own = version.stagedOf(request.snapshot());
     StagedDeletes ownDeletes = own == null ? StagedDeletes.EMPTY : own.deletes();
     var sources = new ArrayList<BlockSource>();
+    SegmentView[] segments = version.segments();
+    boolean isNewestFirst = request.firstOf() != null && request.firstOf().isDescending();
     try {
-      for (SegmentView segment : version.segments()) {
+      for (int i = 0; i < segments.length; i++) {
+        SegmentView segment = segments[isNewestFirst ? segments.length - 1 - i : i];
         if (segment.versions() == null && readTimestamp < segment.file().maxCsn()) {
           throw OrreryException.of(SqlState.SNAPSHOT_TOO_OLD, "snapshot too old");
         }
@@ -54,7 +77,8 @@ final class ChunkScan {
           sources.forEach(BlockSource::close);
           return null;
         }
-        sources.add(sealed(segment, reader, request, lookup, ownDeletes));
+        sources.add(
+            isNewestFirst ? 0 : i, sealed(segment, reader, request, lookup, ownDeletes, rivals));
       }
       addHot(version, request, lookup, ownDeletes, sources);
       if (own != null && !addOwn(version, own, request, lookup, sources)) {
@@ -86,7 +110,7 @@ final class ChunkScan {
       implements ChunkCursor.Sharing {
     @Override
     public @Nullable ScanCursor join() {
-      return open(version, request.whole(), null, stripes);
+      return open(version, request.whole(), null, stripes, List.of());
     }
 
     @Override
@@ -171,12 +195,13 @@ final class ChunkScan {
       SealedRows.Reader reader,
       ScanRequest request,
       @Nullable RowLookup lookup,
-      StagedDeletes ownDeletes) {
+      StagedDeletes ownDeletes,
+      List<BetterRows> rivals) {
     long readTimestamp = request.snapshot().readTimestamp();
     long first = RowIds.sealed(segment.file().container(), 0);
     int rows = segment.rows().rowCount();
     try {
-      FirstRowsSource few = FirstRowsSource.of(segment, reader, request, ownDeletes);
+      FirstRowsSource few = FirstRowsSource.of(segment, reader, request, ownDeletes, rivals);
       if (few != null) {
         return few;
       }

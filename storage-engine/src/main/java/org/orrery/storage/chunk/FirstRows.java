@@ -3,7 +3,9 @@ package org.orrery.storage.chunk;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -13,6 +15,7 @@ import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.mvcc.DeletedRows;
+import org.orrery.storage.mvcc.StagedDeletes;
 
 /**
  * The first rows of each key in a segment, such as the newest of each device, with the values that
@@ -29,16 +32,25 @@ final class FirstRows {
 
   private static final int ROWS_MAX = 1 << 16;
 
+  /** Scans of different ranges meet different segments before this one. */
+  private static final int RESTS_MAX = 6;
+
   private final long readTimestamp;
   private final int[] rows;
   private final Map<Integer, Vector> columns = new ConcurrentHashMap<>();
+
+  /** The latest first. Of two that are kept at once, one may be forgotten. */
+  private volatile List<BetterRows.Rest> rests = List.of();
+
+  /** The best time of all rows, once somebody has asked; the worst long if all are NULL. */
+  private volatile @Nullable Long bestTime;
 
   /**
    * Some rows.
    *
    * @param rows ascending
    */
-  public FirstRows(long readTimestamp, int[] rows) {
+  FirstRows(long readTimestamp, int[] rows) {
     this.readTimestamp = readTimestamp;
     this.rows = rows;
   }
@@ -65,7 +77,7 @@ final class FirstRows {
         reader.read(keys.get(i).columnId(), block, values.get(i));
       }
       reader.read(order.columnId(), block, times);
-      int[] ofBlock = numbers.of(values, Math.min(Batch.ROWS_MAX, rowCount - first));
+      int[] ofBlock = numbers.of(values, 0, Math.min(Batch.ROWS_MAX, rowCount - first));
       for (int row = 0; row < Math.min(Batch.ROWS_MAX, rowCount - first); row++) {
         if (deleted == null || !deleted.rows().contains(first + row)) {
           best.add(ofBlock[row], first + row, times.isNull(row), times.getLong(row));
@@ -75,7 +87,9 @@ final class FirstRows {
         return NONE;
       }
     }
-    return new FirstRows(request.snapshot().readTimestamp(), best.rows());
+    // Where no row was deleted, older snapshots have the same first rows.
+    long timestamp = deleted == null ? Long.MIN_VALUE : request.snapshot().readTimestamp();
+    return new FirstRows(timestamp, best.rows());
   }
 
   /** Whether a snapshot may see rows that were deleted for who has looked for these. */
@@ -84,10 +98,14 @@ final class FirstRows {
   }
 
   /** Whether these are the first of what a snapshot sees: rows that are gone are none of them. */
-  boolean isFor(SeenRows seen, long timestamp) {
+  boolean isFor(SegmentView segment, long timestamp, StagedDeletes ownDeletes) {
     if (isNewerThan(timestamp)) {
       return false;
     }
+    if (segment.deletes().isEmpty() && ownDeletes.isEmpty()) {
+      return true;
+    }
+    SeenRows seen = SeenRows.of(segment, timestamp, ownDeletes);
     for (int row : rows) {
       if (!seen.sees(row)) {
         return false;
@@ -99,17 +117,42 @@ final class FirstRows {
   /** Whether one of the rows is better than any that is wanted. */
   boolean hasRowBeyond(
       long edge, ScanRequest request, ScanRequest.FirstOf wanted, SealedRows.Reader reader) {
-    Vector times = column(request.schema().columns().get(wanted.column()), reader);
-    for (int row = 0; row < rows.length; row++) {
-      if (!times.isNull(row) && isBeyond(((LongVector) times).getLong(row), edge, wanted)) {
-        return true;
+    Long known = bestTime;
+    if (known == null) {
+      var times = (LongVector) column(request.schema().columns().get(wanted.column()), reader);
+      long best = wanted.isDescending() ? Long.MIN_VALUE : Long.MAX_VALUE;
+      for (int row = 0; row < rows.length; row++) {
+        if (!times.isNull(row) && isBeyond(times.getLong(row), best, wanted)) {
+          best = times.getLong(row);
+        }
       }
+      known = best;
+      bestTime = known;
     }
-    return false;
+    return isBeyond(known, edge, wanted);
   }
 
   static boolean isBeyond(long time, long edge, ScanRequest.FirstOf wanted) {
     return wanted.isDescending() ? time > edge : time < edge;
+  }
+
+  /** Some of the rows, by their ascending indexes. */
+  FirstRows only(int[] indexes) {
+    return new FirstRows(readTimestamp, Arrays.stream(indexes).map(this::row).toArray());
+  }
+
+  /** What {@link BetterRows} has left of the rows behind some segments; null when not known. */
+  BetterRows.@Nullable Rest rest(@Nullable Object before) {
+    for (BetterRows.Rest rest : rests) {
+      if (Objects.equals(rest.before(), before)) {
+        return rest;
+      }
+    }
+    return null;
+  }
+
+  void keep(BetterRows.Rest rest) {
+    rests = Stream.concat(Stream.of(rest), rests.stream()).limit(RESTS_MAX).toList();
   }
 
   int count() {

@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -33,22 +34,32 @@ final class FirstRowsSource extends BlockSource {
    * The first rows of a segment that are enough for a request; null when it is to be read whole.
    *
    * @param reader closed with the source
+   * @param rivals all meet the segment; the rows that the last one leaves are enough
    */
   static @Nullable FirstRowsSource of(
       SegmentView segment,
       SealedRows.Reader reader,
       ScanRequest request,
-      StagedDeletes ownDeletes) {
+      StagedDeletes ownDeletes,
+      List<BetterRows> rivals) {
     ScanRequest.FirstOf wanted = request.firstOf();
     if (wanted == null || !canTell(segment, request, wanted)) {
       return null;
     }
     FirstRows known = known(segment, reader, request, wanted, ownDeletes);
-    Long edge = edge(request, wanted);
-    if (known != null && edge != null && known.hasRowBeyond(edge, request, wanted, reader)) {
-      known = within(known, edge, segment, reader, request, wanted, ownDeletes);
+    if (known == null) {
+      return null;
     }
-    return known == null ? null : new FirstRowsSource(segment, reader, request.schema(), known);
+    FirstRows enough = known;
+    Long edge = edge(request, wanted);
+    if (edge != null && known.hasRowBeyond(edge, request, wanted, reader)) {
+      enough = within(known, edge, segment, reader, request, wanted, ownDeletes);
+    } else {
+      for (BetterRows better : rivals) {
+        enough = better.meet(known, reader);
+      }
+    }
+    return new FirstRowsSource(segment, reader, request.schema(), enough);
   }
 
   private static FirstRows within(
@@ -63,7 +74,7 @@ final class FirstRowsSource extends BlockSource {
     FirstRowsWithin.Kept kept = segment.rows().indexes().firstRowsWithin();
     ScanRequest.FirstOf byId = byId(request.schema(), wanted);
     FirstRows known = kept.get(byId, edge);
-    if (known != null && known.isFor(SeenRows.of(segment, timestamp, ownDeletes), timestamp)) {
+    if (known != null && known.isFor(segment, timestamp, ownDeletes)) {
       return known;
     }
     var opposite = new ScanRequest.FirstOf(wanted.keys(), wanted.column(), !wanted.isDescending());
@@ -95,19 +106,16 @@ final class FirstRowsSource extends BlockSource {
       StagedDeletes ownDeletes) {
     long timestamp = request.snapshot().readTimestamp();
     Map<ScanRequest.FirstOf, FirstRows> kept = segment.rows().indexes().firstRows();
-    FirstRows known = kept.get(byId(request.schema(), wanted));
-    SeenRows seen = SeenRows.of(segment, timestamp, ownDeletes);
-    boolean isOutdated =
-        known != null
-            && ownDeletes.isEmpty()
-            && !known.isNewerThan(timestamp)
-            && !known.isFor(seen, timestamp);
-    if (known == null || isOutdated) {
+    ScanRequest.FirstOf byId = byId(request.schema(), wanted);
+    FirstRows known = kept.get(byId);
+    boolean isValid = known != null && known.isFor(segment, timestamp, ownDeletes);
+    if (known == null || (!isValid && ownDeletes.isEmpty() && !known.isNewerThan(timestamp))) {
       DeletedRows deleted = segment.deletes().visible(timestamp);
       known = FirstRows.of(reader, segment.rows().rowCount(), request, deleted);
-      kept.put(byId(request.schema(), wanted), known);
+      kept.put(byId, known);
+      isValid = known.isFor(segment, timestamp, ownDeletes);
     }
-    return known != FirstRows.NONE && known.isFor(seen, timestamp) ? known : null;
+    return isValid && known != FirstRows.NONE ? known : null;
   }
 
   /** Whether the segment has the columns, of kinds that can be told apart, and only old rows. */
@@ -126,10 +134,12 @@ final class FirstRowsSource extends BlockSource {
 
   /** The same by numbers of columns, which stay when others are dropped. */
   static ScanRequest.FirstOf byId(TableSchema schema, ScanRequest.FirstOf wanted) {
+    var keys = new Integer[wanted.keys().size()];
+    for (int i = 0; i < keys.length; i++) {
+      keys[i] = schema.columns().get(wanted.keys().get(i)).columnId();
+    }
     return new ScanRequest.FirstOf(
-        wanted.keys().stream().map(position -> schema.columns().get(position).columnId()).toList(),
-        schema.columns().get(wanted.column()).columnId(),
-        wanted.isDescending());
+        List.of(keys), schema.columns().get(wanted.column()).columnId(), wanted.isDescending());
   }
 
   @Override

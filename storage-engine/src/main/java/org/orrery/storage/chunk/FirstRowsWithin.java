@@ -144,16 +144,9 @@ final class FirstRowsWithin {
   private void forEach(FirstRows some, RowTaker taker) {
     List<Vector> all = keys.stream().map(key -> some.column(key, reader)).toList();
     Vector times = some.column(order, reader);
-    List<Vector> part = allocate();
     for (int from = 0; from < some.count(); from += Batch.ROWS_MAX) {
       int size = Math.min(Batch.ROWS_MAX, some.count() - from);
-      for (int column = 0; column < part.size(); column++) {
-        part.get(column).clear();
-        for (int row = 0; row < size; row++) {
-          part.get(column).copyFrom(all.get(column), from + row, row);
-        }
-      }
-      int[] numbered = numbers.of(part, size);
+      int[] numbered = numbers.of(all, from, size);
       for (int row = 0; row < size; row++) {
         boolean isBeyond =
             !times.isNull(from + row)
@@ -192,7 +185,7 @@ final class FirstRowsWithin {
       reader.read(order.columnId(), each.block(), blockTimes);
       int first = each.block() * Batch.ROWS_MAX;
       int size = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
-      int[] numbered = numbers.of(values, size);
+      int[] numbered = numbers.of(values, 0, size);
       for (int row = 0; row < size; row++) {
         int key = numbered[row];
         if (key < isOpen.length && isOpen[key] && !blockTimes.isNull(row)) {

@@ -160,7 +160,7 @@ final class HotFirstRows {
       }
       times.clear();
       column(wanted.column()).gather(rows, from, count, times);
-      int[] ofRows = numbers.of(keys, count);
+      int[] ofRows = numbers.of(keys, 0, count);
       for (int i = 0; i < count; i++) {
         if (deleted == null || !deleted.rows().contains(rows[from + i])) {
           best.add(ofRows[i], rows[from + i], times.isNull(i), times.getLong(i));

@@ -28,13 +28,16 @@ final class KeyNumbers {
     return column.kind() == PhysicalKind.BYTES || column.kind() == PhysicalKind.LONG;
   }
 
-  /** The numbers of the keys in the first rows of some columns; valid until the next call. */
-  int[] of(List<Vector> keys, int rowCount) {
+  /**
+   * The numbers of the keys in some rows of some columns, from index 0 on; valid until the next
+   * call.
+   */
+  int[] of(List<Vector> keys, int from, int rowCount) {
     for (int row = 0; row < rowCount; row++) {
       numbers[row] = 0;
     }
     for (int i = 0; i < columns.length; i++) {
-      columns[i].number(keys.get(i), rowCount, numbers);
+      columns[i].number(keys.get(i), from, rowCount, numbers);
     }
     return numbers;
   }
@@ -52,14 +55,14 @@ final class KeyNumbers {
 
     private int count;
 
-    void number(Vector vector, int rowCount, int[] numbers) {
+    void number(Vector vector, int from, int rowCount, int[] numbers) {
       int number = -1;
       int lastPrefix = 0;
       long lastValue = 0;
       for (int row = 0; row < rowCount; row++) {
-        boolean isNull = vector.isNull(row);
+        boolean isNull = vector.isNull(from + row);
         int prefix = 2 * numbers[row] + (isNull ? 1 : 0);
-        long value = isNull ? 0 : value(vector, row);
+        long value = isNull ? 0 : value(vector, from + row);
         if (number < 0 || value != lastValue || prefix != lastPrefix) {
           number = number(prefix, value);
           lastValue = value;

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
+import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.Manifest;
@@ -37,6 +38,12 @@ final class ShardDouble {
 
   /** As the other, with {@code openMax} segments open when nobody reads them. */
   ShardDouble(FileStore store, NavigableMap<Long, Consumer<Chunk>> log, int openMax) {
+    this(store, log, openMax, Tables.INFO);
+  }
+
+  /** As the other, of any chunk. */
+  ShardDouble(
+      FileStore store, NavigableMap<Long, Consumer<Chunk>> log, int openMax, ChunkInfo info) {
     this.log = log;
     files =
         new SegmentFiles(
@@ -48,7 +55,7 @@ final class ShardDouble {
     List<ChunkState> known = new ArrayList<>(manifest.chunks());
     chunk =
         known.isEmpty()
-            ? new Chunk(Tables.INFO, Tables.CPU, horizon, 1)
+            ? new Chunk(info, Tables.CPU, horizon, 1)
             : Chunk.recover(known.getFirst(), horizon, files);
     log.tailMap(chunk.minReplayIndex(), true)
         .forEach(

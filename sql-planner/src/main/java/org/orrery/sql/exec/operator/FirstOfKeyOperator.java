@@ -77,7 +77,7 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
   public FirstRows read(Operator input) {
     QueryMemory.Share memory = factory.context().memory().share("A sort");
     memories.add(memory);
-    var first = new FirstRows(distinct.keys(), sort);
+    var first = new FirstRows(distinct.keys(), sort.keys(), sort.types());
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();

@@ -2,19 +2,16 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.data.type.Oids;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
-import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.top.AskedFirstRows;
 import org.orrery.sql.exec.top.RepeatedOrder;
 
 /**
@@ -24,25 +21,19 @@ import org.orrery.sql.exec.top.RepeatedOrder;
  */
 final class LateralFirstRows {
 
-  /** Stands for no row, and for no column. */
-  static final int NONE = -1;
+  /** Stands for no column. */
+  private static final int NONE = -1;
 
   private final RepeatedOrder order;
-  private final List<SqlType> types;
-
-  /** For each column of the right side the scan's column; {@link #NONE} for NULLs. */
-  private final int[] columns;
+  private final AskedFirstRows.Wanted wanted;
 
   /** For each key the left side's column. */
   private final List<Integer> leftKeys;
 
-  private RepeatedOrder.@Nullable Firsts firsts;
-
   private LateralFirstRows(
-      RepeatedOrder order, List<SqlType> types, int[] columns, List<Integer> leftKeys) {
+      RepeatedOrder order, AskedFirstRows.Wanted wanted, List<Integer> leftKeys) {
     this.order = order;
-    this.types = types;
-    this.columns = columns;
+    this.wanted = wanted;
     this.leftKeys = leftKeys;
   }
 
@@ -70,7 +61,8 @@ final class LateralFirstRows {
       }
       leftKeys.add(outer.index());
     }
-    return new LateralFirstRows(order, join.right().types(), columns, leftKeys);
+    return new LateralFirstRows(
+        order, new AskedFirstRows.Wanted(columns, join.right().types()), leftKeys);
   }
 
   /** The plan below projections that only pick columns; {@code columns} become that plan's. */
@@ -106,27 +98,9 @@ final class LateralFirstRows {
         && call.arguments().stream().anyMatch(Expr.Outer.class::isInstance);
   }
 
-  /** The rows that {@link #find} has named. */
-  RowStore rows() {
-    return Objects.requireNonNull(firsts).rows();
-  }
-
-  /** For each selected row its partner or {@link #NONE}; null when plain runs are better. */
-  int @Nullable [] find(Batch left) {
-    if (firsts == null) {
-      firsts = order.firsts(left.size(), columns, types);
-    }
-    if (firsts == null) {
-      return null;
-    }
-    Vector[] keys = left.columns(leftKeys);
-    var found = new int[left.size()];
-    firsts.keys().find(keys, left.selection(), left.size(), found);
-    for (Vector key : keys) {
-      for (int i = 0; key.mayHaveNulls() && i < found.length; i++) {
-        found[i] = key.isNull(left.position(i)) ? NONE : found[i];
-      }
-    }
-    return found;
+  /** The partners of a batch's selected rows; null when plain runs are better. */
+  AskedFirstRows.@Nullable Found find(Batch left) {
+    AskedFirstRows firsts = order.firsts(left.size(), wanted);
+    return firsts == null ? null : firsts.find(left, leftKeys);
   }
 }

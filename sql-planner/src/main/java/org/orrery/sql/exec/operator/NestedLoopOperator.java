@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.top.AskedFirstRows;
 
 /**
  * Joins each left row with all right rows: kept ones when the right input is independent, else
@@ -138,14 +139,14 @@ final class NestedLoopOperator implements Operator {
 
   /** Pairs a whole batch that was just begun with first rows; false when that is not possible. */
   private boolean collectFirst(Batch batch) {
-    int[] found =
+    AskedFirstRows.Found found =
         firstRows == null || leftIndex > 0 || runBatch != null ? null : firstRows.find(batch);
-    if (firstRows == null || found == null) {
+    if (found == null) {
       return false;
     }
-    for (; leftIndex < found.length; leftIndex++) {
-      if (found[leftIndex] != LateralFirstRows.NONE) {
-        pairs.add(batch, batch.position(leftIndex), firstRows.rows(), found[leftIndex]);
+    for (; leftIndex < batch.size(); leftIndex++) {
+      if (found.numbers()[leftIndex] >= 0) {
+        pairs.add(batch, batch.position(leftIndex), found.rows(), found.numbers()[leftIndex]);
       }
     }
     return true;

@@ -2,15 +2,17 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.statistics.ReadCounters;
+import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -28,7 +30,10 @@ public final class ScanSplits {
 
   private final @Nullable ScanRequest request;
   private final List<Split> all;
-  private final Iterator<Split> remaining;
+
+  /** The splits in the order in which they are read. */
+  private final List<Split> ordered;
+
   private final @Nullable ScanBound bound;
   private final Reads reads;
   private final List<Reading> readings = new ArrayList<>();
@@ -36,6 +41,15 @@ public final class ScanSplits {
   /** What this node reads after the splits, once they were cut into pieces. */
   private @Nullable Queue<Opener> pieces;
 
+  private final boolean isNewestFirst;
+  private int nextIndex;
+
+  /** The range of time around all splits that were given. */
+  private long givenStart = Long.MAX_VALUE;
+
+  private long givenEnd = Long.MIN_VALUE;
+  private @Nullable BooleanSupplier isEnough;
+  private @Nullable Function<Split, ScanCursor> firstRows;
   private Runnable help = () -> {};
   private @Nullable Runnable spread;
 
@@ -72,7 +86,26 @@ public final class ScanSplits {
     this.bound = bound;
     this.all = all;
     this.reads = reads;
-    this.remaining = all.iterator();
+    ScanRequest.FirstOf first = request == null || bound != null ? null : request.firstOf();
+    this.isNewestFirst = first != null && first.isDescending();
+    this.ordered = first == null ? all : bestFirst(all, isNewestFirst);
+  }
+
+  private static List<Split> bestFirst(List<Split> splits, boolean isNewestFirst) {
+    var sorted = new ArrayList<>(splits);
+    sorted.sort(
+        isNewestFirst
+            ? (a, b) -> Long.compare(b.chunk().rangeEnd(), a.chunk().rangeEnd())
+            : (a, b) -> Long.compare(a.chunk().rangeStart(), b.chunk().rangeStart()));
+    return sorted;
+  }
+
+  /**
+   * For the only reader of the first rows of keys: no split is given while {@code isEnough} holds.
+   * It is asked only where all rows that were read are better by time than all that are left.
+   */
+  public void pauseWhen(BooleanSupplier isEnough) {
+    this.isEnough = isEnough;
   }
 
   public @Nullable ScanRequest request() {
@@ -192,10 +225,7 @@ public final class ScanSplits {
     }
     Split split = nextSplit();
     if (split != null) {
-      return begin(
-          new Reading(
-              split.chunk().chunkId(),
-              context.access().open(Objects.requireNonNull(request), split)));
+      return begin(new Reading(split.chunk().chunkId(), open(split, context.access())));
     }
     for (Opener piece = nextPiece(); piece != null; piece = nextPiece()) {
       ScanCursor cursor = piece.cursor().get();
@@ -212,10 +242,34 @@ public final class ScanSplits {
     return null;
   }
 
+  private ScanCursor open(Split split, TableAccess access) {
+    ScanRequest asked = Objects.requireNonNull(request);
+    return asked.firstOf() == null
+        ? access.open(asked, split)
+        : firstRows(access, asked).apply(split);
+  }
+
+  private synchronized Function<Split, ScanCursor> firstRows(
+      TableAccess access, ScanRequest asked) {
+    if (firstRows == null) {
+      firstRows = access.firstRows(asked);
+    }
+    return firstRows;
+  }
+
   private synchronized @Nullable Split nextSplit() {
-    while (!isClosed && remaining.hasNext()) {
-      Split split = remaining.next();
-      if (bound == null || !bound.excludes(split.chunk())) {
+    while (!isClosed && nextIndex < ordered.size()) {
+      Split split = ordered.get(nextIndex);
+      ChunkInfo chunk = split.chunk();
+      boolean isApart =
+          isNewestFirst ? chunk.rangeEnd() <= givenStart : chunk.rangeStart() >= givenEnd;
+      if (isApart && isEnough != null && isEnough.getAsBoolean()) {
+        return null;
+      }
+      nextIndex++;
+      if (bound == null || !bound.excludes(chunk)) {
+        givenStart = Math.min(givenStart, chunk.rangeStart());
+        givenEnd = Math.max(givenEnd, chunk.rangeEnd());
         return split;
       }
     }
@@ -228,7 +282,7 @@ public final class ScanSplits {
 
   /** Has a chunk read by a cursor that is open already. */
   public void begin(long chunkId, ScanCursor cursor) {
-    remaining.next();
+    nextIndex++;
     opened = new Reading(chunkId, cursor);
   }
 

@@ -2,8 +2,10 @@ package org.orrery.sql.exec.top;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
@@ -37,15 +39,14 @@ public final class FirstRows {
    * No rows yet.
    *
    * @param keys columns
-   * @param sort the order; its leading columns are the keys
+   * @param sortKeys the order, in which the keys may have a place too
    */
-  public FirstRows(List<Integer> keys, PhysicalPlan.Sort sort) {
+  public FirstRows(List<Integer> keys, List<SortKey> sortKeys, List<SqlType> types) {
     this.keys = keys;
-    this.table = new KeyTable(keys.stream().map(sort.types()::get).toList());
-    List<SortKey> others =
-        sort.keys().stream().filter(key -> !keys.contains(key.column())).toList();
-    this.order = new RowOrder(others, sort.types());
-    this.rows = new RowStore(sort.types());
+    this.table = new KeyTable(keys.stream().map(types::get).toList());
+    List<SortKey> others = sortKeys.stream().filter(key -> !keys.contains(key.column())).toList();
+    this.order = new RowOrder(others, types);
+    this.rows = new RowStore(types);
   }
 
   /** Adds the selected rows of a batch. */
@@ -132,6 +133,19 @@ public final class FirstRows {
     if (rows.rowCount() > table.count()) {
       compact();
     }
+    return rows;
+  }
+
+  /** Sets for each selected key its first row in {@link #store}, or a negative number for none. */
+  void find(Vector[] key, int @Nullable [] positions, int count, int[] found) {
+    table.find(key, positions, count, found);
+    for (int i = 0; i < count; i++) {
+      found[i] = found[i] < 0 ? ABSENT : first[found[i]];
+    }
+  }
+
+  /** The first rows and some that were replaced; valid until rows are added. */
+  RowStore store() {
     return rows;
   }
 

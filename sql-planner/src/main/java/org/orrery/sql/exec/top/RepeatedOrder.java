@@ -1,7 +1,6 @@
 package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -65,7 +64,8 @@ public final class RepeatedOrder {
   private long startsMin = -1;
   private boolean isHopeless;
   private boolean hasAskedStorage;
-  private @Nullable Firsts firsts;
+  private boolean hasAskedFirsts;
+  private @Nullable AskedFirstRows firsts;
   private @Nullable Run current;
   private @Nullable Groups groups;
 
@@ -197,26 +197,32 @@ public final class RepeatedOrder {
   }
 
   /**
-   * The first row of each key.
-   *
-   * @param keys numbers the keys
-   * @param rows by these numbers
-   */
-  public record Firsts(KeyTable keys, RowStore rows) {}
-
-  /**
-   * The first rows of all keys, for a caller that knows {@link #isFirstEnough}; null when plain
-   * runs are better.
+   * The first rows of keys, for a caller that knows {@link #isFirstEnough}; null when plain runs
+   * are better.
    *
    * @param startCount how many starts the caller is spared
-   * @param columns the scan's columns that are wanted, negative for NULLs; the same at each call
+   * @param wanted the same at each call
    */
-  public @Nullable Firsts firsts(int startCount, int[] columns, List<SqlType> types) {
-    if (firsts == null && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
-      readKnown();
-      firsts = groups == null ? null : groups.firsts(columns, types);
+  public @Nullable AskedFirstRows firsts(int startCount, AskedFirstRows.Wanted wanted) {
+    if (!hasAskedFirsts && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
+      hasAskedFirsts = true;
+      ScanSplits known = firstOfKeys();
+      firsts =
+          known == null
+              ? null
+              : new AskedFirstRows(alone(), known, keyColumns, scanOrder(), wanted, factory);
     }
     return firsts;
+  }
+
+  /** The sort's keys as columns of the scan. */
+  private List<SortKey> scanOrder() {
+    List<SortKey> order = new ArrayList<>();
+    for (int i = 0; i < sort.keys().size(); i++) {
+      SortKey key = sort.keys().get(i);
+      order.add(new SortKey(sortColumn(i), key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    return order;
   }
 
   /** The bounds that say which values of the row around the keys must have. */
@@ -307,12 +313,7 @@ public final class RepeatedOrder {
     Groups(RowStore rows) {
       this.rows = rows;
       this.keys = new KeyTable(keyColumns.stream().map(scan.columnTypes()::get).toList());
-      List<SortKey> sortKeys = new ArrayList<>();
-      for (int i = 0; i < sort.keys().size(); i++) {
-        SortKey key = sort.keys().get(i);
-        sortKeys.add(
-            new SortKey(sortColumn(i), key.lessThan(), key.isDescending(), key.nullsFirst()));
-      }
+      List<SortKey> sortKeys = scanOrder();
       List<SqlType> types = scan.columnTypes();
       this.byFirst = new RowOrder(sortKeys.subList(0, 1), types);
       int[] sorted = SortedRows.sort(rows, new RowOrder(sortKeys, types)).order();
@@ -352,25 +353,6 @@ public final class RepeatedOrder {
         row += page.size();
       }
       return numbers;
-    }
-
-    Firsts firsts(int[] columns, List<SqlType> types) {
-      var first = new int[keys.count()];
-      Arrays.setAll(first, group -> order[starts[group]]);
-      var chosen = new RowStore(types);
-      for (int from = 0; from < first.length; from += Batch.ROWS_MAX) {
-        int count = Math.min(Batch.ROWS_MAX, first.length - from);
-        Vector[] values = VectorCopy.allocate(types, count);
-        for (int i = 0; i < columns.length; i++) {
-          if (columns[i] < 0) {
-            values[i].setAllNull(count);
-          } else {
-            rows.gather(columns[i], first, from, count, values[i]);
-          }
-        }
-        chosen.append(new Batch(values, count));
-      }
-      return new Firsts(keys, chosen);
     }
 
     /** Turns to the rows for the row around that is bound now. */

@@ -1,0 +1,191 @@
+package org.orrery.sql.exec.top;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
+import org.orrery.sql.exec.scan.TableScanOperator;
+import org.orrery.sql.exec.scan.TopBound;
+
+/**
+ * The first row of each key that somebody asks for. In the order of a hypertable's time, chunks are
+ * read only until every key that was asked for has a row. Used by one thread.
+ */
+public final class AskedFirstRows {
+
+  private final PhysicalPlan.TableScan scan;
+  private final ScanSplits splits;
+  private final Operators factory;
+  private final QueryMemory.Share memory;
+  private final boolean isByTime;
+
+  /** The scan's column for each kept one: those that are wanted, the keys, then the order's. */
+  private final List<Integer> sources = new ArrayList<>();
+
+  /** The kept columns that are all NULL, in their places. */
+  private final Vector[] nulls;
+
+  private @Nullable FirstRows first;
+  private boolean hasNewRows;
+
+  /**
+   * The columns that a caller wants of each row.
+   *
+   * @param columns the scan's; negative for NULLs
+   */
+  public record Wanted(int[] columns, List<SqlType> types) {}
+
+  /**
+   * No row is read yet.
+   *
+   * @param keys columns of the scan
+   * @param order by columns of the scan
+   */
+  AskedFirstRows(
+      PhysicalPlan.TableScan scan,
+      ScanSplits splits,
+      List<Integer> keys,
+      List<SortKey> order,
+      Wanted wanted,
+      Operators factory) {
+    this.scan = scan;
+    this.splits = splits;
+    this.factory = factory;
+    this.memory = factory.context().shareOfExecution("A sort");
+    TopBound bound = Pipelines.topBound(scan, order.getFirst());
+    this.isByTime = bound != null && bound.isTimeColumn();
+    List<SqlType> types = new ArrayList<>(wanted.types());
+    for (int column : wanted.columns()) {
+      sources.add(column);
+    }
+    List<Integer> keptKeys = keys.stream().map(key -> keep(key, types)).toList();
+    List<SortKey> keptOrder = new ArrayList<>();
+    for (SortKey key : order) {
+      int column = keep(key.column(), types);
+      keptOrder.add(new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    this.first = new FirstRows(keptKeys, keptOrder, types);
+    this.nulls = new Vector[types.size()];
+    for (int i = 0; i < nulls.length; i++) {
+      if (sources.get(i) < 0) {
+        nulls[i] = Vector.allocate(types.get(i).kind(), Batch.ROWS_MAX);
+        nulls[i].setAllNull(Batch.ROWS_MAX);
+      }
+    }
+  }
+
+  /** The place of a column of the scan among the kept ones, to which it is added if necessary. */
+  private int keep(int column, List<SqlType> types) {
+    if (!sources.contains(column)) {
+      sources.add(column);
+      types.add(scan.columnTypes().get(column));
+    }
+    return sources.indexOf(column);
+  }
+
+  /**
+   * Rows that were found.
+   *
+   * @param rows begin with the wanted columns; valid until the next {@link #find}
+   * @param numbers for each selected row of the batch its row, or a negative number for none
+   */
+  public record Found(RowStore rows, int[] numbers) {}
+
+  /** The first rows of the keys in some columns of a batch; null when they do not fit in memory. */
+  public @Nullable Found find(Batch asking, List<Integer> keyColumns) {
+    FirstRows known = first;
+    if (known == null) {
+      return null;
+    }
+    Vector[] keys = asking.columns(keyColumns);
+    var missing = new Missing(known, keys, asking);
+    splits.pauseWhen(() -> isByTime && missing.isEmpty());
+    if (!read(known)) {
+      first = null;
+      memory.close();
+      return null;
+    }
+    var numbers = new int[asking.size()];
+    known.find(keys, asking.selection(), asking.size(), numbers);
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = hasNull(keys, asking.position(i)) ? -1 : numbers[i];
+    }
+    return new Found(known.store(), numbers);
+  }
+
+  /** Reads until the splits pause or end; false when memory is tight. */
+  private boolean read(FirstRows target) {
+    try (var input = new TableScanOperator(scan, factory, splits)) {
+      for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        Vector[] columns = nulls.clone();
+        for (int i = 0; i < columns.length; i++) {
+          columns[i] = sources.get(i) < 0 ? columns[i] : batch.column(sources.get(i));
+        }
+        var kept = new Batch(columns, batch.rowCount());
+        kept.select(batch.selection(), batch.size());
+        target.add(kept);
+        hasNewRows = true;
+        memory.set(target.retainedBytes());
+        if (memory.isTight()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static boolean hasNull(Vector[] keys, int row) {
+    for (Vector key : keys) {
+      if (key.isNull(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The rows of a batch whose keys have no row yet. No row equals a key with a NULL. */
+  private final class Missing {
+    private final FirstRows known;
+    private final Vector[] keys;
+    private final int[] positions;
+    private final int[] found;
+    private int count;
+
+    Missing(FirstRows known, Vector[] keys, Batch asking) {
+      this.known = known;
+      this.keys = keys;
+      this.positions = new int[asking.size()];
+      this.found = new int[asking.size()];
+      for (int i = 0; i < positions.length; i++) {
+        if (!hasNull(keys, asking.position(i))) {
+          positions[count++] = asking.position(i);
+        }
+      }
+      hasNewRows = true;
+    }
+
+    boolean isEmpty() {
+      if (hasNewRows && count > 0) {
+        hasNewRows = false;
+        known.find(keys, positions, count, found);
+        int asked = count;
+        count = 0;
+        for (int i = 0; i < asked; i++) {
+          if (found[i] < 0) {
+            positions[count++] = positions[i];
+          }
+        }
+      }
+      return count == 0;
+    }
+  }
+}
