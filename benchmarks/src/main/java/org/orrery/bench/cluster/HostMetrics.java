@@ -75,8 +75,7 @@ final class HostMetrics implements AutoCloseable {
   }
 
   /** Loads the measurements on three connections, which take turns among some addresses. */
-  Duration load(List<String> urls) throws InterruptedException {
-    long begin = System.nanoTime();
+  void load(List<String> urls) throws InterruptedException {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       var copies = new ArrayList<Callable<Long>>();
       for (int part = 0; part < NodeProcesses.NAMES.size(); part++) {
@@ -90,7 +89,6 @@ final class HostMetrics implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new CommandFailed("COPY failed: " + e.getCause());
     }
-    return Duration.ofNanos(System.nanoTime() - begin);
   }
 
   private static long copy(String url, String table, Path file) throws SQLException, IOException {

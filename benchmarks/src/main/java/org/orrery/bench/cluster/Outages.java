@@ -1,11 +1,16 @@
 package org.orrery.bench.cluster;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import org.orrery.bench.cluster.SteadyWriter.Pause;
 import org.orrery.bench.process.CommandFailed;
 import org.orrery.bench.process.Commands;
@@ -20,6 +25,11 @@ final class Outages {
 
   /** How long a follower stays away: longer than the leader waits for an answer. */
   private static final Duration AWAY = Duration.ofSeconds(5);
+
+  /** Nearly a gigabyte that cannot be compressed, for a wiped node to copy. */
+  private static final String BALLAST =
+      "CREATE TABLE ballast AS SELECT random() a, random() b, random() c, random() d, random() e,"
+          + " random() f, random() g, random() h FROM generate_series(1, 16000000)";
 
   private final NodeProcesses nodes;
   private final FigureTable table;
@@ -123,6 +133,8 @@ final class Outages {
     String name = names.getLast();
     OrreryServer follower = nodes.node(name);
     readings.load(leader, "kept");
+    Clients.execute(leader, BALLAST, "CHECKPOINT");
+    long bytes;
     try (var writer = SteadyWriter.start(List.of(leader), ledger)) {
       Thread.sleep(AWAY);
       writer.pause();
@@ -147,13 +159,38 @@ final class Outages {
 
       follower.wipe();
       double seconds = secondsToReturn(name, leader);
+      bytes = Commands.bytesBelow(follower.data());
       table.put(
           Setup.THREE,
           "wiped node: from its start until it streams",
           "%.1f s for %,d MB of files",
           seconds,
-          Commands.bytesBelow(follower.data()) / 1_000_000);
+          bytes / 1_000_000);
       putPause("follower comes back, killed and wiped", writer.pause());
+    }
+    table.put(
+        Setup.THREE,
+        "the disk: writing and syncing as many bytes",
+        "%.1f s",
+        secondsToWrite(follower.data().resolveSibling("plain"), bytes));
+    Clients.execute(leader, "DROP TABLE ballast");
+  }
+
+  private static double secondsToWrite(Path file, long bytes) throws IOException {
+    var piece = new byte[1 << 20];
+    new SplittableRandom(1).nextBytes(piece);
+    long begin = System.nanoTime();
+    try (FileChannel channel =
+        FileChannel.open(
+            file,
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      while (channel.position() < bytes) {
+        channel.write(ByteBuffer.wrap(piece));
+      }
+      channel.force(true);
+      return (System.nanoTime() - begin) / 1e9;
     }
   }
 

@@ -27,8 +27,11 @@ final class Spreading {
   /** Each series of queries takes this part of the plan's duration. */
   private static final int DURATION_DIVISOR = 5;
 
+  private static final int LOADS = 3;
+
   private final HostMetrics metrics;
   private final FigureTable table;
+  private final Duration warmUp;
   private final Duration duration;
   private final int chunks;
   private final Map<String, Double> ofOneNode = new HashMap<>();
@@ -37,6 +40,7 @@ final class Spreading {
   Spreading(HostMetrics metrics, FigureTable table, Survival.Plan plan) {
     this.metrics = metrics;
     this.table = table;
+    this.warmUp = plan.duration();
     this.duration = plan.duration().dividedBy(DURATION_DIVISOR);
     this.chunks = plan.chunks();
   }
@@ -66,17 +70,9 @@ final class Spreading {
     }
 
     void run() throws SQLException, IOException, InterruptedException {
-      // The first load warms up.
-      metrics.create(leader);
-      var _ = metrics.load(urls);
-      metrics.create(leader);
-      Duration before = atRest();
-      put("COPY through all nodes", rowsASecond(metrics.load(urls)), "%,.0f rows/s");
-      Clients.execute(leader, "CHECKPOINT");
-      put(
-          "COPY through all nodes, processor time",
-          atRest().minus(before).toNanos() / 1e9,
-          "%.2f s");
+      Loads loads = loads(warmUp.multipliedBy(2));
+      put("COPY through all nodes", metrics.rowCount() / loads.seconds(), "%,.0f rows/s");
+      put("COPY through all nodes, processor time", loads.processorSeconds(), "%.2f s");
       for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
         Series series = warmSeries(scan.getKey(), scan.getValue());
         put(scan.getKey(), series.timings().medianMillis(), "%.1f ms");
@@ -111,10 +107,9 @@ final class Spreading {
           Series series = series(_ -> scan.getValue());
           put(scan.getKey() + each, 1e3 / series.millis(), "%.1f queries/s");
         }
-        metrics.create(leader);
-        put("COPY through all nodes" + each, rowsASecond(metrics.load(urls)), "%,.0f rows/s");
+        double seconds = loads(Duration.ZERO).seconds();
+        put("COPY through all nodes" + each, metrics.rowCount() / seconds, "%,.0f rows/s");
       }
-      Clients.execute(leader, "CHECKPOINT");
     }
 
     /**
@@ -148,12 +143,19 @@ final class Spreading {
           series(query).timings().medianMillis());
     }
 
-    private double rowsASecond(Duration load) {
-      return metrics.rowCount() * 1e9 / load.toNanos();
-    }
-
-    private Duration atRest() throws InterruptedException {
-      return SteadyCosts.atRest(nodes::processorTime);
+    /** A load lasts until its rows are in segments: else a node could leave work for later. */
+    private Loads loads(Duration warming) throws SQLException, IOException, InterruptedException {
+      return Loads.measure(
+          warming,
+          LOADS,
+          nodes::processorTime,
+          () -> metrics.create(leader),
+          () -> {
+            long begin = System.nanoTime();
+            metrics.load(urls);
+            Clients.execute(leader, "CHECKPOINT");
+            return Duration.ofNanos(System.nanoTime() - begin);
+          });
     }
 
     /** Warms a query up, and fails when it answers otherwise than it did on the other setup. */
@@ -162,14 +164,18 @@ final class Spreading {
       if (!answers.computeIfAbsent(name, _ -> answer).equals(answer)) {
         throw new CommandFailed(name + " answers otherwise on three nodes than on one");
       }
-      var _ = series(_ -> sql);
+      var _ = series(_ -> sql, warmUp);
       // The compilers of several nodes would still be at work, and their time would count.
-      var _ = atRest();
+      var _ = SteadyCosts.atRest(nodes::processorTime);
       var _ = series(_ -> sql);
       return series(_ -> sql);
     }
 
     private Series series(IntFunction<String> sql) throws SQLException {
+      return series(sql, duration);
+    }
+
+    private Series series(IntFunction<String> sql, Duration length) throws SQLException {
       try (Connection connection = Clients.connect(leader);
           Statement statement = connection.createStatement()) {
         LongStream.Builder nanos = LongStream.builder();
@@ -177,7 +183,7 @@ final class Spreading {
         long begin = System.nanoTime();
         int runs = 0;
         long now = begin;
-        while (now - begin < duration.toNanos()) {
+        while (now - begin < length.toNanos()) {
           statement.execute(sql.apply(runs++));
           long start = now;
           now = System.nanoTime();

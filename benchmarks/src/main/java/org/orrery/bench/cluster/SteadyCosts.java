@@ -15,7 +15,7 @@ import org.orrery.bench.report.Timings;
 final class SteadyCosts {
 
   private static final int KEYS = 10_000;
-  private static final int COPIES = 3;
+  private static final int COPIES = 5;
 
   /** Servers rest when they take less than a fifth of one processor for this long. */
   private static final Duration REST = Duration.ofMillis(500);
@@ -105,21 +105,20 @@ final class SteadyCosts {
     return new Timings(nanos.build().toArray());
   }
 
-  /** Medians of some loads after one that warms up. Processor time counts until servers rest. */
+  /** Medians of some loads after those that warm up. Processor time counts until servers rest. */
   void copies(Readings readings) throws SQLException, IOException, InterruptedException {
-    long[] nanos = new long[COPIES];
-    long[] processorNanos = new long[COPIES];
-    for (int run = -1; run < COPIES; run++) {
-      Clients.execute(url, "DROP TABLE IF EXISTS copied");
-      readings.create(setup, url, "copied");
-      Duration before = atRest(processorTime);
-      nanos[Math.max(0, run)] = readings.copy(url, "copied").toNanos();
-      processorNanos[Math.max(0, run)] = atRest(processorTime).minus(before).toNanos();
-    }
-    double seconds = new Timings(nanos).medianMillis() / 1e3;
-    double processorSeconds = new Timings(processorNanos).medianMillis() / 1e3;
-    table.put(setup, "COPY, rows a second", "%,.0f", readings.rowCount() / seconds);
-    table.put(setup, "COPY, processor time of all servers", "%.2f s", processorSeconds);
+    Loads loads =
+        Loads.measure(
+            duration,
+            COPIES,
+            processorTime,
+            () -> {
+              Clients.execute(url, "DROP TABLE IF EXISTS copied");
+              readings.create(setup, url, "copied");
+            },
+            () -> readings.copy(url, "copied"));
+    table.put(setup, "COPY, rows a second", "%,.0f", readings.rowCount() / loads.seconds());
+    table.put(setup, "COPY, processor time of all servers", "%.2f s", loads.processorSeconds());
   }
 
   /** The processor time when the work that a statement has left behind is done. */
