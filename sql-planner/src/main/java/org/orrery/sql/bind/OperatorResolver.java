@@ -74,7 +74,7 @@ final class OperatorResolver {
     String symbol = name.symbol();
     if (name.schema().isEmpty()) {
       List<OperatorDef> users = analysis.functions.usersOperators(symbol);
-      List<OperatorDef> builtin = analysis.functions.operators(symbol);
+      List<OperatorDef> builtin = builtIn(symbol);
       return users.isEmpty() || analysis.searchPath().isOfCatalog()
           ? builtin
           : inPath(builtin, users);
@@ -85,12 +85,10 @@ final class OperatorResolver {
       return List.of(stored);
     }
     if (schema.equals("pg_catalog")) {
-      return analysis.functions.operators(symbol);
+      return builtIn(symbol);
     }
     List<OperatorDef> named =
-        Stream.concat(
-                analysis.functions.operators(symbol).stream(),
-                analysis.functions.usersOperators(symbol).stream())
+        Stream.concat(builtIn(symbol).stream(), analysis.functions.usersOperators(symbol).stream())
             .filter(each -> isIn(each, schema))
             .toList();
     if (named.isEmpty()) {
@@ -99,6 +97,12 @@ final class OperatorResolver {
       TypeResolver.requireSchemaOf(qualified, analysis.catalog, position);
     }
     return named;
+  }
+
+  private List<OperatorDef> builtIn(String symbol) {
+    var usable = new ArrayList<>(analysis.functions.operators(symbol));
+    usable.removeIf(each -> !AvailableExtension.isUsable(analysis.catalog, each));
+    return usable;
   }
 
   private List<OperatorDef> inPath(List<OperatorDef> builtin, List<OperatorDef> users) {
@@ -292,7 +296,7 @@ final class OperatorResolver {
       return null;
     }
     OperatorDef indirect = null;
-    for (OperatorDef operator : analysis.functions.operators(symbol)) {
+    for (OperatorDef operator : builtIn(symbol)) {
       if (operator.left() == type && operator.right() == type) {
         return operator;
       }

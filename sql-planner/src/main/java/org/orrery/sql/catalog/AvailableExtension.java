@@ -5,11 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.LabelTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.OperatorDef;
 import org.orrery.storage.api.CatalogStore;
 
 /** An extension that CREATE EXTENSION knows. What is in it is built in and exists regardless. */
@@ -60,7 +63,17 @@ public enum AvailableExtension {
       16_200),
   /** Pivot tables, without the walks through trees. */
   TABLEFUNC(
-      "tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", 16_300, 20);
+      "tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", 16_300, 20),
+  /** Paths in trees. */
+  LTREE("ltree", "1.2", "data type for hierarchical tree-like structures", 11_500, 200),
+  /** Arrays of integers as lists and sets. */
+  INTARRAY(
+      "intarray",
+      "1.5",
+      "functions, operators, and index support for 1-D arrays of integers",
+      11_700),
+  /** A trigger that notes when a row was updated. */
+  MODDATETIME("moddatetime", "1.0", "functions for tracking last modification time", 11_800, 10);
 
   private static final int OBJECTS_MAX = 100;
 
@@ -107,7 +120,7 @@ public enum AvailableExtension {
 
   /** Whether who may create in the database may create it, too; superusers create the others. */
   public boolean isTrusted() {
-    return this != PG_STAT_STATEMENTS;
+    return this != PG_STAT_STATEMENTS && this != MODDATETIME;
   }
 
   /** Whether ALTER EXTENSION may move it to another schema. */
@@ -194,7 +207,27 @@ public enum AvailableExtension {
 
   /** OIDs of its operator classes for types that are not its own. */
   List<Integer> operatorClassOids() {
-    return this == PG_TRGM ? List.of(14_670, 14_671) : List.of();
+    return switch (this) {
+      case PG_TRGM -> List.of(14_670, 14_671);
+      case INTARRAY -> List.of(11_760, 11_761, 11_762);
+      default -> List.of();
+    };
+  }
+
+  /** Its routines in PL/pgSQL, which are entries of the catalog while the extension is. */
+  public List<RoutineEntry> routines(int schemaOid) {
+    return this == MODDATETIME
+        ? List.of(StandardRoutines.modificationTime(oidFirst, schemaOid))
+        : List.of();
+  }
+
+  /**
+   * Whether a built-in operator can be used. Those of {@code ltree} and {@code intarray} wait for
+   * their extension, since they would give other expressions a meaning or make them ambiguous.
+   */
+  public static boolean isUsable(Catalog catalog, OperatorDef operator) {
+    boolean waits = operator.oid() >= LTREE.oidFirst && operator.oid() < MODDATETIME.oidFirst;
+    return !waits || isCreated(catalog, ofBuiltIn(operator.oid()));
   }
 
   /** OIDs of its types. */
@@ -208,7 +241,19 @@ public enum AvailableExtension {
       case TIMESCALEDB_TOOLKIT -> summaryOids();
       case CITEXT -> List.of(BuiltinTypes.CITEXT.oid(), BuiltinTypes.CITEXT_ARRAY.oid());
       case HSTORE -> List.of(BuiltinTypes.HSTORE.oid(), BuiltinTypes.HSTORE_ARRAY.oid());
+      case LTREE ->
+          Stream.of(
+                  LabelTypes.LTREE,
+                  LabelTypes.LTREE_ARRAY,
+                  LabelTypes.LQUERY,
+                  LabelTypes.LQUERY_ARRAY,
+                  LabelTypes.LTXTQUERY,
+                  LabelTypes.LTXTQUERY_ARRAY)
+              .map(SqlType::oid)
+              .toList();
+      case INTARRAY -> List.of(LabelTypes.QUERY_INT.oid(), LabelTypes.QUERY_INT_ARRAY.oid());
       case PLPGSQL,
+          MODDATETIME,
           UUID_OSSP,
           PGCRYPTO,
           BTREE_GIST,

@@ -132,7 +132,8 @@ public final class Edges {
               oid != SystemSchemas.PUBLIC && !SystemSchemas.isTimescaledb(oid);
           case SystemClasses.PG_CLASS -> ExtensionViews.extension(oid) == null;
           case SystemClasses.PG_TYPE -> AvailableExtension.ofType(oid) == null;
-          case SystemClasses.PG_PROC -> oid <= SystemSchemas.INFORMATION_SCHEMA;
+          case SystemClasses.PG_PROC ->
+              oid <= SystemSchemas.INFORMATION_SCHEMA && AvailableExtension.ofBuiltIn(oid) == null;
           case SystemClasses.PG_EXTENSION, SystemClasses.PG_LANGUAGE -> false;
           case SystemClasses.PG_OPERATOR, SystemClasses.PG_OPCLASS ->
               AvailableExtension.ofBuiltIn(oid) == null;

@@ -9,6 +9,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Dependency.Kind;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
+import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.privilege.Acl;
 
 /** The edges that follow from each sort of entry, as PostgreSQL records them. */
@@ -264,6 +265,7 @@ final class EntryEdges {
     for (ExtendedStatistics each : settings.statistics()) {
       edges
           .object(ObjectAddress.of(SystemClasses.PG_STATISTIC_EXT, each.oid()))
+          .inSchema(each.schemaOid(catalog, settings.oid()))
           .ownedBy(each.ownerOid())
           .onColumns(settings.oid(), each.columns(), Kind.AUTOMATIC);
       if (each.columns().isEmpty()) {
@@ -285,7 +287,7 @@ final class EntryEdges {
     routine.parameters().forEach(each -> edges.onExpression(each.defaultSql(), null));
     String body = routine.body(edges.catalog());
     if (body != null) {
-      edges.on(edges.references(null).body(body).found(), Kind.NORMAL);
+      edges.on(edges.references(null).body(PgParser.routineBody(body)).found(), Kind.NORMAL);
     }
     AggregateParts parts = routine.aggregate();
     if (parts != null) {

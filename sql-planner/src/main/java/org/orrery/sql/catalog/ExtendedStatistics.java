@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * What CREATE STATISTICS has asked for, in the schema of its table. Nothing is planned by it.
+ * What CREATE STATISTICS has asked for. Nothing is planned by it.
  *
+ * @param schemaOid 0 for the schema of its table, where earlier versions kept all
  * @param target {@code stxstattarget}; -1 for the default
  * @param kinds letters of {@code stxkind} for columns: d, f, m
  * @param columns attribute numbers, ascending
@@ -14,6 +15,7 @@ import java.util.function.UnaryOperator;
  */
 public record ExtendedStatistics(
     int oid,
+    int schemaOid,
     String name,
     int ownerOid,
     int target,
@@ -31,27 +33,35 @@ public record ExtendedStatistics(
     read = List.copyOf(read);
   }
 
-  /** The same under another name. */
-  public ExtendedStatistics withName(String newName) {
+  /** The schema of an object on a table. */
+  public int schemaOid(Catalog catalog, int tableOid) {
+    Relation table = catalog.relation(tableOid);
+    return schemaOid != 0 || table == null ? schemaOid : table.schemaOid();
+  }
+
+  /** The same in another schema, or under another name. */
+  public ExtendedStatistics withPlace(int newSchemaOid, String newName) {
     return new ExtendedStatistics(
-        oid, newName, ownerOid, target, kinds, columns, expressions, read);
+        oid, newSchemaOid, newName, ownerOid, target, kinds, columns, expressions, read);
   }
 
   /** The same of another owner. */
   public ExtendedStatistics withOwner(int newOwner) {
-    return new ExtendedStatistics(oid, name, newOwner, target, kinds, columns, expressions, read);
+    return new ExtendedStatistics(
+        oid, schemaOid, name, newOwner, target, kinds, columns, expressions, read);
   }
 
   /** The same with another target. */
   public ExtendedStatistics withTarget(int newTarget) {
     return new ExtendedStatistics(
-        oid, name, ownerOid, newTarget, kinds, columns, expressions, read);
+        oid, schemaOid, name, ownerOid, newTarget, kinds, columns, expressions, read);
   }
 
   /** The same with other texts of its expressions. */
   public ExtendedStatistics withExpressions(UnaryOperator<String> changed) {
     return new ExtendedStatistics(
         oid,
+        schemaOid,
         name,
         ownerOid,
         target,

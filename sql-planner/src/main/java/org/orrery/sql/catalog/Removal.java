@@ -40,11 +40,16 @@ public final class Removal {
     }
   }
 
-  /** The members of an extension are built in: they stay, unseen, when the extension goes. */
-  private static boolean isBuiltIn(ObjectAddress object) {
+  /**
+   * An extension's members stay, unseen, when the extension goes; only routines in PL/pgSQL are
+   * entries.
+   */
+  private boolean isBuiltIn(ObjectAddress object) {
     boolean isRowType = object.classOid() == SystemClasses.PG_TYPE && RowTypes.isOid(object.oid());
     int oid = isRowType ? RowTypes.relationOid(object.oid()) : object.oid();
-    return oid != SystemSchemas.PUBLIC && Oids.isBuiltIn(oid);
+    return oid != SystemSchemas.PUBLIC
+        && Oids.isBuiltIn(oid)
+        && !(graph.holder(object) instanceof RoutineEntry);
   }
 
   private static List<Integer> relationsOf(CatalogEntry entry) {
@@ -121,14 +126,7 @@ public final class Removal {
           settings.withStatistics(
               settings.statistics().stream().filter(each -> each.oid() != object.oid()).toList());
       case TypeEntry type when type.definition() instanceof TypeEntry.Domain domain ->
-          type.with(
-              new TypeEntry.Domain(
-                  domain.overOid(),
-                  domain.typmod(),
-                  domain.isNotNull(),
-                  domain.defaultSql(),
-                  withoutCheck(domain.checks(), object),
-                  domain.collationOid()));
+          type.with(domain.withChecks(withoutCheck(domain.checks(), object)));
       case TypeEntry type when type.definition() instanceof TypeEntry.Composite composite ->
           type.with(
               new TypeEntry.Composite(

@@ -143,6 +143,24 @@ public record RoutineEntry(
     return copy.build();
   }
 
+  /** The same with other texts for the defaults of its parameters. */
+  RoutineEntry withDefaults(UnaryOperator<String> changed) {
+    var copy = new Copy();
+    copy.parameters =
+        parameters.stream()
+            .map(
+                each ->
+                    each.defaultSql() == null
+                        ? each
+                        : new Parameter(
+                            each.mode(),
+                            each.name(),
+                            each.type(),
+                            changed.apply(each.defaultSql())))
+            .toList();
+    return copy.build();
+  }
+
   /** What callers of a function give. */
   public List<Parameter> inputs() {
     return parameters.stream().filter(Parameter::isInput).toList();

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,13 @@ public final class TextReferences {
    * A column of an item of FROM.
    *
    * @param origin the relation's column; null for a column that a query or function computes
+   * @param isField whether the name is that of a type's field, not an alias
    */
-  private record Column(String name, @Nullable ObjectAddress origin) {}
+  private record Column(String name, @Nullable ObjectAddress origin, boolean isField) {
+    Column(String name, @Nullable ObjectAddress origin) {
+      this(name, origin, false);
+    }
+  }
 
   /** The type of {@code VALUE} in a domain's text; null in other texts. */
   private @Nullable SqlType valueType;
@@ -70,6 +76,9 @@ public final class TextReferences {
   /** The columns that were met outside the arguments of aggregates, in order. */
   private final List<ObjectAddress> ungrouped = new ArrayList<>();
 
+  /** The expressions that name a field of a type by the field's own name. */
+  private final IdentityHashMap<Expression, ObjectAddress> fieldNames = new IdentityHashMap<>();
+
   TextReferences(Catalog catalog, @Nullable Relation over) {
     this.catalog = catalog;
     if (over != null) {
@@ -87,6 +96,19 @@ public final class TextReferences {
     return result;
   }
 
+  /**
+   * Whether a searched expression names a field, so that it must change when the field's name does.
+   */
+  public boolean names(Expression expression, ObjectAddress field) {
+    return field.equals(fieldNames.get(expression));
+  }
+
+  /** Searches a statement that is already parsed. */
+  TextReferences statement(Statement statement) {
+    statement(statement, outermost);
+    return this;
+  }
+
   /** Searches an expression; null has no names. */
   @CanIgnoreReturnValue
   public TextReferences expression(@Nullable String sql) {
@@ -101,8 +123,7 @@ public final class TextReferences {
   }
 
   /** Searches a routine's body in SQL's own syntax. */
-  TextReferences body(String sql) {
-    DdlStatement.FunctionBody body = PgParser.routineBody(sql);
+  TextReferences body(DdlStatement.FunctionBody body) {
     body.statements().forEach(statement -> statement(statement, outermost));
     visit(body.returned(), outermost);
     return this;
@@ -395,7 +416,9 @@ public final class TextReferences {
 
   private static List<Column> columns(Relation relation) {
     return relation.columns().stream()
-        .map(each -> new Column(each.name(), ObjectAddress.column(relation.oid(), each.number())))
+        .map(
+            each ->
+                new Column(each.name(), ObjectAddress.column(relation.oid(), each.number()), true))
         .toList();
   }
 
@@ -415,7 +438,9 @@ public final class TextReferences {
           .map(
               each ->
                   new Column(
-                      each.name(), ObjectAddress.column(composite.relationOid(), each.number())))
+                      each.name(),
+                      ObjectAddress.column(composite.relationOid(), each.number()),
+                      true))
           .toList();
     }
     Relation relation = RowTypes.relation(catalog, type);
@@ -456,6 +481,7 @@ public final class TextReferences {
             SqlType array = type(subscript.operand(), scope);
             yield array == null ? null : array.element();
           }
+          case Expression.TypeCast cast -> typeNamed(catalog, cast.type());
           case Expression.FunctionCall call -> {
             RoutineEntry routine = catalog.routine(StoredFunction.oid(call.name()));
             yield routine == null ? null : routine.returnType();
@@ -510,14 +536,19 @@ public final class TextReferences {
       statement(subquery, scope);
     }
     switch (expression) {
-      case Expression.ColumnRef column when !column.star() -> column(column.names(), scope);
+      case Expression.ColumnRef column when !column.star() ->
+          use(column, meant(column.names(), scope));
       case Expression.Row row ->
           row.fields().stream()
               .filter(each -> each instanceof Expression.ColumnRef column && column.star())
               .forEach(each -> use(fields(each, scope)));
       case Expression.FieldSelection selection -> {
         List<Column> fields = fields(selection.operand(), scope);
-        use(selection.field() == null ? fields : named(fields, selection.field()));
+        if (selection.field() == null) {
+          use(fields);
+        } else {
+          use(selection, named(fields, selection.field()));
+        }
       }
       case Expression.TypeCast cast -> cast(cast);
       case Expression.Collate collate ->
@@ -536,8 +567,9 @@ public final class TextReferences {
     }
   }
 
-  private void column(List<String> names, Scope scope) {
-    use(meant(names, scope));
+  private void use(Expression name, List<Column> meant) {
+    use(meant);
+    meant.stream().filter(Column::isField).forEach(each -> fieldNames.put(name, each.origin()));
   }
 
   private List<Column> meant(List<String> names, Scope scope) {
@@ -572,21 +604,28 @@ public final class TextReferences {
   }
 
   private void type(@Nullable TypeName name) {
-    if (name != null) {
-      type(name.names(), !name.arrayBounds().isEmpty());
+    note(name == null ? null : typeNamed(catalog, name));
+  }
+
+  private void note(@Nullable SqlType type) {
+    if (type != null) {
+      found.add(ObjectAddress.type(type.oid()));
     }
   }
 
-  private void type(List<String> name, boolean isArray) {
+  /** The type that stored text names; null for a built-in type without a schema. */
+  public static @Nullable SqlType typeNamed(Catalog catalog, TypeName name) {
+    SqlType type = typeNamed(catalog, name.names());
+    return type != null && !name.arrayBounds().isEmpty() && type.array() != null
+        ? type.array()
+        : type;
+  }
+
+  private static @Nullable SqlType typeNamed(Catalog catalog, List<String> name) {
     int oid = StoredFunction.oid(List.of(name.getLast(), ""));
-    SqlType type =
-        oid == 0 && name.size() == 2
-            ? catalog.type(name.getFirst(), name.getLast())
-            : catalog.type(oid);
-    SqlType meant = type != null && isArray && type.array() != null ? type.array() : type;
-    if (meant != null) {
-      found.add(ObjectAddress.type(meant.oid()));
-    }
+    return oid == 0 && name.size() == 2
+        ? catalog.type(name.getFirst(), name.getLast())
+        : catalog.type(oid);
   }
 
   /** Notes what a call names and returns whether it is an aggregate. */
@@ -602,7 +641,7 @@ public final class TextReferences {
       }
     }
     if (meant == null) {
-      type(name, false);
+      note(typeNamed(catalog, name));
       return false;
     }
     if (StoredFunction.name(meant) != null || AvailableExtension.of(meant) != null) {

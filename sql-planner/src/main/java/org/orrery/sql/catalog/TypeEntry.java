@@ -53,6 +53,21 @@ public record TypeEntry(
     public Domain {
       checks = List.copyOf(checks);
     }
+
+    /** The same with or without NOT NULL. */
+    public Domain withNotNull(boolean newNotNull) {
+      return new Domain(overOid, typmod, newNotNull, defaultSql, checks, collationOid);
+    }
+
+    /** The same with another default; null for none. */
+    public Domain withDefault(@Nullable String sql) {
+      return new Domain(overOid, typmod, isNotNull, sql, checks, collationOid);
+    }
+
+    /** The same with other conditions. */
+    public Domain withChecks(List<TableEntry.CheckEntry> newChecks) {
+      return new Domain(overOid, typmod, isNotNull, defaultSql, newChecks, collationOid);
+    }
   }
 
   /**

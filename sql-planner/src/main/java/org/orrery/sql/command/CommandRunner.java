@@ -220,15 +220,7 @@ public final class CommandRunner {
       case AlterStatement.RenameMember rename -> new MemberRenaming(session).run(rename);
       case AlterStatement.AlterExtension extension ->
           new ExtensionCommands(session).alter(extension);
-      case AlterStatement.SetSchema set when isType(set.kind()) -> {
-        new TypeCommands(session).move(set.kind(), set.object().name(), set.newSchema());
-        yield "ALTER " + set.kind().sql();
-      }
-      case AlterStatement.SetSchema set when set.kind() == ObjectKind.OPERATOR ->
-          new OperatorCommands(session).setSchema(set);
-      case AlterStatement.SetSchema set when set.kind() == ObjectKind.EXTENSION ->
-          new ExtensionCommands(session).setSchema(set);
-      case AlterStatement.SetSchema set -> new RelationRenaming(session).setSchema(set);
+      case AlterStatement.SetSchema set -> setSchema(set);
       case AlterStatement.ChangeOwner change -> changeOwner(change);
       case AlterStatement.AlterSequence alter -> new SequenceCommands(session).alter(alter);
       case AlterStatement.AddEnumValue add -> new EnumCommands(session).add(add);
@@ -242,6 +234,19 @@ public final class CommandRunner {
         }
         yield new RoleSettingCommands(session).alterSystem(system);
       }
+    };
+  }
+
+  private String setSchema(AlterStatement.SetSchema set) {
+    return switch (set.kind()) {
+      case TYPE, DOMAIN -> {
+        new TypeCommands(session).move(set.kind(), set.object().name(), set.newSchema());
+        yield "ALTER " + set.kind().sql();
+      }
+      case STATISTICS -> new StatisticsCommands(session).move(set);
+      case OPERATOR -> new OperatorCommands(session).setSchema(set);
+      case EXTENSION -> new ExtensionCommands(session).setSchema(set);
+      default -> new RelationRenaming(session).setSchema(set);
     };
   }
 

@@ -17,7 +17,6 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterStatement.AlterExtension;
 import org.orrery.sql.parser.ast.DdlStatement.CreateExtension;
@@ -91,19 +90,11 @@ public final class ExtensionCommands {
   private void requireFreeNames(AvailableExtension extension, int schemaOid) {
     Catalog catalog = session.catalog();
     for (RoutineEntry routine : catalog.routines()) {
-      FunctionDef own = catalog.functions().function(routine.oid());
-      if (own != null
-          && routine.schemaOid() == schemaOid
-          && catalog.functions().functions(own.name()).stream()
-              .anyMatch(
-                  each ->
-                      AvailableExtension.of(each) == extension
-                          && each.schema().equals("public")
-                          && each.argumentTypes().equals(own.argumentTypes()))) {
+      if (routine.schemaOid() == schemaOid && hasFunction(extension, routine)) {
         throw OrreryException.of(
             SqlState.DUPLICATE_FUNCTION,
             "function \"%s\" already exists with same argument types",
-            own.name());
+            routine.name());
       }
     }
     for (int oid : extension.typeOids()) {
@@ -112,6 +103,20 @@ public final class ExtensionCommands {
         Names.requireNoType(catalog, extension.typeSchema(schemaOid), type.name());
       }
     }
+  }
+
+  /** Whether an extension has a function with the name and the argument types of a routine. */
+  private boolean hasFunction(AvailableExtension extension, RoutineEntry routine) {
+    List<SqlType> types = routine.argumentTypes();
+    return extension.routines(routine.schemaOid()).stream()
+            .anyMatch(
+                each -> each.name().equals(routine.name()) && each.argumentTypes().equals(types))
+        || session.catalog().functions().functions(routine.name()).stream()
+            .anyMatch(
+                each ->
+                    AvailableExtension.of(each) == extension
+                        && each.schema().equals("public")
+                        && each.argumentTypes().equals(types));
   }
 
   private void requireCreate(AvailableExtension extension) {
@@ -186,8 +191,14 @@ public final class ExtensionCommands {
             schema.name());
       }
     }
-    session.apply(
-        new CatalogChange(catalog).dependOn(schema).put(extension.withSchema(schema.oid())));
+    var change =
+        new CatalogChange(catalog).dependOn(schema).put(extension.withSchema(schema.oid()));
+    AvailableExtension available = AvailableExtension.find(extension.name());
+    if (available != null && !available.routines(schema.oid()).isEmpty()) {
+      requireFreeNames(available, schema.oid());
+      available.routines(schema.oid()).forEach(change::put);
+    }
+    session.apply(change);
     return set.tag();
   }
 

@@ -11,7 +11,6 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
@@ -45,20 +44,14 @@ final class CiText {
     comparison(list, "citext_le", order -> order <= 0);
     comparison(list, "citext_gt", order -> order > 0);
     comparison(list, "citext_ge", order -> order >= 0);
-    function(
-        list,
-        "citext",
-        CITEXT,
-        Kernels.toText((_, a, row) -> textAt(a, 0, row).stripTrailing()),
-        BPCHAR);
-    function(
-        list,
+    list.pure(
+        "citext", CITEXT, Kernels.toText((_, a, row) -> textAt(a, 0, row).stripTrailing()), BPCHAR);
+    list.pure(
         "citext",
         CITEXT,
         Kernels.toText((_, a, row) -> longAt(a, 0, row) == 0 ? "false" : "true"),
         BOOL);
-    function(
-        list,
+    list.pure(
         "citext_cmp",
         INT4,
         Kernels.toLong((_, a, row) -> Integer.signum(compare(a, row))),
@@ -72,25 +65,15 @@ final class CiText {
 
   private static void comparison(FunctionList list, String name, IntPredicate test) {
     ScalarKernel kernel = Kernels.test((_, a, row) -> test.test(compare(a, row)));
-    function(list, name, BOOL, kernel, CITEXT, CITEXT);
+    list.pure(name, BOOL, kernel, CITEXT, CITEXT);
   }
 
   private static int compare(Vector[] a, int row) {
     return FoldedText.compare((BytesVector) a[0], row, (BytesVector) a[1], row);
   }
 
-  private static void function(
-      FunctionList list, String name, SqlType result, ScalarKernel kernel, SqlType... types) {
-    var parameters = new ArrayList<FunctionList.Parameter>();
-    for (SqlType type : types) {
-      parameters.add(required("", type));
-    }
-    list.strict(name, parameters, result, Volatility.IMMUTABLE, kernel);
-  }
-
   private static void texts(FunctionList list) {
-    function(
-        list,
+    list.pure(
         "strpos",
         INT4,
         Kernels.toLong(
@@ -101,8 +84,7 @@ final class CiText {
             }),
         CITEXT,
         CITEXT);
-    function(
-        list,
+    list.pure(
         "replace",
         TEXT,
         Kernels.toText(
@@ -113,8 +95,7 @@ final class CiText {
         CITEXT,
         CITEXT,
         CITEXT);
-    function(
-        list,
+    list.pure(
         "split_part",
         TEXT,
         Kernels.toText(
@@ -126,8 +107,7 @@ final class CiText {
         CITEXT,
         CITEXT,
         INT4);
-    function(
-        list,
+    list.pure(
         "translate",
         TEXT,
         Kernels.toText(
@@ -165,10 +145,9 @@ final class CiText {
   private static void patterns(FunctionList list) {
     for (boolean hasFlags : new boolean[] {false, true}) {
       SqlType[] two = hasFlags ? types(CITEXT, CITEXT, TEXT) : types(CITEXT, CITEXT);
-      function(list, "regexp_match", TEXT_ARRAY, RegexFunctions.MATCH.ignoringCase(), two);
-      function(list, "regexp_split_to_array", TEXT_ARRAY, RegexFunctions.SPLIT.ignoringCase(), two);
-      function(
-          list,
+      list.pure("regexp_match", TEXT_ARRAY, RegexFunctions.MATCH.ignoringCase(), two);
+      list.pure("regexp_split_to_array", TEXT_ARRAY, RegexFunctions.SPLIT.ignoringCase(), two);
+      list.pure(
           "regexp_replace",
           TEXT,
           RegexFunctions.REPLACE.ignoringCase(),

@@ -31,7 +31,22 @@ public final class ContribFunctions {
     StatementFunctions.declare(statements);
     var tables = new FunctionList("public", AvailableExtension.TABLEFUNC.oidFirst());
     TableFunc.declare(tables);
-    return Stream.of(uuids, crypto, trigrams, words, accents, folded, pairs, statements, tables)
+    var paths = new FunctionList("public", AvailableExtension.LTREE.oidFirst());
+    Ltree.declare(paths);
+    var integers = new FunctionList("public", AvailableExtension.INTARRAY.oidFirst());
+    IntArrays.declare(integers);
+    return Stream.of(
+            uuids,
+            crypto,
+            trigrams,
+            words,
+            accents,
+            folded,
+            pairs,
+            statements,
+            tables,
+            paths,
+            integers)
         .flatMap(each -> each.functions().stream())
         .toList();
   }

@@ -50,15 +50,13 @@ final class HstoreFunctions {
   static void declare(FunctionList list) {
     test(list, "hstore_eq", HSTORE, (value, a) -> value.equals(hstore(a, 1)));
     test(list, "hstore_ne", HSTORE, (value, a) -> !value.equals(hstore(a, 1)));
-    function(
-        list,
+    list.pure(
         "fetchval",
         TEXT,
         Kernels.toText((_, a, row) -> at(a, row).pairs().get(textAt(a, 1, row))),
         HSTORE,
         TEXT);
-    function(
-        list,
+    list.pure(
         "slice_array",
         TEXT_ARRAY,
         Kernels.rows(
@@ -88,8 +86,7 @@ final class HstoreFunctions {
         HSTORE,
         (value, a) -> hstore(a, 1).pairs().entrySet().containsAll(value.pairs().entrySet()));
     texts(list, "hstore_to_array", HstoreFunctions::flat);
-    function(
-        list,
+    list.pure(
         "hstore_to_matrix",
         TEXT_ARRAY,
         Kernels.rows((_, a, row, to) -> matrix(a, row, to)),
@@ -102,8 +99,7 @@ final class HstoreFunctions {
         Kernels.typed((_, type) -> new HstoreRecords.Populating(type)));
     json(list, "hstore_to_json", JSON, false);
     json(list, "hstore_to_jsonb", JSONB, false);
-    function(
-        list,
+    list.pure(
         "hstore",
         HSTORE,
         Kernels.rows((_, a, row, to) -> HstoreParts.store(ofPairs(texts(a, 0, row)), to, row)),
@@ -130,8 +126,7 @@ final class HstoreFunctions {
                 HstoreParts.store(value, to, row);
               }
             }));
-    function(
-        list,
+    list.pure(
         "hstore",
         HSTORE,
         Kernels.rows(
@@ -186,26 +181,16 @@ final class HstoreFunctions {
   /** The arguments of a call for one row. */
   private record Arguments(Vector[] vectors, int row) {}
 
-  private static void function(
-      FunctionList list, String name, SqlType result, ScalarKernel kernel, SqlType... types) {
-    var parameters = new ArrayList<FunctionList.Parameter>();
-    for (SqlType type : types) {
-      parameters.add(required("", type));
-    }
-    list.strict(name, parameters, result, Volatility.IMMUTABLE, kernel);
-  }
-
   private static void test(
       FunctionList list, String name, SqlType second, BiPredicate<Hstore, Arguments> test) {
     ScalarKernel kernel = Kernels.test((_, a, row) -> test.test(at(a, row), new Arguments(a, row)));
-    function(list, name, BOOL, kernel, HSTORE, second);
+    list.pure(name, BOOL, kernel, HSTORE, second);
   }
 
   /** Declares a function that gives its first argument with a change. */
   private static void changed(
       FunctionList list, String name, SqlType second, BiConsumer<Hstore, Arguments> change) {
-    function(
-        list,
+    list.pure(
         name,
         HSTORE,
         Kernels.rows(
@@ -221,7 +206,7 @@ final class HstoreFunctions {
   private static void texts(
       FunctionList list, String name, Function<Hstore, List<@Nullable String>> texts) {
     ScalarKernel kernel = Kernels.rows((_, a, row, to) -> store(texts.apply(at(a, row)), to, row));
-    function(list, name, TEXT_ARRAY, kernel, HSTORE);
+    list.pure(name, TEXT_ARRAY, kernel, HSTORE);
   }
 
   private static void set(
@@ -239,8 +224,7 @@ final class HstoreFunctions {
   }
 
   private static void json(FunctionList list, String name, SqlType type, boolean isLoose) {
-    function(
-        list,
+    list.pure(
         name,
         type,
         Kernels.rows(

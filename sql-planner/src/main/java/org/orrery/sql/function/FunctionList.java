@@ -8,6 +8,7 @@ import static org.orrery.sql.function.FunctionDef.Volatility.VOLATILE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
@@ -132,6 +133,12 @@ public final class FunctionList {
       Volatility volatility,
       ScalarKernel kernel) {
     strictly().kernel(name, parameters, result, volatility, kernel);
+  }
+
+  /** Declares a strict and immutable function whose parameters have no names. */
+  public void pure(String name, SqlType result, ScalarKernel kernel, SqlType... types) {
+    strict(
+        name, Stream.of(types).map(type -> required("", type)).toList(), result, IMMUTABLE, kernel);
   }
 
   /** Declares an aggregate. */

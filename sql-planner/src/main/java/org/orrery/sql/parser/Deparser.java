@@ -1,6 +1,7 @@
 package org.orrery.sql.parser;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -104,6 +105,19 @@ public final class Deparser {
       plain = keyword == null || keyword.category() == PgKeyword.Category.UNRESERVED;
     }
     return plain ? name : '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  /**
+   * A routine's body from the texts of its statements.
+   *
+   * @param isBare whether it is one RETURN without BEGIN ATOMIC
+   */
+  public static String body(List<String> statements, boolean isBare) {
+    return isBare
+        ? statements.getFirst()
+        : statements.stream()
+            .map(each -> each + "; ")
+            .collect(Collectors.joining("", "BEGIN ATOMIC ", "END"));
   }
 
   /** An operator as expressions name it. */

@@ -1,7 +1,6 @@
 package org.orrery.sql.pgcatalog;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -144,10 +143,12 @@ public final class ObjectDescriptions implements ObjectNaming {
   }
 
   private String statistics(StorageSettingsEntry settings, int oid) {
-    int schemaOid = Objects.requireNonNull(catalog.relation(settings.oid())).schemaOid();
     return settings.statistics().stream()
         .filter(each -> each.oid() == oid)
-        .map(each -> "statistics object " + qualified(schemaOid, each.name()))
+        .map(
+            each ->
+                "statistics object "
+                    + qualified(each.schemaOid(catalog, settings.oid()), each.name()))
         .collect(Collectors.joining());
   }
 

@@ -42,7 +42,7 @@ public final class StatisticsObjects {
               .set("oid", each.oid())
               .set("stxrelid", table.oid())
               .set("stxname", each.name())
-              .set("stxnamespace", table.schemaOid())
+              .set("stxnamespace", each.schemaOid(SessionInfo.of(context).catalog(), table.oid()))
               .set("stxowner", each.ownerOid())
               .set("stxstattarget", each.target())
               .set("stxkeys", each.columns())
@@ -58,7 +58,9 @@ public final class StatisticsObjects {
     var schema = new @Nullable Integer[1];
     forEach(
         catalog,
-        (table, each) -> schema[0] = each.oid() == oid ? (Integer) table.schemaOid() : schema[0]);
+        (table, each) ->
+            schema[0] =
+                each.oid() == oid ? (Integer) each.schemaOid(catalog, table.oid()) : schema[0]);
     return schema[0];
   }
 
@@ -94,7 +96,8 @@ public final class StatisticsObjects {
         session.catalog(),
         (table, each) -> {
           if (each.oid() == oid && parts != null) {
-            String schema = SqlNames.schema(session.catalog(), table.schemaOid());
+            String schema =
+                SqlNames.schema(session.catalog(), each.schemaOid(session.catalog(), table.oid()));
             text.append("CREATE STATISTICS ")
                 .append(Deparser.qualifiedName(List.of(schema, each.name())))
                 .append(kinds(each))

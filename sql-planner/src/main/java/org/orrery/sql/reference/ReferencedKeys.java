@@ -1,9 +1,11 @@
 package org.orrery.sql.reference;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -31,6 +33,10 @@ final class ReferencedKeys {
 
   private static final List<SqlType> INTEGERS =
       List.of(BuiltinTypes.INT2, BuiltinTypes.INT4, BuiltinTypes.INT8);
+
+  /** Types that compare with each other, the narrowest first. */
+  private static final List<SqlType> TIMES =
+      List.of(BuiltinTypes.DATE, BuiltinTypes.TIMESTAMP, BuiltinTypes.TIMESTAMPTZ);
 
   private final SessionAccess session;
 
@@ -80,7 +86,41 @@ final class ReferencedKeys {
               .lockKeys(locked.referencedSchema(), locked.key(), new Batch(columns, to - from));
       System.arraycopy(found, 0, present, from, found.length);
     }
+    for (int i = 0; i < conversions.length; i++) {
+      SqlType type = locked.referencedColumns().get(i).type();
+      if (isNarrowed(keys.types().get(i), type)) {
+        keepExact(keys, i, type, present);
+      }
+    }
     return present;
+  }
+
+  private static boolean isNarrowed(SqlType from, SqlType to) {
+    return TIMES.contains(to) && TIMES.indexOf(from) > TIMES.indexOf(to);
+  }
+
+  /** Counts keys as absent that were found only because a conversion cut off part of a value. */
+  private void keepExact(KeySet keys, int column, SqlType type, boolean[] present) {
+    FunctionRegistry functions = session.catalog().functions();
+    SqlType own = keys.types().get(column);
+    FunctionDef equality =
+        functions.operators("=").stream()
+            .filter(each -> own.equals(each.left()) && type.equals(each.right()))
+            .findAny()
+            .orElseThrow()
+            .function();
+    List<Expr> both =
+        List.of(
+            new Expr.Input(column, own),
+            Objects.requireNonNull(conversion(functions, column, own, type)));
+    Evaluator isExact = compile(new Expr.Call(equality, both, BuiltinTypes.BOOL));
+    for (int from = 0; from < present.length; from += Batch.ROWS_MAX) {
+      int to = Math.min(present.length, from + Batch.ROWS_MAX);
+      var exact = (LongVector) isExact.evaluate(keys.batch(from, to), null, to - from);
+      for (int row = from; row < to; row++) {
+        present[row] &= exact.getLong(row - from) != 0;
+      }
+    }
   }
 
   /** What storage keeps of values for an index by sort keys. */
@@ -150,10 +190,10 @@ final class ReferencedKeys {
   private static @Nullable Expr conversion(
       FunctionRegistry functions, int index, SqlType from, SqlType to) {
     CastDef cast = functions.cast(from, to);
-    if (cast == null || cast.context() != CastDef.Context.IMPLICIT) {
+    var input = new Expr.Input(index, from);
+    if (cast == null || (cast.context() != CastDef.Context.IMPLICIT && !isNarrowed(from, to))) {
       return null;
     }
-    var input = new Expr.Input(index, from);
     var function = cast.function();
     return function == null
         ? new Expr.Relabel(input, to)

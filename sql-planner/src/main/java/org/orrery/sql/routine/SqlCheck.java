@@ -2,8 +2,6 @@ package org.orrery.sql.routine;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
@@ -14,15 +12,11 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Definition;
-import org.orrery.sql.parser.ast.DeleteStatement;
-import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
-import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.ast.UtilityStatement;
-import org.orrery.sql.parser.ast.WithClause;
 import org.orrery.sql.pgcatalog.ViewText;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
@@ -98,7 +92,7 @@ public final class SqlCheck {
       throw invalid("SQL function with unquoted function body cannot have polymorphic arguments");
     }
     PlanningContext context = session.planning().with(new ArgumentNames(routine, types));
-    if (written.statements().stream().allMatch(SqlCheck::followsNames)) {
+    if (written.followsNames()) {
       return storedStatements(
           session, written, String.valueOf(routine.body()).startsWith("RETURN"), context);
     }
@@ -114,21 +108,6 @@ public final class SqlCheck {
       statements.add(statement);
     }
     return session.planner().storedText(String.valueOf(routine.body()), statements, context);
-  }
-
-  /** Whether a statement can be kept so that it follows what is renamed. */
-  private static boolean followsNames(Statement statement) {
-    return switch (statement) {
-      case SelectStatement query -> !query.isSelectInto() && onlyReads(query.with());
-      case InsertStatement insert -> onlyReads(insert.with());
-      case UpdateStatement update -> onlyReads(update.with());
-      case DeleteStatement delete -> onlyReads(delete.with());
-      default -> false;
-    };
-  }
-
-  private static boolean onlyReads(@Nullable WithClause with) {
-    return with == null || !with.isWriting();
   }
 
   /** A body whose queries are kept as those of views are, and its writes as those of rules. */
@@ -149,11 +128,7 @@ public final class SqlCheck {
       var select = (QueryBody.Select) ViewText.parse(query).body();
       parts.add("RETURN " + Deparser.expression(select.targets().getFirst().expression()));
     }
-    return isBare
-        ? parts.getFirst()
-        : parts.stream()
-            .map(each -> each + "; ")
-            .collect(Collectors.joining("", "BEGIN ATOMIC ", "END"));
+    return Deparser.body(parts, isBare);
   }
 
   private static OrreryException invalid(String message) {

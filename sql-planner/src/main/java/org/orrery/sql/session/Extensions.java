@@ -43,8 +43,10 @@ public record Extensions(SessionAccess session) {
         throw Names.duplicate(view.name());
       }
     }
+    var change = new CatalogChange(session.catalog());
+    extension.routines(schema).forEach(change::put);
     session.apply(
-        new CatalogChange(session.catalog())
+        change
             .put(entry)
             .put(
                 new CommentEntry(SystemClasses.PG_EXTENSION, oid, Map.of(0, extension.comment()))));

@@ -630,6 +630,9 @@ public final class BuiltinTypes {
     SummaryTypes.load();
   }
 
+  /** {@code ltree}; naming it registers all {@link LabelTypes}. */
+  public static final SqlType LTREE = LabelTypes.LTREE;
+
   private BuiltinTypes() {}
 
   private static SqlType ofDumps(int oid, String name) {

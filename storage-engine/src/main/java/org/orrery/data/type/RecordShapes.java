@@ -88,34 +88,51 @@ public final class RecordShapes {
     }
   }
 
-  /** Whether values of a type hold fields, at any depth, that a later version of the type lacks. */
-  public static boolean losesFields(SqlType before, SqlType after) {
+  /**
+   * Whether stored values of a type hold, at any depth, fields or labels that a later version of
+   * the type lacks. An enum and its arrays hold numbers; records and ranges hold labels.
+   */
+  public static boolean isOutdated(SqlType before, SqlType after) {
+    return (before.element() == null ? before : before.element().base()).variety()
+            != SqlType.Variety.ENUM
+        && differs(before, after, false);
+  }
+
+  /** Whether a later version of a type writes values otherwise, with other fields or labels. */
+  public static boolean isWrittenOtherwise(SqlType before, SqlType after) {
+    return differs(before, after, true);
+  }
+
+  private static boolean differs(SqlType before, SqlType after, boolean countsNewFields) {
     if (before == after) {
       return false;
     }
     if (before.element() != null && after.element() != null) {
-      return losesFields(before.element().base(), after.element().base());
+      return differs(before.element().base(), after.element().base(), countsNewFields);
     }
     if (before.subtype() != null && after.subtype() != null) {
-      return losesFields(before.boundType(), after.boundType());
+      return differs(before.boundType(), after.boundType(), countsNewFields);
     }
     for (SqlType.Attribute field : before.attributes()) {
       int index = indexOf(after, field.number());
-      if (index < 0 || losesFields(field.type(), after.attributes().get(index).type())) {
+      if (index < 0
+          || differs(
+              field.type().base(), after.attributes().get(index).type().base(), countsNewFields)) {
         return true;
       }
     }
-    return false;
+    return before.variety() == SqlType.Variety.ENUM
+        || (countsNewFields && after.attributes().size() > before.attributes().size());
   }
 
   private static int indexOf(SqlType type, int number) {
     return type.attributes().stream().map(SqlType.Attribute::number).toList().indexOf(number);
   }
 
-  /** Stores a value of a type as a later version of the type has it: without dropped fields. */
+  /** Stores a value of a type as a later version of the type has it, by fields and labels. */
   public static void reshape(
       SqlType before, SqlType after, Vector source, int row, Vector target, int to) {
-    if (source.isNull(row) || !losesFields(before, after)) {
+    if (source.isNull(row) || !isOutdated(before, after)) {
       target.copyFrom(source, row, to);
       return;
     }
@@ -131,15 +148,20 @@ public final class RecordShapes {
     }
     if (before.subtype() != null) {
       throw OrreryException.notSupported(
-          "dropping an attribute that bounds of stored ranges have is not supported");
+          "changing the fields or labels of bounds in stored ranges is not supported");
     }
     RecordValue record = RecordValue.read((BytesVector) source, row);
     var fields = new ArrayList<Vector>();
     for (SqlType.Attribute field : after.attributes()) {
       int index = indexOf(before, field.number());
-      SqlType former = before.attributes().get(index).type();
       fields.add(Vector.allocate(field.type().kind(), 1));
-      reshape(former, field.type(), record.field(index, former), 0, fields.getLast(), 0);
+      if (index < 0) {
+        fields.getLast().setNull(0);
+        continue;
+      }
+      SqlType former = before.attributes().get(index).type();
+      reshape(
+          former.base(), field.type().base(), record.field(index, former), 0, fields.getLast(), 0);
     }
     var sink = new ByteSink(64);
     RecordValue.write(

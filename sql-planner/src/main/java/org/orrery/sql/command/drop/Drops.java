@@ -31,6 +31,7 @@ import org.orrery.sql.pgcatalog.ObjectDescriptions;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.TypeChange;
 import org.orrery.sql.timeseries.hypertable.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.ChunkSchemas;
 import org.orrery.sql.timeseries.hypertable.ColumnstoreOptions;
@@ -186,7 +187,15 @@ public final class Drops {
         PendingWork.requireNone(session, table, "DROP TABLE");
       }
     }
-    var fields = new DroppedFields(session, cascade.objects());
+    List<Integer> types =
+        cascade.objects().stream()
+            .filter(ObjectAddress::isColumn)
+            .map(each -> TypeChange.typeOf(catalog.dependencies().holder(each)))
+            .toList();
+    var fields = new TypeChange(session, types);
+    if (fields.prepare(removal::change)) {
+      removal = new Removal(session.catalog(), cascade.objects());
+    }
     CatalogChange change = removal.change();
     for (CatalogEntry entry : removal.removed()) {
       if (isAnnounced) {
@@ -206,9 +215,8 @@ public final class Drops {
     if (dropsChunks
         || !removal.removed().isEmpty()
         || cascade.objects().stream().anyMatch(removal::leavesHolder)) {
-      session.apply(change);
+      fields.apply(change);
     }
-    fields.rewrite();
     for (CatalogEntry entry : removal.removed()) {
       if (entry instanceof SchemaEntry schema) {
         ChunkSchemas.leave(session, schema.name());

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.table.Alteration.Pass;
@@ -32,6 +33,7 @@ import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.table.TableRows;
+import org.orrery.sql.table.TypeChange;
 
 /**
  * The actions of ALTER TABLE that add, drop and constrain columns, also in the table's children.
@@ -134,8 +136,9 @@ final class ColumnCommands {
     if (isComputed) {
       EventTriggers.of(session).rewriting(table, EventTriggers.COLUMN_FILLED);
     }
+    var rowType = new TypeChange(session, List.of(RowTypes.oid(table)));
     if (!TableRows.exist(session, table)) {
-      session.apply(change.put(after));
+      rowType.apply(change.put(after));
     } else if (isComputed) {
       rewrite(table, after, change);
       new RowChecks(session).domain(alteration.current(table), column);
@@ -145,7 +148,7 @@ final class ColumnCommands {
         throw new RowChecks(session).nulls(table, column);
       }
       new RowChecks(session).domain(column, missing);
-      session.apply(change.put(withColumn(table, column.withMissing(missing))));
+      rowType.apply(change.put(withColumn(table, column.withMissing(missing))));
     }
     alteration.children(table).forEach(child -> inherit(alteration.current(child), column));
   }

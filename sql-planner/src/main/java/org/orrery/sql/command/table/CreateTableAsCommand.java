@@ -92,7 +92,8 @@ public final class CreateTableAsCommand {
     StorageCommands.requireMethod(create.accessMethod());
     List<ColumnEntry> columns = NewColumns.of(create, plan);
     columns.forEach(column -> NewColumns.checkName(column.name()));
-    columns.forEach(column -> TypeFinder.use(session, column.type()));
+    columns.forEach(
+        column -> TypeFinder.use(session, TableDefinition.declared(session.catalog(), column)));
     var oids = new TableCommands.OidRange(session.tables().catalog().allocateOids(2));
     return new TableEntry(
         oids.next(),

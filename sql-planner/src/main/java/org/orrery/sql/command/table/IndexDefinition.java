@@ -118,6 +118,11 @@ final class IndexDefinition {
       return key(element.with(operand, collation));
     }
     String name = columnName(element);
+    if (element.column() == null
+        && table.name().equals(name)
+        && table.column(table.name()) == null) {
+      name = null; // The table's whole row.
+    }
     Expression expression = element.expression();
     int number = 0;
     String sql = null;

@@ -35,6 +35,11 @@ public final class InheritedKeys {
 
   private final SessionAccess session;
 
+  /**
+   * New foreign keys of partitions with rows. They may reference partitions that have no part yet.
+   */
+  private final List<ForeignKeyEntry> unchecked = new ArrayList<>();
+
   public InheritedKeys(SessionAccess session) {
     this.session = session;
   }
@@ -53,19 +58,30 @@ public final class InheritedKeys {
    * @param former what it had {@link #of before}: partitions may lack what was made for it ONLY
    */
   void passOn(TableEntry parent, Set<Integer> former) {
+    completeBelow(parent, former);
+    check();
+  }
+
+  private void check() {
+    unchecked.forEach(ReferentialIntegrity.of(session)::validate);
+    unchecked.clear();
+  }
+
+  private void completeBelow(TableEntry parent, Set<Integer> former) {
     if (TableTree.isPartitioned(session.catalog(), parent)) {
       for (TableEntry partition : TableTree.children(session.catalog(), parent)) {
-        passOn(parent, partition, former);
+        complete(parent, partition, former);
       }
     }
   }
 
   /** Completes a new partition and those below it. */
   void passOn(TableEntry parent, TableEntry partition) {
-    passOn(parent, partition, Set.of());
+    complete(parent, partition, Set.of());
+    check();
   }
 
-  private void passOn(TableEntry parent, TableEntry partition, Set<Integer> former) {
+  private void complete(TableEntry parent, TableEntry partition, Set<Integer> former) {
     Set<Integer> own = of(partition);
     for (IndexEntry index : session.catalog().indexes(parent.oid())) {
       if (!former.contains(index.oid()) && partOf(index.oid(), partition) == null) {
@@ -81,7 +97,7 @@ public final class InheritedKeys {
       }
     }
     addReferenced(parent, partition);
-    passOn(table(partition.oid()), own);
+    completeBelow(table(partition.oid()), own);
   }
 
   /** Gives all partitions their parts of the foreign keys that reference a partitioned table. */
@@ -349,7 +365,7 @@ public final class InheritedKeys {
             0);
     new ForeignKeyCommands(session).put(added, InheritanceEntry.partOf(added.oid(), key.oid()));
     if (added.isValidated() && TableRows.exist(session, partition)) {
-      ReferentialIntegrity.of(session).validate(added);
+      unchecked.add(added);
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -21,11 +20,9 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.type.AttributeCommands;
 import org.orrery.sql.inheritance.TableTree;
@@ -36,6 +33,7 @@ import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.NewColumns;
+import org.orrery.sql.table.TypeChange;
 import org.orrery.storage.api.LockMode;
 
 /** RENAME COLUMN and RENAME CONSTRAINT, also of what tables inherit. */
@@ -112,11 +110,7 @@ public final class MemberRenaming {
       return;
     }
     requireRenamable(view, name, newName);
-    List<ColumnEntry> columns =
-        view.columns().stream()
-            .map(each -> each.name().equals(name) ? each.withName(newName) : each)
-            .toList();
-    session.apply(new CatalogChange(session.catalog()).put(view.with(columns, view.sql())));
+    renameColumn((Relation) view, name, newName);
   }
 
   private static void requireRenamable(Relation relation, String name, String newName) {
@@ -230,41 +224,29 @@ public final class MemberRenaming {
     return (TableEntry) Objects.requireNonNull(session.catalog().relation(table.oid()));
   }
 
-  /** A column under another name, also in the expressions of the table and its indexes. */
-  private void renameColumn(TableEntry table, String name, String newName) {
-    ColumnEntry column = Objects.requireNonNull(table.column(name));
-    UnaryOperator<String> renamed = sql -> ColumnReferences.renamed(sql, column.name(), newName);
-    var columns = new ArrayList<ColumnEntry>();
-    for (ColumnEntry each : table.columns()) {
-      String sql = each.defaultSql();
-      ColumnEntry changed =
-          each.isGenerated() && sql != null ? each.asGenerated(renamed.apply(sql)) : each;
-      columns.add(each.number() == column.number() ? changed.withName(newName) : changed);
-    }
-    var checks = new ArrayList<TableEntry.CheckEntry>();
-    for (TableEntry.CheckEntry check : table.checks()) {
-      checks.add(check.withCondition(renamed.apply(check.conditionSql())));
-    }
-    var change =
-        new CatalogChange(session.catalog())
-            .put(table.with(columns, table.lastColumnNumber(), checks).nextVersion());
-    var indexes = new ArrayList<>(session.catalog().indexes(table.oid()));
-    indexes.addAll(ChunkIndexes.ownOfChunks(session.catalog(), table.oid()));
-    for (IndexEntry index : indexes) {
+  /** A column under another name, also in the texts that name it. */
+  private void renameColumn(Relation relation, String name, String newName) {
+    ColumnEntry column =
+        relation.columns().stream()
+            .filter(each -> each.name().equals(name))
+            .findAny()
+            .orElseThrow();
+    List<ColumnEntry> columns =
+        relation.columns().stream()
+            .map(each -> each.equals(column) ? each.withName(newName) : each)
+            .toList();
+    CatalogEntry renamed =
+        relation instanceof TableEntry table
+            ? table.with(columns, table.lastColumnNumber(), table.checks()).nextVersion()
+            : ((ViewEntry) relation).with(columns, ((ViewEntry) relation).sql());
+    TypeChange.renameField(
+        session, renamed, ObjectAddress.column(relation.oid(), column.number()), newName);
+    for (IndexEntry index : ChunkIndexes.ownOfChunks(session.catalog(), relation.oid())) {
       if (!index.isPlain()) {
-        change.put(index.withExpressions(renamed));
+        session.apply(
+            new CatalogChange(session.catalog())
+                .put(index.withExpressions(sql -> ColumnReferences.renamed(sql, name, newName))));
       }
     }
-    InheritanceEntry inheritance = session.catalog().inheritance(table.oid());
-    if (inheritance != null) {
-      change.put(inheritance.withExpressions(renamed));
-    }
-    for (TriggerEntry trigger : session.catalog().triggers(table.oid())) {
-      if (trigger.whenSql() != null) {
-        change.put(trigger.withCondition(renamed.apply(trigger.whenSql())));
-      }
-    }
-    StatisticsCommands.renameColumn(session.catalog(), table, change, renamed);
-    session.apply(change);
   }
 }

@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DdlStatement.CreateStatistics;
@@ -35,6 +36,7 @@ import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.ColumnReferences;
+import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.Roles;
@@ -57,7 +59,7 @@ public final class StatisticsCommands {
   }
 
   /** An object with its table. */
-  public record Found(TableEntry table, ExtendedStatistics statistics) {}
+  public record Found(TableEntry table, int schemaOid, ExtendedStatistics statistics) {}
 
   /** CREATE STATISTICS; its tag. */
   public String create(CreateStatistics create) {
@@ -73,10 +75,7 @@ public final class StatisticsCommands {
     SchemaEntry schema =
         Names.creationSchema(
             session, new QualifiedName(create.name().parts(), OrreryException.NO_POSITION));
-    if (schema.oid() != table.schemaOid()) {
-      throw OrreryException.notSupported(
-          "statistics in another schema than their table's are not supported");
-    }
+
     String name = create.name().name();
     if (isUsed(schema.oid(), name)) {
       OrreryException taken =
@@ -88,7 +87,7 @@ public final class StatisticsCommands {
       session.notice(Notice.notice(SqlState.DUPLICATE_OBJECT, taken.getMessage() + ", skipping"));
       return "CREATE STATISTICS";
     }
-    put(table, null, made(create, table));
+    put(table, null, made(create, table, schema));
     return "CREATE STATISTICS";
   }
 
@@ -111,6 +110,7 @@ public final class StatisticsCommands {
       var copy =
           new ExtendedStatistics(
               (int) session.tables().catalog().allocateOids(1),
+              table.schemaOid(),
               Names.choose(
                   table.name(), Names.joined(names), "stat", n -> isUsed(table.schemaOid(), n)),
               session.currentRole().oid(),
@@ -126,7 +126,7 @@ public final class StatisticsCommands {
     }
   }
 
-  private ExtendedStatistics made(CreateStatistics create, TableEntry table) {
+  private ExtendedStatistics made(CreateStatistics create, TableEntry table, SchemaEntry schema) {
     var columns = new ArrayList<Integer>();
     var expressions = new ArrayList<String>();
     var read = new TreeSet<Integer>();
@@ -163,6 +163,7 @@ public final class StatisticsCommands {
     }
     return new ExtendedStatistics(
         (int) session.tables().catalog().allocateOids(1),
+        schema.oid(),
         create.name().name(),
         session.currentRole().oid(),
         -1,
@@ -217,6 +218,10 @@ public final class StatisticsCommands {
   private void put(
       TableEntry table, @Nullable ExtendedStatistics before, @Nullable ExtendedStatistics after) {
     var change = new CatalogChange(session.catalog()).dependOn(table);
+    SchemaEntry schema = after == null ? null : session.catalog().schema(after.schemaOid());
+    if (schema != null) {
+      change.dependOn(schema);
+    }
     List<ExtendedStatistics> all =
         Stream.concat(
                 settings(table).statistics().stream().filter(each -> !each.equals(before)),
@@ -236,14 +241,10 @@ public final class StatisticsCommands {
 
   private @Nullable Found find(int schemaOid, String name) {
     CatalogValue catalog = session.catalog();
-    for (Relation relation : catalog.relations()) {
-      StorageSettingsEntry settings =
-          relation.schemaOid() == schemaOid ? catalog.storageSettings(relation.oid()) : null;
-      if (settings != null && relation instanceof TableEntry table) {
-        for (ExtendedStatistics each : settings.statistics()) {
-          if (each.name().equals(name)) {
-            return new Found(table, each);
-          }
+    for (StorageSettingsEntry settings : catalog.all(StorageSettingsEntry.class)) {
+      for (ExtendedStatistics each : settings.statistics()) {
+        if (each.name().equals(name) && each.schemaOid(catalog, settings.oid()) == schemaOid) {
+          return new Found(TableTree.table(catalog, settings.oid()), schemaOid, each);
         }
       }
     }
@@ -304,7 +305,7 @@ public final class StatisticsCommands {
             .permissions()
             .requireDropper(
                 SecuredObject.of(found.statistics()).withName(object.name().display()),
-                found.table().schemaOid());
+                found.schemaOid());
         new Drops(session)
             .drop(
                 List.of(ObjectAddress.of(SystemClasses.PG_STATISTIC_EXT, found.statistics().oid())),
@@ -328,15 +329,31 @@ public final class StatisticsCommands {
   public String rename(AlterStatement.RenameObject rename) {
     Found found = existing(rename.object().name());
     session.permissions().requireOwner(SecuredObject.of(found.statistics()));
-    session.permissions().requireCreate(found.table().schemaOid());
-    if (isUsed(found.table().schemaOid(), rename.newName())) {
+    return place(found, found.schemaOid(), rename.newName());
+  }
+
+  /** ALTER STATISTICS … SET SCHEMA; its tag. */
+  public String move(AlterStatement.SetSchema move) {
+    Found found = existing(move.object().name());
+    int schema =
+        Names.schema(session.catalog(), move.newSchema(), OrreryException.NO_POSITION).oid();
+    if (schema == found.schemaOid()) {
+      return "ALTER STATISTICS";
+    }
+    session.permissions().requireOwner(SecuredObject.of(found.statistics()));
+    return place(found, schema, found.statistics().name());
+  }
+
+  private String place(Found found, int schemaOid, String name) {
+    session.permissions().requireCreate(schemaOid);
+    if (isUsed(schemaOid, name)) {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT,
           "statistics object \"%s\" already exists in schema \"%s\"",
-          rename.newName(),
-          session.catalog().storageSchema(found.table()).schemaName());
+          name,
+          SqlNames.schema(session.catalog(), schemaOid));
     }
-    put(found.table(), found.statistics(), found.statistics().withName(rename.newName()));
+    put(found.table(), found.statistics(), found.statistics().withPlace(schemaOid, name));
     return "ALTER STATISTICS";
   }
 
@@ -345,19 +362,8 @@ public final class StatisticsCommands {
     Found found = existing(change.object().name());
     RoleEntry owner = Roles.find(session, change.newOwner());
     new Ownership(session)
-        .checkGiven(SecuredObject.of(found.statistics()), owner, found.table().schemaOid());
+        .checkGiven(SecuredObject.of(found.statistics()), owner, found.schemaOid());
     put(found.table(), found.statistics(), found.statistics().withOwner(owner.oid()));
     return "ALTER STATISTICS";
-  }
-
-  /** Adds to a change that a column has another name. */
-  static void renameColumn(
-      CatalogValue catalog, TableEntry table, CatalogChange change, UnaryOperator<String> renamed) {
-    StorageSettingsEntry settings = catalog.storageSettings(table.oid());
-    if (settings != null && !settings.statistics().isEmpty()) {
-      change.put(
-          settings.withStatistics(
-              settings.statistics().stream().map(each -> each.withExpressions(renamed)).toList()));
-    }
   }
 }

@@ -109,6 +109,8 @@ final class StorageParameters {
           new Kind.Real(0.0001, 0.25));
     } else if (method.equals("brin") && name.endsWith("_minmax_multi_ops")) {
       return Map.of("values_per_range", new Kind.Whole(8, 256));
+    } else if (name.equals("gist__int_ops")) {
+      return Map.of("numranges", new Kind.Whole(1, 252));
     } else if (method.equals("gist") && (name.equals("tsvector_ops") || name.startsWith("gist_"))) {
       return Map.of("siglen", new Kind.Whole(1, 2024));
     }

@@ -84,7 +84,8 @@ public final class ViewCommands {
                   i + 1, label, result.declared(), result.typmod(), false, defaultSql, false, null)
               .withCollation(NewColumns.collationOf(result, label, true)));
     }
-    columns.forEach(column -> TypeFinder.use(session, column.type()));
+    columns.forEach(
+        column -> TypeFinder.use(session, TableDefinition.declared(session.catalog(), column)));
     int oid = existing == null ? (int) session.tables().catalog().allocateOids(1) : existing.oid();
     var view =
         new ViewEntry(

@@ -8,7 +8,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Dependencies;
-import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
@@ -21,7 +20,6 @@ import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.Statement;
-import org.orrery.sql.pgcatalog.ObjectDescriptions;
 import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.NamedRelation;
@@ -29,6 +27,7 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner.TypeReference;
 import org.orrery.sql.session.TypeFinder;
+import org.orrery.sql.table.TypeChange;
 import org.orrery.storage.api.LockMode;
 
 /**
@@ -147,14 +146,6 @@ public final class AttributeCommands {
     }
     requireFree(type, fields, rename.newName());
     var column = ObjectAddress.column(composite.relationOid(), fields.get(at).number());
-    Dependency user =
-        session.catalog().dependencies().dependents(column).stream().findFirst().orElse(null);
-    if (user != null) {
-      // Stored expressions name fields.
-      throw OrreryException.notSupported(
-          "cannot rename attribute \"%s\" because %s uses it",
-          rename.memberName(), new ObjectDescriptions(session).of(user.dependent()));
-    }
     alterTables(
         type,
         rename.cascade(),
@@ -178,7 +169,11 @@ public final class AttributeCommands {
             field.typeOid(),
             field.typmod(),
             field.collationOid()));
-    put(type, composite, fields, composite.lastNumber());
+    TypeChange.renameField(
+        session,
+        type.with(new TypeEntry.Composite(composite.relationOid(), fields, composite.lastNumber())),
+        column,
+        rename.newName());
     return "ALTER TYPE";
   }
 
@@ -207,7 +202,9 @@ public final class AttributeCommands {
   }
 
   private void put(TypeEntry type, TypeEntry.Composite composite, List<Field> fields, int last) {
-    types.put(type.with(new TypeEntry.Composite(composite.relationOid(), fields, last)));
+    TypeEntry changed = type.with(new TypeEntry.Composite(composite.relationOid(), fields, last));
+    new TypeChange(session, List.of(type.oid()))
+        .apply(new CatalogChange(session.catalog()).put(changed));
   }
 
   private static int indexOf(List<Field> fields, String name) {

@@ -68,12 +68,18 @@ public final class DomainCommands {
     int collation =
         ColumnCollations.declared(
             session.catalog(), session.searchPath(), over.type(), create.collation());
-    var domain = new Domain(over.type().oid(), over.typmod(), false, null, List.of(), collation);
+    TypeEntry base = session.catalog().definedType(over.type().oid());
+    String inherited =
+        base != null && base.oid() == over.type().oid() && base.definition() instanceof Domain inner
+            ? inner.defaultSql()
+            : null;
+    var domain =
+        new Domain(over.type().oid(), over.typmod(), false, inherited, List.of(), collation);
     boolean hasNull = false;
     boolean hasDefault = false;
     for (Constraint constraint : create.constraints()) {
       switch (constraint.kind()) {
-        case Kind.NotNull _ -> domain = withNotNull(domain, true);
+        case Kind.NotNull _ -> domain = domain.withNotNull(true);
         case Kind.Null _ -> hasNull = true;
         case Kind.Default(Expression value) -> {
           if (hasDefault) {
@@ -107,39 +113,13 @@ public final class DomainCommands {
         .at(constraint.position());
   }
 
-  private static Domain withNotNull(Domain domain, boolean isNotNull) {
-    return new Domain(
-        domain.overOid(),
-        domain.typmod(),
-        isNotNull,
-        domain.defaultSql(),
-        domain.checks(),
-        domain.collationOid());
-  }
-
-  private static Domain withChecks(Domain domain, List<CheckEntry> checks) {
-    return new Domain(
-        domain.overOid(),
-        domain.typmod(),
-        domain.isNotNull(),
-        domain.defaultSql(),
-        checks,
-        domain.collationOid());
-  }
-
   private Domain withDefault(String name, Domain domain, @Nullable Expression value) {
     boolean isNone = value == null || value instanceof Expression.NullLiteral;
     String sql = isNone || value == null ? null : Deparser.expression(value);
     if (sql != null && value != null) {
       sql = typed(name, domain, sql, Map.of(VALUE, value), null).columns().getFirst().defaultSql();
     }
-    return new Domain(
-        domain.overOid(),
-        domain.typmod(),
-        domain.isNotNull(),
-        sql,
-        domain.checks(),
-        domain.collationOid());
+    return domain.withDefault(sql);
   }
 
   /**
@@ -211,7 +191,7 @@ public final class DomainCommands {
             name,
             typed.checks().getFirst().conditionSql(),
             !constraint.notValid()));
-    return withChecks(domain, checks);
+    return domain.withChecks(checks);
   }
 
   private TypeEntry owned(QualifiedName name) {
@@ -233,7 +213,7 @@ public final class DomainCommands {
             if (change.notNull() && !domain.isNotNull()) {
               checkRows(type, "value IS NOT NULL", false);
             }
-            yield withNotNull(domain, change.notNull());
+            yield domain.withNotNull(change.notNull());
           }
           case AlterTableCommand.AddConstraint add -> {
             Domain with = withCheck(type.name(), domain, add.constraint());
@@ -251,7 +231,7 @@ public final class DomainCommands {
             checkRows(type, check.conditionSql(), true);
             var checks = new ArrayList<>(domain.checks());
             checks.set(checks.indexOf(check), check.validated());
-            yield withChecks(domain, checks);
+            yield domain.withChecks(checks);
           }
           default ->
               throw OrreryException.notSupported("this form of ALTER DOMAIN is not supported")
@@ -276,7 +256,7 @@ public final class DomainCommands {
       }
       var checks = new ArrayList<>(domain.checks());
       checks.set(checks.indexOf(check), check.withName(rename.newName()));
-      new TypeCommands(session).put(type.with(withChecks(domain, checks)));
+      new TypeCommands(session).put(type.with(domain.withChecks(checks)));
     }
     return "ALTER DOMAIN";
   }
@@ -307,8 +287,7 @@ public final class DomainCommands {
       return domain;
     }
     EventTriggers.of(session).dropping(ObjectAddress.constraint(check.oid()));
-    return withChecks(
-        domain, domain.checks().stream().filter(each -> !each.equals(check)).toList());
+    return domain.withChecks(domain.checks().stream().filter(each -> !each.equals(check)).toList());
   }
 
   /** Whether a column's domain is this one, or over it; else the values are parts of others. */

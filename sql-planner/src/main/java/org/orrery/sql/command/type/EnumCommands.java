@@ -4,30 +4,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.EnumLabels;
 import org.orrery.data.type.EnumLabels.Label;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
-import org.orrery.sql.catalog.CatalogValue;
-import org.orrery.sql.catalog.ColumnEntry;
-import org.orrery.sql.catalog.InheritanceEntry;
-import org.orrery.sql.catalog.PartitionBound;
-import org.orrery.sql.catalog.PartitionKey;
-import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
-import org.orrery.sql.catalog.ViewEntry;
-import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.parser.ast.AlterStatement.AddEnumValue;
 import org.orrery.sql.parser.ast.AlterStatement.RenameEnumValue;
 import org.orrery.sql.parser.ast.DdlStatement.CreateEnum;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.TypeChange;
 import org.orrery.storage.api.LockMode;
 
 /** CREATE TYPE … AS ENUM, ALTER TYPE … ADD VALUE and RENAME VALUE. */
@@ -152,121 +142,15 @@ public final class EnumCommands {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT, "enum label \"%s\" already exists", rename.newLabel());
     }
-    requireNoStoredLabels(found.type());
     var changed = new ArrayList<>(found.labels());
     changed.set(at, new Label(changed.get(at).number(), rename.newLabel()));
-    var change =
-        new CatalogChange(session.catalog())
-            .put(found.type().with(new TypeEntry.Enumeration(changed)));
-    for (Relation relation : session.catalog().relations()) {
-      if (relation instanceof ViewEntry view) {
-        String sql = renamed(view.sql(), found.type(), rename);
-        if (!sql.equals(view.sql())) {
-          change.put(view.with(view.columns(), sql));
-        }
-      }
-      if (relation instanceof TableEntry table) {
-        TableEntry renamed = renamed(table, found.type(), rename);
-        if (!renamed.equals(table)) {
-          change.put(renamed.nextVersion());
-        }
-        renameInBounds(table, found.type(), rename, change);
-      }
-    }
-    for (TypeEntry other : session.catalog().definedTypes()) {
-      if (other.definition() instanceof TypeEntry.Domain domain
-          && !renamed(domain, found.type(), rename).equals(domain)) {
-        change.put(other.with(renamed(domain, found.type(), rename)));
-      }
-    }
-    session.apply(change);
+    Supplier<CatalogChange> change =
+        () ->
+            new CatalogChange(session.catalog())
+                .put(found.type().with(new TypeEntry.Enumeration(changed)));
+    var labels = new TypeChange(session, List.of(found.type().oid()));
+    boolean _ = labels.prepare(change);
+    labels.apply(change.get());
     return "ALTER TYPE";
-  }
-
-  private static TypeEntry.Domain renamed(
-      TypeEntry.Domain domain, TypeEntry type, RenameEnumValue rename) {
-    return new TypeEntry.Domain(
-        domain.overOid(),
-        domain.typmod(),
-        domain.isNotNull(),
-        domain.defaultSql() == null ? null : renamed(domain.defaultSql(), type, rename),
-        domain.checks().stream()
-            .map(each -> each.withCondition(renamed(each.conditionSql(), type, rename)))
-            .toList(),
-        domain.collationOid());
-  }
-
-  /** Rows and ranges hold an enum's labels, not its numbers. */
-  private void requireNoStoredLabels(TypeEntry type) {
-    boolean isHeld =
-        session.catalog().dependencies().columnsOfType(type.oid()).stream()
-            .map(use -> use.column().type().oid())
-            .anyMatch(oid -> oid != type.oid() && oid != type.arrayOid());
-    if (isHeld) {
-      throw OrreryException.notSupported(
-          "renaming a value of an enum that other types are made of is not supported");
-    }
-  }
-
-  /** Gives the bounds of a table's partitions the new label. */
-  private void renameInBounds(
-      TableEntry table, TypeEntry type, RenameEnumValue rename, CatalogChange change) {
-    PartitionKey key = session.catalog().partitionKey(table.oid());
-    if (key == null) {
-      return;
-    }
-    List<PartitionKey.Part> parts = key.parts(table);
-    UnaryOperator<List<String>> renamed =
-        values ->
-            IntStream.range(0, values.size())
-                .mapToObj(
-                    i ->
-                        parts.get(Math.min(i, parts.size() - 1)).type().oid() == type.oid()
-                                && values.get(i).equals(Deparser.literal(rename.oldLabel()))
-                            ? Deparser.literal(rename.newLabel())
-                            : values.get(i))
-                .toList();
-    for (InheritanceEntry each : session.catalog().children(table.oid())) {
-      PartitionBound bound =
-          switch (each.bound()) {
-            case PartitionBound.In(List<String> values) ->
-                new PartitionBound.In(renamed.apply(values));
-            case PartitionBound.Range(List<String> from, List<String> to) ->
-                new PartitionBound.Range(renamed.apply(from), renamed.apply(to));
-            case null, default -> each.bound();
-          };
-      if (!Objects.equals(bound, each.bound())) {
-        change.put(
-            new InheritanceEntry(each.oid(), each.parents(), each.key(), bound, each.declared()));
-      }
-    }
-  }
-
-  /** A stored expression or query with the new label. */
-  private static String renamed(String sql, TypeEntry type, RenameEnumValue rename) {
-    String suffix = "::" + CatalogValue.storedName(type.oid());
-    return sql.replace(
-        Deparser.literal(rename.oldLabel()) + suffix, Deparser.literal(rename.newLabel()) + suffix);
-  }
-
-  /** A table whose expressions and missing values have the new label. */
-  private static TableEntry renamed(TableEntry table, TypeEntry type, RenameEnumValue rename) {
-    var columns = new ArrayList<ColumnEntry>();
-    for (ColumnEntry column : table.columns()) {
-      boolean isOfType = column.type().oid() == type.oid();
-      String missing = column.missingText();
-      ColumnEntry changed =
-          isOfType && rename.oldLabel().equals(missing)
-              ? column.withMissing(rename.newLabel())
-              : column;
-      String before = column.defaultSql();
-      String sql = before == null ? null : renamed(before, type, rename);
-      columns.add(column.isGenerated() ? changed.asGenerated(sql) : changed.withDefault(sql));
-    }
-    var checks = new ArrayList<TableEntry.CheckEntry>();
-    for (TableEntry.CheckEntry check : table.checks()) {
-      checks.add(check.withCondition(renamed(check.conditionSql(), type, rename)));
-    }
-    return table.with(columns, table.lastColumnNumber(), checks);
   }
 }

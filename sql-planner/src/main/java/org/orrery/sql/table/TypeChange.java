@@ -1,0 +1,289 @@
+package org.orrery.sql.table;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.RecordShapes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogEntry;
+import org.orrery.sql.catalog.CatalogKeys;
+import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.Dependencies;
+import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.ObjectAddress;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.StoredTexts;
+import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TextReferences;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.parser.NamesInQuery;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.TargetItem;
+import org.orrery.sql.pgcatalog.ObjectDescriptions;
+import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.LockMode;
+
+/**
+ * Carries a change of an enum's labels or of a composite type's fields to what is written with
+ * them. Constants are kept as text. Stored composite values hold their fields by position and an
+ * enum's values by label, so the tables that keep them may be written anew.
+ */
+public final class TypeChange {
+
+  /** The function has no row in {@code pg_proc}. */
+  private static final int FUNCTION_OID = Integer.MIN_VALUE + 2_000;
+
+  private final SessionAccess session;
+  private final Collection<Integer> typeOids;
+
+  /** For a change of some types; no types for a change that touches none. */
+  public TypeChange(SessionAccess session, Collection<Integer> typeOids) {
+    this.session = session;
+    this.typeOids = typeOids;
+  }
+
+  /**
+   * The type whose values have the columns of a relation, or the attributes of a type, as fields.
+   */
+  public static int typeOf(@Nullable CatalogEntry holder) {
+    return holder instanceof Relation relation
+        ? RowTypes.oid(relation)
+        : holder == null ? 0 : holder.oid();
+  }
+
+  /**
+   * Locks the tables that a change will have written anew, and makes them ready for it.
+   *
+   * @return whether there are any; the catalog may be another one then, so the change must be made
+   *     again
+   */
+  public boolean prepare(Supplier<CatalogChange> change) {
+    Set<TableEntry> tables = users().isEmpty() ? Set.of() : outdated(change.get());
+    for (TableEntry table : tables) {
+      session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+      storeMissingValues(TableTree.table(session.catalog(), table.oid()));
+    }
+    return !tables.isEmpty();
+  }
+
+  /**
+   * Makes a change of the types part of the transaction, with all that follows from it. A change
+   * that takes fields or labels away must have been {@linkplain #prepare prepared}.
+   */
+  public void apply(CatalogChange change) {
+    Set<CatalogEntry> users = users();
+    if (users.isEmpty()) {
+      session.apply(change);
+      return;
+    }
+    Set<TableEntry> outdated = outdated(change);
+    CatalogValue before = session.catalog();
+    CatalogValue after = change.appliedTo(before);
+    var constants = new ChangedConstants(before, after, session.planning().evaluation().format());
+    for (CatalogEntry user : users) {
+      CatalogEntry kept = after.entry(CatalogKeys.of(user));
+      if (kept != null) {
+        put(change, kept, constants.edited(kept));
+      }
+    }
+    session.apply(change);
+    outdated.forEach(this::rewrite);
+  }
+
+  /**
+   * Gives a column or attribute its new name, also in the texts that name it.
+   *
+   * @param renamed the relation or type with the new name
+   * @throws OrreryException {@code 0A000} when a text names the field where it cannot be replaced
+   */
+  public static void renameField(
+      SessionAccess session, CatalogEntry renamed, ObjectAddress field, String newName) {
+    CatalogValue before = session.catalog();
+    var texts = new StoredTexts(before, meanings -> new RenamedField(meanings, field, newName));
+    var change = new CatalogChange(before).put(renamed);
+    List<Dependency> uses = before.dependencies().dependents(field);
+    Set<CatalogEntry> users = holders(before, uses);
+    users.addAll(partitioning(before, renamed));
+    for (CatalogEntry user : users) {
+      CatalogEntry kept = CatalogKeys.of(user).equals(CatalogKeys.of(renamed)) ? renamed : user;
+      put(change, kept, texts.edited(kept));
+    }
+    session.apply(change);
+    Set<Dependency> remaining = Set.copyOf(session.catalog().dependencies().dependents(field));
+    for (Dependency use : uses) {
+      // A body that does not follow renamed objects does not hold up the renaming of a column.
+      boolean isFree =
+          renamed instanceof Relation && use.dependent().classOid() == SystemClasses.PG_PROC;
+      if (!isFree && !remaining.contains(use)) {
+        throw OrreryException.notSupported(
+            "cannot rename a field that %s uses",
+            new ObjectDescriptions(session).of(use.dependent()));
+      }
+    }
+  }
+
+  private static void put(CatalogChange change, CatalogEntry entry, CatalogEntry edited) {
+    if (!edited.equals(entry)) {
+      change.put(edited instanceof TableEntry table ? table.nextVersion() : edited);
+    }
+  }
+
+  /** The entries that name the types, or types that are made of them. */
+  private Set<CatalogEntry> users() {
+    Dependencies graph = session.catalog().dependencies();
+    var uses = new ArrayList<Dependency>();
+    var seen = new HashSet<>(typeOids);
+    for (var open = new ArrayDeque<>(seen); !open.isEmpty(); ) {
+      for (Dependency use : graph.dependents(ObjectAddress.type(open.pop()))) {
+        ObjectAddress user = use.dependent();
+        int type =
+            user.isColumn()
+                ? typeOf(graph.holder(user))
+                : user.classOid() == SystemClasses.PG_TYPE ? user.oid() : 0;
+        if (type != 0 && seen.add(type)) {
+          open.add(type);
+        }
+        if (use.kind() != Dependency.Kind.INTERNAL) {
+          uses.add(use);
+        }
+      }
+    }
+    return holders(session.catalog(), uses);
+  }
+
+  /** The entries that hold dependent objects. */
+  private static Set<CatalogEntry> holders(CatalogValue catalog, List<Dependency> uses) {
+    var holders = new LinkedHashSet<CatalogEntry>();
+    for (Dependency use : uses) {
+      CatalogEntry holder = catalog.dependencies().holder(use.dependent());
+      if (holder != null && holders.add(holder)) {
+        holders.addAll(partitioning(catalog, holder));
+      }
+    }
+    return holders;
+  }
+
+  /** The entries with a partitioned table's key and with the bounds of its partitions. */
+  private static List<InheritanceEntry> partitioning(CatalogValue catalog, CatalogEntry table) {
+    return table instanceof TableEntry && catalog.partitionKey(table.oid()) != null
+        ? Stream.concat(
+                Stream.ofNullable(catalog.inheritance(table.oid())),
+                catalog.children(table.oid()).stream())
+            .toList()
+        : List.of();
+  }
+
+  /** The tables whose stored values would mean something else after a change. */
+  private Set<TableEntry> outdated(CatalogChange change) {
+    CatalogValue after = change.appliedTo(session.catalog());
+    var tables = new LinkedHashSet<TableEntry>();
+    for (int type : typeOids) {
+      for (Dependencies.StoredColumn use : session.catalog().dependencies().columnsOfType(type)) {
+        if (after.relation(use.table().oid()) instanceof TableEntry now
+            && now.columns().stream()
+                .anyMatch(
+                    each ->
+                        each.number() == use.column().number()
+                            && RecordShapes.isOutdated(use.column().type(), each.type()))) {
+          tables.add(use.table());
+        }
+      }
+    }
+    return tables;
+  }
+
+  /** Writes the values of added columns into the rows, so that all values have one shape. */
+  private void storeMissingValues(TableEntry table) {
+    List<ColumnEntry> columns =
+        table.columns().stream().map(each -> each.withMissing(null)).toList();
+    if (!columns.equals(table.columns())) {
+      new TableRewrite(session)
+          .run(
+              table,
+              table.with(columns, table.lastColumnNumber(), table.checks()),
+              new CatalogChange(session.catalog()));
+    }
+  }
+
+  private void rewrite(TableEntry before) {
+    TableEntry now = TableTree.table(session.catalog(), before.oid());
+    new TableRewrite(session)
+        .run(
+            now,
+            now,
+            new CatalogChange(session.catalog()),
+            (column, value) ->
+                reshaped(before.column(column.number()).type(), column.type(), value));
+  }
+
+  private static Expr reshaped(SqlType before, SqlType after, Expr value) {
+    if (!RecordShapes.isOutdated(before, after)) {
+      return value;
+    }
+    ScalarKernel kernel =
+        Kernels.rows(
+            (_, a, row, result) -> RecordShapes.reshape(before, after, a[0], row, result, row));
+    var function =
+        FunctionDef.internal(
+            FUNCTION_OID,
+            "reshaped",
+            List.of(after),
+            after,
+            true,
+            FunctionDef.Volatility.IMMUTABLE,
+            kernel);
+    return new Expr.Call(function, List.of(value), after);
+  }
+
+  /** Writes a field's new name. A result that had the field's name keeps that name. */
+  private record RenamedField(TextReferences meanings, ObjectAddress field, String name)
+      implements NamesInQuery {
+
+    @Override
+    public Expression expression(Expression written) {
+      return switch (meanings.names(written, field) ? written : null) {
+        case Expression.FieldSelection old ->
+            new Expression.FieldSelection(old.operand(), name, old.position());
+        case Expression.ColumnRef old -> {
+          var names = new ArrayList<>(old.names());
+          names.set(names.size() - 1, name);
+          yield new Expression.ColumnRef(names, false, old.position());
+        }
+        case null, default -> written;
+      };
+    }
+
+    @Override
+    public List<TargetItem> targets(TargetItem written) {
+      Expression value = written.expression();
+      while (value instanceof Expression.TypeCast cast) {
+        value = cast.operand();
+      }
+      if (written.alias() != null || !meanings.names(value, field)) {
+        return List.of(written);
+      }
+      String former =
+          value instanceof Expression.FieldSelection selection
+              ? selection.field()
+              : ((Expression.ColumnRef) value).names().getLast();
+      return List.of(new TargetItem(written.expression(), former, written.position()));
+    }
+  }
+}
