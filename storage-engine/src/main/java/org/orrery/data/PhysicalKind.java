@@ -1,5 +1,7 @@
 package org.orrery.data;
 
+import org.jspecify.annotations.Nullable;
+
 /** How the values of a SQL type lie in memory and on disk. */
 public enum PhysicalKind {
   /**
@@ -8,13 +10,34 @@ public enum PhysicalKind {
    * Long.MIN_VALUE} and {@code Long.MAX_VALUE} are -infinity and infinity; a date's are {@code
    * Integer.MIN_VALUE} and {@code Integer.MAX_VALUE}).
    */
-  LONG,
+  LONG(1),
   /** One {@code double}: float4 (every value is a float's), float8. */
-  DOUBLE,
+  DOUBLE(2),
   /** Any number of bytes: text types in UTF-8, bytea, uuid (16), json, jsonb, arrays, records. */
-  BYTES,
+  BYTES(3),
   /** A decimal number with its display scale. */
-  NUMERIC,
+  NUMERIC(4),
   /** Months, days and microseconds. */
-  INTERVAL
+  INTERVAL(5);
+
+  private final int code;
+
+  PhysicalKind(int code) {
+    this.code = code;
+  }
+
+  /** The kind's number in the log and in segment files. */
+  public int code() {
+    return code;
+  }
+
+  /** The kind with a {@link #code}; null when there is none. */
+  public static @Nullable PhysicalKind ofCode(int code) {
+    for (PhysicalKind kind : values()) {
+      if (kind.code == code) {
+        return kind;
+      }
+    }
+    return null;
+  }
 }

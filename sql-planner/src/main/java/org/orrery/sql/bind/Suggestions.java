@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
+import org.orrery.sql.function.text.EditDistance;
 
 /** Hints at columns whose names are like one that does not exist. */
 final class Suggestions {
@@ -22,13 +23,13 @@ final class Suggestions {
         if (item.name() == null) {
           continue;
         }
-        int tableDistance = table == null ? 0 : distance(table, item.name());
+        int tableDistance = table == null ? 0 : EditDistance.of(table, item.name());
         if (tableDistance == 0 && has(item, name)) {
           return "There is a column named \"%s\" in table \"%s\", but it cannot be referenced from this part of the query."
               .formatted(name, item.name());
         }
         for (Column column : item.columns()) {
-          int columnDistance = distance(name, column.name());
+          int columnDistance = EditDistance.of(name, column.name());
           int total = tableDistance + columnDistance;
           if (columnDistance > name.length() / 2 || total > best || total > DISTANCE_MAX) {
             continue;
@@ -56,23 +57,5 @@ final class Suggestions {
   private static boolean has(Item item, String name) {
     return item.columns().stream().anyMatch(column -> column.name().equals(name))
         || (item.rowName() != null && Scope.SYSTEM_COLUMNS.contains(name));
-  }
-
-  /** Levenshtein's distance. */
-  static int distance(String a, String b) {
-    var row = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-      }
-    }
-    return row[b.length()];
   }
 }

@@ -15,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.text.EditDistance;
 
 /** {@code fuzzystrmatch}: how far words are from each other, and how they sound. */
 final class FuzzyStrMatch {
@@ -75,22 +76,7 @@ final class FuzzyStrMatch {
     int substitution = hasCosts ? intAt(a, 4, row) : 1;
     int[] from = characters(textAt(a, 0, row));
     int[] to = characters(textAt(a, 1, row));
-    int[] before = new int[from.length + 1];
-    int[] now = new int[from.length + 1];
-    for (int i = 0; i <= from.length; i++) {
-      before[i] = i * deletion;
-    }
-    for (int j = 1; j <= to.length; j++) {
-      now[0] = j * insertion;
-      for (int i = 1; i <= from.length; i++) {
-        int other = before[i - 1] + (from[i - 1] == to[j - 1] ? 0 : substitution);
-        now[i] = Math.min(Math.min(before[i] + insertion, now[i - 1] + deletion), other);
-      }
-      int[] spare = before;
-      before = now;
-      now = spare;
-    }
-    return before[from.length];
+    return EditDistance.of(from, to, insertion, deletion, substitution);
   }
 
   private static int[] characters(String text) {

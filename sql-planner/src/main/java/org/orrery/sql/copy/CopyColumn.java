@@ -14,7 +14,7 @@ import org.orrery.data.type.SqlType;
  * A column that COPY FROM fills. Sources repeat their timestamps from row to row, so the last one
  * is remembered with its text.
  */
-final class CopyColumn {
+public final class CopyColumn {
 
   private static final int REMEMBERED_BYTES_MAX = 40;
 
@@ -37,7 +37,7 @@ final class CopyColumn {
   private long lastValue;
   private Vector vector;
 
-  CopyColumn(String name, SqlType type, int typmod, FormatSettings settings) {
+  public CopyColumn(String name, SqlType type, int typmod, FormatSettings settings) {
     this.name = name;
     this.type = type;
     this.typmod = typmod;

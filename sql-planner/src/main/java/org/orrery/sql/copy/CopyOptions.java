@@ -28,7 +28,7 @@ import org.orrery.sql.parser.ast.Option;
  * @param forceNull columns whose quoted null text is NULL
  * @param encoding how the text is encoded; null for UTF-8, or when it is not said
  */
-record CopyOptions(
+public record CopyOptions(
     Format format,
     byte delimiter,
     byte[] nullText,
@@ -59,7 +59,7 @@ record CopyOptions(
    *
    * @throws OrreryException {@code 42601}, {@code 22023}, {@code 0A000} as PostgreSQL
    */
-  static CopyOptions read(List<Option> options, boolean isFrom) {
+  public static CopyOptions read(List<Option> options, boolean isFrom) {
     return new Reader(isFrom).read(options);
   }
 

@@ -9,7 +9,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
 
 /** Reads rows of COPY FROM into the vectors of its columns, a batch at a time. */
-abstract class CopyReader {
+public abstract class CopyReader {
 
   /** A batch ends early when its rows take more. */
   private static final int BATCH_BYTES_MAX = 8 << 20;
@@ -37,7 +37,7 @@ abstract class CopyReader {
   }
 
   /** The reader of the options' format. */
-  static CopyReader of(
+  public static CopyReader of(
       String tableName, List<CopyColumn> columns, CopyInput source, CopyOptions options) {
     var buffer = new CopyBuffer(source);
     return switch (options.format()) {
@@ -52,7 +52,7 @@ abstract class CopyReader {
    *
    * @return whether there are any
    */
-  final boolean read() {
+  public final boolean read() {
     columns.forEach(CopyColumn::reset);
     rowCount = 0;
     startBatch();

@@ -79,26 +79,12 @@ public final class BatchEntryCodec {
     return bytes;
   }
 
-  private static int kindCode(PhysicalKind kind) {
-    return switch (kind) {
-      case LONG -> 1;
-      case DOUBLE -> 2;
-      case BYTES -> 3;
-      case NUMERIC -> 4;
-      case INTERVAL -> 5;
-    };
-  }
-
   private static PhysicalKind kindOf(int code) {
-    return switch (code) {
-      case 1 -> PhysicalKind.LONG;
-      case 2 -> PhysicalKind.DOUBLE;
-      case 3 -> PhysicalKind.BYTES;
-      case 4 -> PhysicalKind.NUMERIC;
-      case 5 -> PhysicalKind.INTERVAL;
-      default ->
-          throw OrreryException.of(SqlState.DATA_CORRUPTED, "unknown kind of column in the log");
-    };
+    PhysicalKind kind = PhysicalKind.ofCode(code);
+    if (kind == null) {
+      throw OrreryException.of(SqlState.DATA_CORRUPTED, "unknown kind of column in the log");
+    }
+    return kind;
   }
 
   /** Builds bodies. Keeps buffers, not thread-safe. */
@@ -111,6 +97,7 @@ public final class BatchEntryCodec {
 
     /** Starts a body for rows of a table. */
     public void begin(TableSchema schema) {
+      Invariant.check(schema.columns().size() <= COLUMNS_MAX, "too many columns for the log");
       body.reset();
       rowCount = 0;
       columns = schema.columns();
@@ -120,7 +107,7 @@ public final class BatchEntryCodec {
       for (int i = 0; i < gathered.length; i++) {
         ColumnSchema column = columns.get(i);
         body.putVarint(column.columnId());
-        body.putByte(kindCode(column.kind()));
+        body.putByte(column.kind().code());
       }
     }
 
@@ -137,6 +124,7 @@ public final class BatchEntryCodec {
       }
       // An entry that the reader refuses would stop its shard, again at every start.
       Invariant.check(count <= Batch.ROWS_MAX, "too many rows in a batch");
+      Invariant.check(from >= 0 && from + count <= batch.size(), "rows outside a batch");
       for (int i = 0; i < gathered.length; i++) {
         Invariant.check(batch.column(i).kind() == columns.get(i).kind(), "kind of a column");
       }
@@ -251,7 +239,7 @@ public final class BatchEntryCodec {
      * @param taken how many it uses, by the code of their kind
      */
     private Vector vector(PhysicalKind kind, int[] taken) {
-      int code = kindCode(kind);
+      int code = kind.code();
       int number = taken[code]++;
       if (number == vectors[code].length) {
         vectors[code] = Arrays.copyOf(vectors[code], number + 1);
@@ -262,7 +250,7 @@ public final class BatchEntryCodec {
 
     /** Lets go of long strings of an earlier body in vectors that the open body does not use. */
     private void dropLarge(int[] taken) {
-      int code = kindCode(PhysicalKind.BYTES);
+      int code = PhysicalKind.BYTES.code();
       for (int i = taken[code]; i < vectors[code].length; i++) {
         if (vectors[code][i].retainedBytes() > UNUSED_BYTES_MAX) {
           vectors[code] = Arrays.copyOf(vectors[code], i);

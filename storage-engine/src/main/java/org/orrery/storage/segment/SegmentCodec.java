@@ -72,7 +72,7 @@ final class SegmentCodec {
     target.putVarint(columns.size());
     for (SegmentColumn column : columns) {
       target.putVarint(column.columnId());
-      target.putByte(kindCode(column.kind()));
+      target.putByte(column.kind().code());
     }
     target.putVarint(meta.sortColumns().size());
     for (SortColumn sort : meta.sortColumns()) {
@@ -147,24 +147,11 @@ final class SegmentCodec {
     return versions;
   }
 
-  private static int kindCode(PhysicalKind kind) {
-    return switch (kind) {
-      case LONG -> 1;
-      case DOUBLE -> 2;
-      case BYTES -> 3;
-      case NUMERIC -> 4;
-      case INTERVAL -> 5;
-    };
-  }
-
   private static PhysicalKind kindOf(int code) {
-    return switch (code) {
-      case 1 -> PhysicalKind.LONG;
-      case 2 -> PhysicalKind.DOUBLE;
-      case 3 -> PhysicalKind.BYTES;
-      case 4 -> PhysicalKind.NUMERIC;
-      case 5 -> PhysicalKind.INTERVAL;
-      default -> throw SegmentErrors.notASegment("unknown kind of column");
-    };
+    PhysicalKind kind = PhysicalKind.ofCode(code);
+    if (kind == null) {
+      throw SegmentErrors.notASegment("unknown kind of column");
+    }
+    return kind;
   }
 }

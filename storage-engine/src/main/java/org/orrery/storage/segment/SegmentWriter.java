@@ -189,6 +189,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   private void writeBlock(Vector[] vectors, int from, int count) {
     Invariant.check(!isFinished && !isClosed, "append to a finished segment");
+    Invariant.check(count <= BlockLimits.BLOCK_ROWS_MAX, "too many rows in a block");
     for (int c = 0; c < groupBuffers.length; c++) {
       Invariant.check(vectors[c].kind() == columns.get(c).kind(), "kind of a column");
       EncodeBuffer buffer = groupBuffers[c];

@@ -1,0 +1,138 @@
+package org.orrery.sql.exec.sort;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.orrery.data.Interval;
+import org.orrery.data.Numeric;
+import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.rows.MergeSort;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.Evaluation;
+import org.orrery.sql.function.FunctionDef;
+
+/** The sorts of row numbers against the JDK's stable sort. */
+class SortsTest {
+
+  private static final int[] SIZES = {0, 1, 2, 31, 33, 1000, 5000};
+
+  private final SplittableRandom random = new SplittableRandom(3);
+
+  private static int[] sorted(int count, Comparator<Integer> order) {
+    return IntStream.range(0, count).boxed().sorted(order).mapToInt(row -> row).toArray();
+  }
+
+  @Test
+  void radixAndMergeSortAreStableForRanksOfAnyWidth() {
+    for (int count : SIZES) {
+      for (int shift : new int[] {0, 20, 55, 62}) {
+        long[] ranks = random.longs(count).map(rank -> rank >> shift).toArray();
+        int[] expected = sorted(count, Comparator.comparingLong(row -> ranks[row]));
+        int[] byRadix = IntStream.range(0, count).toArray();
+        int[] byMerge = byRadix.clone();
+
+        new RadixSort(byRadix, ranks.clone()).sort(0, count);
+        MergeSort.sort(byMerge, (a, b) -> Long.compare(ranks[a], ranks[b]));
+
+        assertThat(byRadix).isEqualTo(expected);
+        assertThat(byMerge).isEqualTo(expected);
+      }
+    }
+  }
+
+  @Test
+  void radixSortLeavesRowsOutsideItsRangeAlone() {
+    long[] ranks = random.longs(300).toArray();
+    long[] expected = ranks.clone();
+    Arrays.sort(expected, 50, 250);
+
+    new RadixSort(new int[ranks.length], ranks).sort(50, 250);
+
+    assertThat(ranks).isEqualTo(expected);
+  }
+
+  @Test
+  void mergeSortPassesOnceOverSortedRows() {
+    int[] rows = IntStream.range(0, 4096).toArray();
+    var comparisons = new int[1];
+
+    MergeSort.sort(
+        rows,
+        (a, b) -> {
+          comparisons[0]++;
+          return Integer.compare(a, b);
+        });
+
+    assertThat(comparisons[0]).isLessThanOrEqualTo(rows.length);
+  }
+
+  @Test
+  void ranksOrderRowsAsComparisonsDo() {
+    List<SqlType> types =
+        List.of(
+            BuiltinTypes.INT8,
+            BuiltinTypes.FLOAT8,
+            BuiltinTypes.TEXT,
+            BuiltinTypes.BPCHAR,
+            BuiltinTypes.NUMERIC,
+            BuiltinTypes.INTERVAL);
+    // Only types without an order of their own call the operator.
+    FunctionDef unused = Evaluation.REGISTRY.functions("int8lt").getFirst();
+    try (var store = new RowStore(types)) {
+      for (int row = 0; row < 1500; row++) {
+        store.appendRow(types.stream().map(this::value).toArray(Vector[]::new), 0);
+      }
+      for (int round = 0; round < 30; round++) {
+        List<SortKey> keys =
+            random
+                .ints(1 + round % 3, 0, types.size())
+                .mapToObj(
+                    column ->
+                        new SortKey(column, unused, random.nextBoolean(), random.nextBoolean()))
+                .toList();
+        var order = new RowOrder(keys, types);
+
+        assertThat(RankSort.of(store, order))
+            .isEqualTo(
+                sorted(
+                    store.rowCount(),
+                    (a, b) ->
+                        order.compare(
+                            store.pageOf(a),
+                            RowStore.positionOf(a),
+                            store.pageOf(b),
+                            RowStore.positionOf(b))));
+      }
+    }
+  }
+
+  /** One of few values, so that later keys decide often. */
+  private Vector value(SqlType type) {
+    double[] doubles = {Double.NaN, Double.NEGATIVE_INFINITY, -0.0, 0.0, -1.5, Double.MAX_VALUE};
+    String[] endings = {"", " ", "é", "b"};
+    Object value =
+        switch (type.kind()) {
+          case LONG -> random.nextLong() >> 61 << 61;
+          case DOUBLE -> doubles[random.nextInt(doubles.length)];
+          case BYTES ->
+              ("a".repeat(random.nextInt(17)) + endings[random.nextInt(endings.length)])
+                  .getBytes(StandardCharsets.UTF_8);
+          case NUMERIC ->
+              Numeric.of(BigDecimal.valueOf(random.nextInt(-20, 20), random.nextInt(3)));
+          case INTERVAL -> new Interval(random.nextInt(2), 15 * random.nextInt(3), 0);
+        };
+    Vector vector = Vector.allocate(type.kind(), 1);
+    vector.set(0, random.nextInt(8) == 0 ? null : value);
+    return vector;
+  }
+}

@@ -1,0 +1,38 @@
+package org.orrery.sql.function.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.orrery.base.error.OrreryException;
+
+/** {@code encode} and {@code decode}. */
+class EncodingsTest {
+
+  @Test
+  void decodingUndoesEncoding() {
+    var random = new SplittableRandom(19);
+    for (int length = 0; length < 200; length++) {
+      var bytes = new byte[length];
+      random.nextBytes(bytes);
+
+      for (String format : List.of("hex", "base64", "escape")) {
+        assertThat(Encodings.decode(Encodings.encode(bytes, format), format)).isEqualTo(bytes);
+      }
+    }
+  }
+
+  @Test
+  void brokenTextsAreRefused() {
+    for (String each :
+        List.of("hex 1", "hex 1g", "base64 A", "base64 A*AA", "escape \\9", "rot13 a")) {
+      String[] words = each.split(" ");
+
+      assertThatThrownBy(() -> Encodings.decode(words[1], words[0]))
+          .as(each)
+          .isInstanceOf(OrreryException.class);
+    }
+  }
+}
