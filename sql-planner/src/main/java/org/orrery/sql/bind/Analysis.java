@@ -352,6 +352,7 @@ final class Analysis {
 
   RexNode call(FunctionDef function, SqlKind kind, SqlType type, List<RexNode> operands) {
     accesses.calls(function.oid());
+    ComparedElements.require(this, function, operands);
     RexNode collated = collations.call(function, kind, type, operands);
     return collated != null
         ? collated

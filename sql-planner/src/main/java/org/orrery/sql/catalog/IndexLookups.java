@@ -41,7 +41,7 @@ public final class IndexLookups {
       TermKind terms = type == null ? null : TermKind.of(type, key.operatorClass());
       if (terms != null) {
         lookups.add(terms.of(column));
-      } else if (type != null && ScanOrder.isKept(type)) {
+      } else if (type != null && ScanOrder.isFound(type)) {
         lookups.add(List.of(column));
       }
     }
@@ -98,7 +98,7 @@ public final class IndexLookups {
           fixed(each) instanceof Expression.ColumnRef name
               ? table.column(name.names().getLast())
               : null;
-      if (column != null && ScanOrder.isKept(column.type())) {
+      if (column != null && ScanOrder.isFound(column.type())) {
         columns.add(column.number());
       }
     }

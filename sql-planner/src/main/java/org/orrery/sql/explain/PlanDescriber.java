@@ -249,9 +249,14 @@ final class PlanDescriber {
   }
 
   private static List<String> sortKeys(List<SortKey> keys, List<String> names) {
-    return keys.stream()
-        .map(key -> name(names, key.column()) + (key.isDescending() ? " DESC" : ""))
-        .toList();
+    return keys.stream().map(key -> name(names, key.column()) + direction(key)).toList();
+  }
+
+  private static String direction(SortKey key) {
+    if (key.isDescending()) {
+      return key.nullsFirst() ? " DESC" : " DESC NULLS LAST";
+    }
+    return key.nullsFirst() ? " NULLS FIRST" : "";
   }
 
   static String name(List<String> names, int index) {

@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.orrery.data.LongVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.catalog.PartitionBound;
 
@@ -24,7 +24,7 @@ public final class BoundComparison {
    */
   public static boolean areApart(List<SqlType> types, PartitionBound a, PartitionBound b) {
     SqlType type = types.getFirst();
-    if (type.variety() != SqlType.Variety.BASE || type.kind() != PhysicalKind.LONG) {
+    if (type.variety() != SqlType.Variety.BASE || !TypeOrder.isOfLongs(type)) {
       return false;
     }
     if (a instanceof PartitionBound.In(List<String> values)

@@ -140,6 +140,7 @@ public final class SqlSession implements BackendSession {
       transaction.shareAmongStatements(parsed.size() > 1);
       for (int i = 0; i < parsed.size(); i++) {
         ParsedStatement statement = parsed.get(i);
+        statement.notices().forEach(this::notice);
         // The catalogs show prepared statements and cursors by the text that the client has sent.
         boolean isWhole =
             parsed.size() == 1
@@ -260,6 +261,7 @@ public final class SqlSession implements BackendSession {
       }
       Statement statement = parsed.isEmpty() ? null : parsed.getFirst().statement();
       checkNotFailed(statement);
+      parsed.forEach(each -> each.notices().forEach(this::notice));
       transaction.ensure(statementMicros);
       access.newStatement(statementMicros);
       statements.prepare(name, sql, statement, statements.types(parameterTypes), false);

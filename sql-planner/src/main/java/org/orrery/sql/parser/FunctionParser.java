@@ -214,6 +214,14 @@ final class FunctionParser {
     if (hasPrecision) {
       precision = cursor.expectInteger();
       cursor.expect(')');
+      String type =
+          switch (kind) {
+            case CURRENT_TIME -> "timetz";
+            case CURRENT_TIMESTAMP -> "timestamptz";
+            case LOCALTIME -> "time";
+            default -> "timestamp";
+          };
+      parser.types.notePrecision(type, precision, position);
     }
     return new SqlValueFunction(kind, precision, position);
   }

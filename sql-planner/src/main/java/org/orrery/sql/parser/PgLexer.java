@@ -2,6 +2,7 @@ package org.orrery.sql.parser;
 
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
@@ -182,7 +183,7 @@ final class PgLexer {
     if (keyword != null) {
       tokens.add(TokenBuffer.KEYWORD, start, end, keyword.index(), text);
     } else {
-      tokens.add(TokenBuffer.IDENTIFIER, start, end, 0, truncate(text));
+      tokens.add(TokenBuffer.IDENTIFIER, start, end, 0, truncate(text, start));
     }
   }
 
@@ -238,7 +239,7 @@ final class PgLexer {
   }
 
   /** Cuts an identifier that is too long, never within a character. */
-  private String truncate(String name) {
+  private String truncate(String name, int start) {
     if (name.length() <= identifierBytesMax / 3) {
       return name;
     }
@@ -250,7 +251,10 @@ final class PgLexer {
     while ((bytes[end] & 0xC0) == 0x80) {
       end--;
     }
-    return new String(bytes, 0, end, StandardCharsets.UTF_8);
+    String cut = new String(bytes, 0, end, StandardCharsets.UTF_8);
+    String message = "identifier \"%s\" will be truncated to \"%s\"".formatted(name, cut);
+    tokens.notices.put(start, Notice.notice(SqlState.NAME_TOO_LONG, message));
+    return cut;
   }
 
   private void string(int start, int quote, boolean unicode) {
@@ -289,7 +293,7 @@ final class PgLexer {
       char escape = unicodeEscape();
       name = UnicodeDecoder.decode(name, escape, start + 3);
     }
-    tokens.add(TokenBuffer.IDENTIFIER, start, position, 0, truncate(name));
+    tokens.add(TokenBuffer.IDENTIFIER, start, position, 0, truncate(name, start));
   }
 
   /** Consumes UESCAPE 'c' when it follows; otherwise the escape is a backslash. */

@@ -155,7 +155,8 @@ public final class PgParser {
       }
       int start = cursor.position();
       Statement statement = statement();
-      list.add(new ParsedStatement(statement, start, cursor.previousEnd()));
+      list.add(
+          new ParsedStatement(statement, start, cursor.previousEnd(), cursor.noticesSince(start)));
       if (!cursor.isEnd() && !cursor.is(';')) {
         throw cursor.syntaxError();
       }

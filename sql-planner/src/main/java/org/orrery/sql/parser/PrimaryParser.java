@@ -219,8 +219,9 @@ final class PrimaryParser {
     }
     cursor.expect('(');
     int start = cursor.position();
-    Expression precision = new IntegerLiteral(cursor.expectInteger(), start);
+    var precision = new IntegerLiteral(cursor.expectInteger(), start);
     cursor.expect(')');
+    parser.types.notePrecision("interval", precision.value(), start);
     TypeName type = TypeName.system("interval", position);
     type = new TypeName(type.names(), List.of(precision), List.of(), false, null, false, position);
     if (cursor.mark() == mark) {

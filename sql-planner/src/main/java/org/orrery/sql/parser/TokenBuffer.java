@@ -1,7 +1,9 @@
 package org.orrery.sql.parser;
 
 import java.util.Arrays;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 
@@ -73,6 +75,9 @@ final class TokenBuffer {
   private int[] codes;
   private @Nullable String[] texts;
   private int count;
+
+  /** By offset, so that a text which is parsed again has each notice once. */
+  final TreeMap<Integer, Notice> notices = new TreeMap<>();
 
   TokenBuffer(String sql) {
     this.sql = sql;

@@ -2,6 +2,7 @@ package org.orrery.sql.parser;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -448,5 +449,17 @@ public final class TokenCursor {
   /** A parser error of other wording, at the current token. */
   public OrreryException syntaxError(String message) {
     return PgLexer.lexicalError(tokens.sql, message, tokens.start(index), tokens.end(index));
+  }
+
+  /** Notes something that the client is told about the text at an offset. */
+  void note(int position, Notice notice) {
+    tokens.notices.put(position, notice);
+  }
+
+  /** The notices about the text from an offset to the last token taken. */
+  List<Notice> noticesSince(int start) {
+    return tokens.notices.isEmpty()
+        ? List.of()
+        : List.copyOf(tokens.notices.subMap(start, previousEnd()).values());
   }
 }

@@ -4,9 +4,12 @@ import static org.orrery.sql.parser.PgKeyword.*;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Typmods;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.IntegerLiteral;
 import org.orrery.sql.parser.ast.TypeName;
@@ -94,6 +97,34 @@ final class TypeParser {
   }
 
   private TypeName simpleTypeName(boolean constant) {
+    TypeName type = writtenTypeName(constant);
+    if (type.modifiers().size() == 1
+        && type.modifiers().getFirst() instanceof IntegerLiteral(int precision, int position)
+        && (type.names().size() == 1 || type.names().getFirst().equals("pg_catalog"))) {
+      notePrecision(type.name(), precision, position);
+    }
+    return type;
+  }
+
+  /** Warns when a type of times is asked for more digits than it has. */
+  void notePrecision(String type, int precision, int position) {
+    String spelling =
+        switch (type) {
+          case "time", "timestamp", "interval" -> type.toUpperCase(Locale.ROOT) + "(%d)";
+          case "timetz" -> "TIME(%d) WITH TIME ZONE";
+          case "timestamptz" -> "TIMESTAMP(%d) WITH TIME ZONE";
+          default -> null;
+        };
+    if (spelling != null && precision > Typmods.TIME_PRECISION_MAX) {
+      String message =
+          spelling.formatted(precision)
+              + " precision reduced to maximum allowed, "
+              + Typmods.TIME_PRECISION_MAX;
+      cursor.note(position, Notice.warning(SqlState.INVALID_PARAMETER_VALUE, message));
+    }
+  }
+
+  private TypeName writtenTypeName(boolean constant) {
     int position = cursor.position();
     if (cursor.isKeyword()) {
       TypeName type = builtIn(cursor.keyword(), position, constant);

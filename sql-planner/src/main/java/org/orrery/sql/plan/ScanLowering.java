@@ -469,7 +469,9 @@ final class ScanLowering {
               column, comparison == Comparison.LESS ? Comparison.LESS_OR_EQUAL : comparison, day));
       return;
     }
-    Expr comparable = ScanOrder.isKept(type) ? comparable(type, comparison, value) : null;
+    boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
+    boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isKept(type);
+    Expr comparable = isKnown ? comparable(type, comparison, value) : null;
     if (comparable != null) {
       bounds.add(new Bound(column, comparison, comparable));
     }

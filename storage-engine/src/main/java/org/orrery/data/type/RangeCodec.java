@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -150,7 +151,7 @@ final class RangeCodec implements TypeCodec {
     }
 
     RangeValue only() {
-      RangeValue range = range();
+      Supplier<RangeValue> range = range();
       skipBlanks();
       if (at < text.length()) {
         throw malformed(
@@ -158,7 +159,7 @@ final class RangeCodec implements TypeCodec {
                 ? "Junk after \"empty\" key word."
                 : "Junk after right parenthesis or bracket.");
       }
-      return range;
+      return range.get();
     }
 
     List<RangeValue> ranges() {
@@ -193,7 +194,7 @@ final class RangeCodec implements TypeCodec {
     private RangeValue member() {
       int start = at;
       if (!accept('[') && !accept('(')) {
-        return range();
+        return range().get();
       }
       boolean isQuoted = false;
       for (; at < text.length(); at++) {
@@ -211,29 +212,30 @@ final class RangeCodec implements TypeCodec {
       throw malformed("Unexpected end of input.");
     }
 
-    private RangeValue range() {
+    /** Reads a range. Its bounds become values later, since faults of the syntax come first. */
+    private Supplier<RangeValue> range() {
       skipBlanks();
       if (text.regionMatches(true, at, "empty", 0, 5)) {
         at += 5;
-        return RangeValue.EMPTY;
+        return () -> RangeValue.EMPTY;
       }
       boolean hasLower = accept('[');
       if (!hasLower && !accept('(')) {
         throw malformed(isMulti ? "Expected range start." : "Missing left parenthesis or bracket.");
       }
-      Object lower = bound();
+      String lower = bound();
       if (!accept(',')) {
         throw malformed("Missing comma after lower bound.");
       }
-      Object upper = bound();
+      String upper = bound();
       boolean hasUpper = accept(']');
       if (!hasUpper && !accept(')')) {
         throw malformed("Too many commas.");
       }
-      return RangeValue.unchanged(subtype, lower, hasLower, upper, hasUpper);
+      return () -> RangeValue.unchanged(subtype, value(lower), hasLower, value(upper), hasUpper);
     }
 
-    private @Nullable Object bound() {
+    private @Nullable String bound() {
       if (at < text.length() && ",)]".indexOf(text.charAt(at)) >= 0) {
         return null;
       }
@@ -261,7 +263,14 @@ final class RangeCodec implements TypeCodec {
           isQuoted = !isQuoted;
         }
       }
-      byte[] bytes = value.toString().getBytes(StandardCharsets.UTF_8);
+      return value.toString();
+    }
+
+    private @Nullable Object value(@Nullable String bound) {
+      if (bound == null) {
+        return null;
+      }
+      byte[] bytes = bound.getBytes(StandardCharsets.UTF_8);
       Vector parsed = Vector.allocate(subtype.kind(), 1);
       subtype.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, settings, parsed, 0);
       return Objects.requireNonNull(parsed.get(0));

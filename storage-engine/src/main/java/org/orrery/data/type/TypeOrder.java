@@ -9,6 +9,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 
 /**
@@ -20,8 +21,24 @@ public final class TypeOrder {
 
   private TypeOrder() {}
 
+  /** Whether a type's values are longs that need all 64 bits and have no sign. */
+  public static boolean isUnsigned(SqlType type) {
+    SqlType base = type.base();
+    return base == BuiltinTypes.PG_LSN
+        || base == BuiltinTypes.XID8
+        || base == BuiltinTypes.MACADDR8;
+  }
+
+  /** Whether a type's values are longs, and ordered as Java orders longs. */
+  public static boolean isOfLongs(SqlType type) {
+    return type.kind() == PhysicalKind.LONG && !isUnsigned(type);
+  }
+
   /** Orders two values of a type that are not NULL. */
   public static int compare(SqlType type, Vector a, int rowA, Vector b, int rowB) {
+    if (a instanceof LongVector longs && isUnsigned(type)) {
+      return Long.compareUnsigned(longs.getLong(rowA), ((LongVector) b).getLong(rowB));
+    }
     if (!(a instanceof BytesVector left && b instanceof BytesVector right)) {
       return comparePlain(a, rowA, b, rowB);
     }
@@ -60,7 +77,7 @@ public final class TypeOrder {
   }
 
   /** Orders two values that are not NULL by how they lie in memory. */
-  public static int comparePlain(Vector a, int rowA, Vector b, int rowB) {
+  private static int comparePlain(Vector a, int rowA, Vector b, int rowB) {
     return switch (a) {
       case LongVector longs -> Long.compare(longs.values()[rowA], ((LongVector) b).values()[rowB]);
       // Adding zero turns -0 into 0; NaN is above all numbers and equals itself.

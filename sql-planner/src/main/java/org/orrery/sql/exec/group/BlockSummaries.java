@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.storage.api.ScanCursor;
@@ -62,8 +64,8 @@ public final class BlockSummaries {
       return call.function().name().equals("count") ? new Item(Kind.ROWS, -1) : null;
     }
     int column = call.arguments().getFirst();
-    PhysicalKind kind = scan.columnTypes().get(column).kind();
-    boolean isNumber = kind == PhysicalKind.LONG || kind == PhysicalKind.DOUBLE;
+    SqlType type = scan.columnTypes().get(column);
+    boolean isNumber = TypeOrder.isOfLongs(type) || type.kind() == PhysicalKind.DOUBLE;
     return switch (call.function().name()) {
       case "count" -> new Item(Kind.VALUES, column);
       case "min" -> isNumber ? new Item(Kind.MIN, column) : null;

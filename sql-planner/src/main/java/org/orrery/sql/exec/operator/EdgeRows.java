@@ -50,7 +50,7 @@ final class EdgeRows implements Operator {
     List<Operator> orders = new ArrayList<>();
     for (SortKey key : keys) {
       var sort = new PhysicalPlan.Sort(plan.input(), List.of(key));
-      Operator order = OrderedScanOperator.tryOf(sort, 1, factory, () -> factory.topOfAll(sort, 1));
+      Operator order = OrderedScanOperator.first(sort, 1, factory, () -> factory.topOfAll(sort, 1));
       boolean isBounded =
           Pipelines.topBound(plan.input(), key) != null && Pipelines.mayReadAgain(plan.input());
       if (order == null && isBounded && !isSummarised) {

@@ -341,15 +341,18 @@ public final class OperatorFactory implements Operators {
 
   /** All rows of a sort, of which somebody may read the first ones only. */
   Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
-    return OrderedScanOperator.of(
-        sort, rowsNeeded, this, () -> new SortOperator(create(sort.input()), sort, context));
+    Operator ordered = OrderedScanOperator.all(sort, rowsNeeded, this);
+    return ordered == null ? new SortOperator(create(sort.input()), sort, context) : ordered;
   }
 
   private Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
     Operator groups = TimedGroups.of(sort, rows, this, () -> topOfAll(sort, rows));
-    return groups == null
-        ? OrderedScanOperator.of(sort, rows, this, () -> TopByKeys.of(sort, rows, this))
-        : groups;
+    if (groups != null) {
+      return groups;
+    }
+    Operator ordered =
+        OrderedScanOperator.first(sort, rows, this, () -> TopByKeys.of(sort, rows, this));
+    return ordered == null ? TopByKeys.of(sort, rows, this) : ordered;
   }
 
   /** The first rows of a sort, found without an index. */

@@ -193,7 +193,7 @@ final class TopByKeys implements Operator {
     try (Operator rows =
         isSortedAtOnce(source.scan())
             ? new ParallelTopOperator(ofScan, count, factory)
-            : OrderedScanOperator.tryOf(ofScan, count, factory, giveUp)) {
+            : OrderedScanOperator.first(ofScan, count, factory, giveUp)) {
       if (rows == null) {
         return null;
       }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.Oids;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.function.FunctionDef;
@@ -217,7 +217,7 @@ public final class FirstOfKeys {
   }
 
   private @Nullable PhysicalPlan told(TableScan scan, Set<Integer> keys, int column) {
-    if (scan.withRowIds() || scan.columnTypes().get(column).kind() != PhysicalKind.LONG) {
+    if (scan.withRowIds() || !TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
       return null;
     }
     int ordered = scan.columns().get(column);

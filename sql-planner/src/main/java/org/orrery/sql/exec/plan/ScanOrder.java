@@ -3,9 +3,9 @@ package org.orrery.sql.exec.plan;
 import java.util.Arrays;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Numeric;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 
 /**
  * Of which types storage's statistics and indexes are in the order of the comparison operators, so
@@ -17,12 +17,17 @@ public final class ScanOrder {
 
   /** Whether storage orders values of a type as SQL does. */
   public static boolean isKept(SqlType type) {
-    return type.kind() == PhysicalKind.LONG
+    return TypeOrder.isOfLongs(type)
         || isText(type)
         || isFloat(type)
         || type == BuiltinTypes.NUMERIC
         || type == BuiltinTypes.UUID
         || type == BuiltinTypes.BYTEA;
+  }
+
+  /** Whether storage finds the values of a type that equal a given one. */
+  public static boolean isFound(SqlType type) {
+    return isKept(type) || TypeOrder.isUnsigned(type);
   }
 
   /** Whether values of two such types are in one order, so that they compare as they are kept. */

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
@@ -100,7 +101,7 @@ public final class Pipelines {
   public static @Nullable TopBound topBound(PhysicalPlan plan, SortKey key) {
     PhysicalPlan.TableScan scan = scan(plan);
     int column = scanColumn(plan, key.column());
-    if (scan == null || column < 0 || scan.columnTypes().get(column).kind() != PhysicalKind.LONG) {
+    if (scan == null || column < 0 || !TypeOrder.isOfLongs(scan.columnTypes().get(column))) {
       return null;
     }
     TableSchema table = scan.table();

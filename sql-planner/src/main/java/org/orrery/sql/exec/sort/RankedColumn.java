@@ -11,6 +11,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.CharacterTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.kernel.SmallNumerics;
@@ -57,7 +58,7 @@ final class RankedColumn {
     }
     int scale =
         switch (type.kind()) {
-          case LONG, DOUBLE -> 0;
+          case LONG, DOUBLE -> TypeOrder.isUnsigned(type) ? NO_SCALE : 0;
           case NUMERIC -> commonScale(pages, rows.rowCount());
           case BYTES -> (ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR) ? 0 : NO_SCALE;
           case INTERVAL -> NO_SCALE;

@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.CharacterTypes;
 import org.orrery.data.type.FoldedText;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
@@ -25,6 +26,9 @@ public interface ValueOrder {
 
   /** The order of a type, by its physical kind where that decides, else by its {@code <}. */
   static ValueOrder of(SqlType type, FunctionDef lessThan) {
+    if (TypeOrder.isUnsigned(type)) {
+      return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
+    }
     return switch (type.kind()) {
       case LONG ->
           (a, i, b, j) -> Long.compare(((LongVector) a).getLong(i), ((LongVector) b).getLong(j));

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.stream;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -18,6 +19,8 @@ import org.orrery.sql.exec.rows.VectorCopy;
  * nextval} and {@code currval}: all of them for one row, then for the next.
  */
 final class InRowOrder {
+  private static final Set<Integer> CURRENT_SETTING = Set.of(2077, 3294);
+
   private final int[] places;
   private final List<SqlType> types;
 
@@ -26,21 +29,35 @@ final class InRowOrder {
     this.types = types;
   }
 
-  /** For some expressions; null when at most one call among them has effects. */
+  /** For some expressions; null when no call among them can see the effect of another. */
   static @Nullable InRowOrder of(List<Expr> expressions, ExpressionCompiler compiler) {
     int calls = 0;
     for (int i = 0; i < expressions.size(); i++) {
       calls += callsWithEffects(expressions.get(i), compiler);
     }
-    if (calls < 2) {
+    if (calls == 0 || calls + expressions.stream().filter(InRowOrder::readsSetting).count() < 2) {
       return null;
     }
     int[] places =
         IntStream.range(0, expressions.size())
-            .filter(i -> callsWithEffects(expressions.get(i), compiler) > 0)
+            .filter(
+                i ->
+                    callsWithEffects(expressions.get(i), compiler) > 0
+                        || readsSetting(expressions.get(i)))
             .toArray();
     return new InRowOrder(
         places, Arrays.stream(places).mapToObj(i -> expressions.get(i).type()).toList());
+  }
+
+  /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
+  private static boolean readsSetting(Expr expression) {
+    var found = new boolean[1];
+    Exprs.visit(
+        expression,
+        node ->
+            found[0] |=
+                node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
+    return found[0];
   }
 
   private static int callsWithEffects(Expr expression, ExpressionCompiler compiler) {

@@ -94,20 +94,32 @@ public final class OrderedScanOperator implements Operator {
   }
 
   /**
-   * The rows of a sort.
+   * All rows of a sort; null when no index helps.
    *
    * @param rowsNeeded how many are needed at least
-   * @param whole makes what reads and sorts all
    */
-  public static Operator of(
-      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory, Supplier<Operator> whole) {
-    Operator ordered = tryOf(sort, rowsNeeded, factory, whole);
-    return ordered == null ? whole.get() : ordered;
+  public static @Nullable Operator all(PhysicalPlan.Sort sort, long rowsNeeded, Operators factory) {
+    Supplier<Operator> whole =
+        () -> new SortOperator(factory.create(sort.input()), sort, factory.context());
+    return of(sort, rowsNeeded, true, factory, whole);
   }
 
-  /** The same; null when no index helps. */
-  public static @Nullable Operator tryOf(
+  /**
+   * The first rows of a sort, which more may follow; null when no index helps.
+   *
+   * @param whole finds these rows without an index
+   */
+  public static @Nullable Operator first(
       PhysicalPlan.Sort sort, long rowsNeeded, Operators factory, Supplier<Operator> whole) {
+    return of(sort, rowsNeeded, false, factory, whole);
+  }
+
+  private static @Nullable Operator of(
+      PhysicalPlan.Sort sort,
+      long rowsNeeded,
+      boolean mayNeedMore,
+      Operators factory,
+      Supplier<Operator> whole) {
     PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
     if (scan == null || rowsNeeded == 0 || !Pipelines.mayReadAgain(sort.input())) {
       return null;
@@ -137,8 +149,7 @@ public final class OrderedScanOperator implements Operator {
             : new ScanSplits.Reads(
                 factory.context().session(DatabaseCounters.class).lookupsBy(oid), true);
     if (splits.all().size() > 1 && !OrderedChunks.areInOrder(request.schema(), index)) {
-      // Who wants names of rows may leave some out, and need more than the first ones.
-      return scan.withRowIds() || !factory.context().isParallelSafe()
+      return mayNeedMore || scan.withRowIds() || !factory.context().isParallelSafe()
           ? null
           : topOfChunks(sort, scan, splits.all(), rowsNeeded, factory);
     }
@@ -255,14 +266,7 @@ public final class OrderedScanOperator implements Operator {
     var last = new RowStore(sort.types());
     last.appendRow(read.pageOf(read.rowCount() - 1), RowStore.positionOf(read.rowCount() - 1));
     PhysicalPlan.Sort within = IndexOrders.within(sort, keyCount, last.pageOf(0));
-    group =
-        within == null
-            ? null
-            : tryOf(
-                within,
-                wanted,
-                factory,
-                () -> new SortOperator(factory.create(within.input()), within, factory.context()));
+    group = within == null ? null : all(within, wanted, factory);
     mayGroup = group != null;
     groupRow = mayGroup ? last.pageOf(0) : null;
     return mayGroup;

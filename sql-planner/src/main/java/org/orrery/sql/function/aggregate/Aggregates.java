@@ -8,6 +8,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.CharacterTypes;
 import org.orrery.data.type.FoldedText;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.array.ArrayElements;
@@ -155,6 +156,11 @@ public final class Aggregates {
     to.aggregate(MovingNumericSum.function(true), "avg(numeric)");
   }
 
+  private static Accumulator unsignedExtreme(boolean isMax) {
+    return new FoldAccumulator(
+        (a, b) -> isMax == (Long.compareUnsigned(a, b) > 0) ? a : b, isMax ? 0 : -1);
+  }
+
   private static void bindExtremes(Bindings to, boolean isMax) {
     String name = isMax ? "max" : "min";
     for (String type :
@@ -169,12 +175,11 @@ public final class Aggregates {
           "timestamptz",
           "anyenum",
           "tid",
-          "money",
-          "xid8",
-          "pg_lsn"
+          "money"
         }) {
       to.aggregate((_, _, _) -> new ExtremeAccumulator.OfLongs(isMax), name + "(" + type + ")");
     }
+    to.aggregate((_, _, _) -> unsignedExtreme(isMax), name + "(xid8)", name + "(pg_lsn)");
     to.aggregate(
         (_, _, _) -> new ExtremeAccumulator.OfDoubles(isMax), name + "(float4)", name + "(float8)");
     to.aggregate(

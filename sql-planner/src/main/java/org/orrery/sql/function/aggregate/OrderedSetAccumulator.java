@@ -15,9 +15,9 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
-import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
@@ -160,7 +160,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
     int run = 0;
     for (Object value : list) {
       current.set(0, value);
-      run = run > 0 && ArrayElements.compare(previous, 0, current, 0) == 0 ? run + 1 : 1;
+      run = run > 0 && TypeOrder.compare(valueType, previous, 0, current, 0) == 0 ? run + 1 : 1;
       previous.set(0, value);
       if (run > bestCount) {
         bestCount = run;

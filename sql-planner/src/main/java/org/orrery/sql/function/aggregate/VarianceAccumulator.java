@@ -7,6 +7,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * Variance and standard deviation of doubles: count, sum and sum of squared differences from the
@@ -53,10 +54,17 @@ final class VarianceAccumulator extends ColumnAccumulator implements PortableAcc
 
   private void addValue(double value, int group) {
     double n = ++counts[group];
+    double before = sums[group];
     sums[group] += value;
     if (n > 1) {
       double difference = value * n - sums[group];
       squares[group] += difference * difference / (n * (n - 1));
+      if (Double.isInfinite(sums[group]) || Double.isInfinite(squares[group])) {
+        if (!Double.isInfinite(before) && !Double.isInfinite(value)) {
+          throw Errors.floatOverflow();
+        }
+        squares[group] = Double.NaN;
+      }
     } else if (!Double.isFinite(value)) {
       squares[group] = Double.NaN;
     }
@@ -76,8 +84,11 @@ final class VarianceAccumulator extends ColumnAccumulator implements PortableAcc
         squares[group] = from.squares[i];
       } else {
         double difference = sums[group] / before - from.sums[i] / more;
-        double weight = (double) before * more / ((double) before + more);
-        squares[group] += from.squares[i] + weight * difference * difference;
+        double spread = (double) before * more * difference * difference / ((double) before + more);
+        squares[group] = squares[group] + from.squares[i] + spread;
+        if (Double.isInfinite(squares[group])) {
+          throw Errors.floatOverflow();
+        }
       }
       sums[group] += from.sums[i];
       counts[group] += more;

@@ -43,11 +43,6 @@ public final class ArrayElements {
     return intAt((BytesVector) arguments[index], row, 0);
   }
 
-  /** Orders two elements that are not NULL. */
-  public static int compare(Vector a, int rowA, Vector b, int rowB) {
-    return TypeOrder.comparePlain(a, rowA, b, rowB);
-  }
-
   /** Whether an element of an array is a value of its type; NULL equals NULL. */
   static boolean isSame(ArrayValue array, int index, Vector value, int row) {
     Vector elements = array.elements();

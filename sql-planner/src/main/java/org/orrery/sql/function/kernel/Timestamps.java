@@ -2,6 +2,7 @@ package org.orrery.sql.function.kernel;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.time.Dates;
 
@@ -87,12 +88,21 @@ public final class Timestamps {
     return date * DAY;
   }
 
-  /** Midnight of a date for comparison: dates past the limits count as infinity. */
+  /** Midnight of a date for comparison: a date past the limits is just below infinity. */
   public static long dateToMicrosClamped(long date) {
     if (date == DATE_NEGATIVE_INFINITY) {
       return NEGATIVE_INFINITY;
     }
-    return date > INFINITY / DAY ? INFINITY : date * DAY;
+    if (date > INFINITY / DAY) {
+      return date == DATE_INFINITY ? INFINITY : INFINITY - 1;
+    }
+    return date * DAY;
+  }
+
+  /** Midnight of a date in a zone, for comparison. */
+  public static long dateToMicrosClamped(long date, ZoneOffsets zone) {
+    long local = dateToMicrosClamped(date);
+    return date > INFINITY / DAY ? local : Zones.toUtc(local, zone);
   }
 
   /** The date of a timestamp, infinities kept. */

@@ -11,13 +11,14 @@ import org.orrery.sql.function.kernel.Kernels;
 public final class DegreeFunctions {
 
   private static final double RADIAN = Math.PI / 180;
-  private static final double SINE_30 = Math.sin(30 * RADIAN);
-  private static final double VERSINE_60 = 1 - Math.cos(60 * RADIAN);
-  private static final double TANGENT_45 = sine(45) / cosine(45);
-  private static final double COTANGENT_45 = cosine(45) / sine(45);
 
-  /** Above this, 1 vanishes beside a number's square, and the square may overflow. */
-  private static final double HUGE = 0x1p28;
+  /** A class of their own, so that declaring the functions calls none. */
+  private static final class Scales {
+    static final double SINE_30 = CLibrary.SIN.of(30 * RADIAN);
+    static final double VERSINE_60 = 1 - CLibrary.COS.of(60 * RADIAN);
+    static final double TANGENT_45 = sine(45) / cosine(45);
+    static final double COTANGENT_45 = cosine(45) / sine(45);
+  }
 
   private DegreeFunctions() {}
 
@@ -32,42 +33,11 @@ public final class DegreeFunctions {
     to.scalar(
         Kernels.doubles(MathFunctions.unit(a -> a < 0 ? 90 + arcSine(-a) : arcCosine(a))),
         "acosd(float8)");
-    to.scalar(Kernels.doubles(a -> Math.atan(a) / Math.atan(1) * 45), "atand(float8)");
     to.scalar(
-        Kernels.doubles((y, x) -> Math.atan2(y, x) / Math.atan(1) * 45), "atan2d(float8,float8)");
-    to.scalar(Kernels.doubles(DegreeFunctions::areaSine), "asinh(float8)");
+        Kernels.doubles(a -> CLibrary.ATAN.of(a) / CLibrary.ATAN.of(1) * 45), "atand(float8)");
     to.scalar(
-        Kernels.doubles(
-            a -> {
-              if (a < 1) {
-                throw MathFunctions.inputOutOfRange();
-              }
-              if (a > HUGE) {
-                return Math.log(a) + Math.log(2);
-              }
-              double above = a - 1;
-              return above > 1
-                  ? Math.log(2 * a - 1 / (a + Math.sqrt(a * a - 1)))
-                  : Math.log1p(above + Math.sqrt(2 * above + above * above));
-            }),
-        "acosh(float8)");
-    to.scalar(
-        Kernels.doubles(
-            MathFunctions.unit(
-                a -> Math.copySign(0.5 * Math.log1p(2 * Math.abs(a) / (1 - Math.abs(a))), a))),
-        "atanh(float8)");
-  }
-
-  private static double areaSine(double a) {
-    double size = Math.abs(a);
-    if (Double.isInfinite(a) || a == 0) {
-      return a;
-    }
-    if (size > HUGE) {
-      return Math.copySign(Math.log(size) + Math.log(2), a);
-    }
-    // Written so that small numbers keep their digits.
-    return Math.copySign(Math.log1p(size + size * size / (1 + Math.hypot(1, size))), a);
+        Kernels.doubles((y, x) -> CLibrary.ATAN2.ofBoth(y, x) / CLibrary.ATAN.of(1) * 45),
+        "atan2d(float8,float8)");
   }
 
   private static DoubleUnaryOperator angle(DoubleUnaryOperator function) {
@@ -90,11 +60,11 @@ public final class DegreeFunctions {
   }
 
   private static double smallSine(double a) {
-    return Math.sin(a * RADIAN) / SINE_30 / 2;
+    return CLibrary.SIN.of(a * RADIAN) / Scales.SINE_30 / 2;
   }
 
   private static double smallCosine(double a) {
-    return 1 - (1 - Math.cos(a * RADIAN)) / VERSINE_60 / 2;
+    return 1 - (1 - CLibrary.COS.of(a * RADIAN)) / Scales.VERSINE_60 / 2;
   }
 
   private static double sineOf(double angle) {
@@ -114,7 +84,7 @@ public final class DegreeFunctions {
   }
 
   private static double tangentOf(double angle, boolean isCotangent) {
-    double a = Math.abs(angle);
+    double a = angle < 0 ? -angle : angle;
     double sign = angle < 0 ? -1 : 1;
     if (a > 180) {
       a = 360 - a;
@@ -126,18 +96,24 @@ public final class DegreeFunctions {
     }
     double result =
         sign
-            * (isCotangent ? cosine(a) / sine(a) / COTANGENT_45 : sine(a) / cosine(a) / TANGENT_45);
+            * (isCotangent
+                ? cosine(a) / sine(a) / Scales.COTANGENT_45
+                : sine(a) / cosine(a) / Scales.TANGENT_45);
     // There is no negative zero here.
     return result == 0 ? 0 : result;
   }
 
   /** The arc sine of 0 to 1. */
   private static double arcSine(double a) {
-    return a <= 0.5 ? Math.asin(a) / Math.asin(0.5) * 30 : 90 - Math.acos(a) / Math.acos(0.5) * 60;
+    return a <= 0.5
+        ? CLibrary.ASIN.of(a) / CLibrary.ASIN.of(0.5) * 30
+        : 90 - CLibrary.ACOS.of(a) / CLibrary.ACOS.of(0.5) * 60;
   }
 
   /** The arc cosine of 0 to 1. */
   private static double arcCosine(double a) {
-    return a <= 0.5 ? 90 - Math.asin(a) / Math.asin(0.5) * 30 : Math.acos(a) / Math.acos(0.5) * 60;
+    return a <= 0.5
+        ? 90 - CLibrary.ASIN.of(a) / CLibrary.ASIN.of(0.5) * 30
+        : CLibrary.ACOS.of(a) / CLibrary.ACOS.of(0.5) * 60;
   }
 }

@@ -80,16 +80,19 @@ public final class MathFunctions {
 
   private static void bindPowers(Bindings to) {
     to.scalar(Kernels.doubles(MathFunctions::squareRoot), "sqrt(float8)", "dsqrt(float8)");
-    to.scalar(Kernels.doubles(Math::cbrt), "cbrt(float8)", "dcbrt(float8)");
+    to.scalar(Kernels.doubles(CLibrary.CBRT::of), "cbrt(float8)", "dcbrt(float8)");
     to.scalar(
         Kernels.doubles(MathFunctions::power),
         "power(float8,float8)",
         "pow(float8,float8)",
         "dpow(float8,float8)");
     to.scalar(Kernels.doubles(MathFunctions::exponential), "exp(float8)", "dexp(float8)");
-    to.scalar(Kernels.doubles(logarithm(Math::log)), "ln(float8)", "dlog1(float8)");
+    to.scalar(Kernels.doubles(logarithm(CLibrary.LOG::of)), "ln(float8)", "dlog1(float8)");
     to.scalar(
-        Kernels.doubles(logarithm(Math::log10)), "log(float8)", "log10(float8)", "dlog10(float8)");
+        Kernels.doubles(logarithm(CLibrary.LOG10::of)),
+        "log(float8)",
+        "log10(float8)",
+        "dlog10(float8)");
   }
 
   private static double squareRoot(double a) {
@@ -115,7 +118,7 @@ public final class MathFunctions {
     if (a == 1 || (a == -1 && Double.isInfinite(b))) {
       return 1;
     }
-    double result = Math.pow(a, b);
+    double result = CLibrary.POW.ofBoth(a, b);
     if (Double.isInfinite(result) && !Double.isInfinite(a) && !Double.isInfinite(b)) {
       throw Errors.floatOverflow();
     }
@@ -126,7 +129,7 @@ public final class MathFunctions {
   }
 
   private static double exponential(double a) {
-    double result = Math.exp(a);
+    double result = CLibrary.EXP.of(a);
     if (Double.isInfinite(result) && !Double.isInfinite(a)) {
       throw Errors.floatOverflow();
     }
@@ -151,20 +154,30 @@ public final class MathFunctions {
   }
 
   private static void bindTrigonometry(Bindings to) {
-    to.scalar(Kernels.doubles(finite(Math::sin)), "sin(float8)");
-    to.scalar(Kernels.doubles(finite(Math::cos)), "cos(float8)");
-    to.scalar(Kernels.doubles(finite(Math::tan)), "tan(float8)");
-    to.scalar(Kernels.doubles(finite(a -> 1 / Math.tan(a))), "cot(float8)");
-    to.scalar(Kernels.doubles(unit(Math::asin)), "asin(float8)");
-    to.scalar(Kernels.doubles(unit(Math::acos)), "acos(float8)");
-    to.scalar(Kernels.doubles(Math::atan), "atan(float8)");
-    to.scalar(Kernels.doubles(Math::atan2), "atan2(float8,float8)");
-    to.scalar(Kernels.doubles(Math::sinh), "sinh(float8)");
-    to.scalar(Kernels.doubles(Math::cosh), "cosh(float8)");
-    to.scalar(Kernels.doubles(Math::tanh), "tanh(float8)");
+    to.scalar(Kernels.doubles(finite(CLibrary.SIN::of)), "sin(float8)");
+    to.scalar(Kernels.doubles(finite(CLibrary.COS::of)), "cos(float8)");
+    to.scalar(Kernels.doubles(finite(CLibrary.TAN::of)), "tan(float8)");
+    to.scalar(Kernels.doubles(finite(a -> 1 / CLibrary.TAN.of(a))), "cot(float8)");
+    to.scalar(Kernels.doubles(unit(CLibrary.ASIN::of)), "asin(float8)");
+    to.scalar(Kernels.doubles(unit(CLibrary.ACOS::of)), "acos(float8)");
+    to.scalar(Kernels.doubles(CLibrary.ATAN::of), "atan(float8)");
+    to.scalar(Kernels.doubles(CLibrary.ATAN2::ofBoth), "atan2(float8,float8)");
+    to.scalar(Kernels.doubles(CLibrary.SINH::of), "sinh(float8)");
+    to.scalar(Kernels.doubles(CLibrary.COSH::of), "cosh(float8)");
+    to.scalar(Kernels.doubles(CLibrary.ASINH::of), "asinh(float8)");
+    to.scalar(Kernels.doubles(MathFunctions::areaCosine), "acosh(float8)");
+    to.scalar(Kernels.doubles(unit(CLibrary.ATANH::of)), "atanh(float8)");
+    to.scalar(Kernels.doubles(CLibrary.TANH::of), "tanh(float8)");
     to.scalar(Kernels.doubles(a -> a / (Math.PI / 180)), "degrees(float8)");
     to.scalar(Kernels.doubles(a -> a * (Math.PI / 180)), "radians(float8)");
     to.scalar(Kernels.toDouble((_, _, _) -> Math.PI), "pi()");
+  }
+
+  private static double areaCosine(double a) {
+    if (a < 1) {
+      throw inputOutOfRange();
+    }
+    return CLibrary.ACOSH.of(a);
   }
 
   private static DoubleUnaryOperator finite(DoubleUnaryOperator function) {

@@ -68,10 +68,10 @@ public final class Casts {
   }
 
   private static long oid(long value) {
-    if (value < Integer.MIN_VALUE || value > 0xffff_ffffL) {
+    if (value < 0 || value > 0xffff_ffffL) {
       throw Errors.outOfRange("OID");
     }
-    return value & 0xffff_ffffL;
+    return value;
   }
 
   /** Rounds half to even; {@code 22003} when it needs more than {@code bits} bits. */
@@ -129,7 +129,7 @@ public final class Casts {
     if (value != (byte) value) {
       throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "\"char\" out of range");
     }
-    return value;
+    return value & 0xff;
   }
 
   private static void bindText(Bindings to) {

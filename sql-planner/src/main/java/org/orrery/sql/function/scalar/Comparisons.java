@@ -107,7 +107,8 @@ final class Comparisons {
     bindMoments(
         to,
         "date",
-        (context, values, row) -> Zones.toUtc(fromDate(values, row), context.format().timeZone()),
+        (context, values, row) ->
+            Timestamps.dateToMicrosClamped(value(values, row), context.format().timeZone()),
         "timestamptz");
     bindMoments(
         to,

@@ -34,7 +34,7 @@ public final class ScalarFunctions {
     EnumFunctions.bind(to);
     RangeFunctions.bind(to);
     RecordFunctions.bind(to);
-    TextForms.bind(to);
+    TypeForms.bind(to);
     NetworkFunctions.bind(to);
     IntegerArithmetic.bind(to);
     FloatArithmetic.bind(to);
@@ -56,7 +56,6 @@ public final class ScalarFunctions {
 
     ArrayFunctions.bind(to);
     AnyFunctions.bind(to);
-    BinaryForms.bind(to);
     TimeFunctions.bind(to);
     TimeExtraction.bind(to);
     TimeTruncation.bind(to);

@@ -5,7 +5,6 @@ import static org.orrery.sql.function.kernel.Kernels.numericAt;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.function.UnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -50,9 +49,7 @@ final class SystemNumbers {
     to.scalar(
         Kernels.toLong((_, a, row) -> moved(longAt(a, 0, row), numericAt(a, 1, row), true)),
         "pg_lsn_mii(pg_lsn,numeric)");
-    to.scalar(
-        Kernels.toLong((_, a, row) -> place(numericAt(a, 0, row), value -> value)),
-        "pg_lsn(numeric)");
+    to.scalar(Kernels.toLong((_, a, row) -> place(numericAt(a, 0, row))), "pg_lsn(numeric)");
   }
 
   static int compareUnsigned(EvaluationContext unused, Vector a, Vector b, int row) {
@@ -76,16 +73,19 @@ final class SystemNumbers {
       throw OrreryException.notSupported(
           "%s", isBack ? "cannot subtract NaN from pg_lsn" : "cannot add NaN to pg_lsn");
     }
-    return place(
-        bytes, value -> isBack ? unsigned(place).subtract(value) : unsigned(place).add(value));
+    if (!bytes.isFinite()) {
+      return place(bytes);
+    }
+    var start = new BigDecimal(unsigned(place));
+    return place(Numeric.of(isBack ? start.subtract(bytes.value()) : start.add(bytes.value())));
   }
 
-  private static long place(Numeric bytes, UnaryOperator<BigInteger> function) {
+  private static long place(Numeric bytes) {
     if (!bytes.isFinite()) {
       throw OrreryException.notSupported(
           "cannot convert %s to pg_lsn", bytes.kind() == Numeric.Kind.NAN ? "NaN" : "infinity");
     }
-    BigInteger result = function.apply(Numerics.round(bytes, 0).value().toBigInteger());
+    BigInteger result = Numerics.round(bytes, 0).value().toBigInteger();
     if (result.signum() < 0 || result.bitLength() > Long.SIZE) {
       throw Errors.invalidParameter("pg_lsn out of range");
     }

@@ -26,7 +26,7 @@ public final class ComparedTimes {
           DATE,
           TIMESTAMP,
           Volatility.IMMUTABLE,
-          Kernels.longs(Timestamps::dateToMicrosClamped));
+          Kernels.longs(date -> Timestamps.dateToMicrosClamped(date)));
 
   private static final FunctionDef DATE_TO_TIMESTAMPTZ =
       function(
@@ -36,9 +36,8 @@ public final class ComparedTimes {
           Volatility.STABLE,
           Kernels.toLong(
               (context, arguments, row) ->
-                  Zones.toUtc(
-                      Timestamps.dateToMicrosClamped(Kernels.longAt(arguments, 0, row)),
-                      context.format().timeZone())));
+                  Timestamps.dateToMicrosClamped(
+                      Kernels.longAt(arguments, 0, row), context.format().timeZone())));
 
   private static final FunctionDef TIMESTAMP_TO_TIMESTAMPTZ =
       function(

@@ -17,7 +17,6 @@ import org.orrery.data.time.Dates;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Numerics;
-import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.kernel.Timestamps;
 
 /** {@code extract} (numeric) and {@code date_part} (double) of dates and times. */
@@ -29,18 +28,32 @@ public final class TimeExtraction {
   private static final String TIME = "time without time zone";
   private static final String INTERVAL = "interval";
 
-  /** A field as {@code mantissa × 10^-scale}, or as {@code other} if that is not null. */
-  private record Field(long mantissa, int scale, @Nullable Numeric other) {
-    Field(long mantissa, int scale) {
-      this(mantissa, scale, null);
-    }
-
+  /**
+   * A field as {@code mantissa × 10^-scale}, or as {@code other} if that is not null.
+   *
+   * @param rounded what {@code date_part} gives: PostgreSQL rounds each step of its computation
+   */
+  private record Field(long mantissa, int scale, @Nullable Numeric other, double rounded) {
     static Field of(Numeric value) {
-      return new Field(0, 0, value);
+      return new Field(0, 0, value, Numerics.toDouble(value));
     }
 
     static Field whole(long value) {
-      return new Field(value, 0);
+      return new Field(value, 0, null, (double) value);
+    }
+
+    static Field epoch(long micros) {
+      return new Field(micros, 6, null, micros / 1e6);
+    }
+
+    static Field seconds(long micros) {
+      long whole = micros / Timestamps.SECOND;
+      return new Field(micros, 6, null, whole + micros % Timestamps.SECOND / 1e6);
+    }
+
+    static Field milliseconds(long micros) {
+      long whole = micros / Timestamps.SECOND;
+      return new Field(micros, 3, null, whole * 1e3 + micros % Timestamps.SECOND / 1e3);
     }
 
     void setNumeric(int row, Vector result) {
@@ -52,9 +65,7 @@ public final class TimeExtraction {
     }
 
     void setDouble(int row, Vector result) {
-      double value =
-          other == null ? SmallNumerics.toDouble(mantissa, scale) : Numerics.toDouble(other);
-      ((DoubleVector) result).setDouble(row, value);
+      ((DoubleVector) result).setDouble(row, rounded);
     }
   }
 
@@ -163,7 +174,7 @@ public final class TimeExtraction {
     }
     Field field =
         switch (unit) {
-          case EPOCH -> new Field(micros, 6);
+          case EPOCH -> Field.epoch(micros);
           case TIMEZONE, TIMEZONE_HOUR, TIMEZONE_MINUTE -> zone == null ? null : zone(unit, offset);
           default -> {
             Field ofTime = timeField(unit, time);
@@ -187,9 +198,6 @@ public final class TimeExtraction {
 
   private static Numeric julian(long day, long time) {
     var whole = BigDecimal.valueOf(day + Dates.JULIAN_EPOCH);
-    if (time == 0) {
-      return Numeric.of(whole);
-    }
     BigDecimal dividend = BigDecimal.valueOf(time);
     BigDecimal divisor = BigDecimal.valueOf(Timestamps.DAY);
     return Numeric.of(whole.add(Numerics.divide(dividend, divisor)));
@@ -198,8 +206,8 @@ public final class TimeExtraction {
   private static @Nullable Field timeField(TimeUnit unit, long time) {
     return switch (unit) {
       case MICROSECOND -> Field.whole(time % Timestamps.MINUTE);
-      case MILLISECOND -> new Field(time % Timestamps.MINUTE, 3);
-      case SECOND -> new Field(time % Timestamps.MINUTE, 6);
+      case MILLISECOND -> Field.milliseconds(time % Timestamps.MINUTE);
+      case SECOND -> Field.seconds(time % Timestamps.MINUTE);
       case MINUTE -> Field.whole(time / Timestamps.MINUTE % 60);
       case HOUR -> Field.whole(time / Timestamps.HOUR);
       default -> null;
@@ -248,7 +256,7 @@ public final class TimeExtraction {
 
   private static Field ofTime(UnitName name, long time) {
     TimeUnit unit = name.unit(TIME);
-    Field field = unit == TimeUnit.EPOCH ? new Field(time, 6) : timeField(unit, time);
+    Field field = unit == TimeUnit.EPOCH ? Field.epoch(time) : timeField(unit, time);
     if (field == null) {
       throw TimeUnit.notSupported(name.text, TIME);
     }
@@ -272,7 +280,12 @@ public final class TimeExtraction {
           default -> timeField(unit, interval.micros());
         };
     if (unit == TimeUnit.EPOCH) {
-      return Field.of(Numeric.of(epoch(interval)));
+      double rounded =
+          interval.micros() / 1e6
+              + 365.25 * 86_400 * year
+              + 30.0 * 86_400 * month
+              + 86_400.0 * interval.days();
+      return new Field(0, 0, Numeric.of(epoch(interval)), rounded);
     }
     if (field == null) {
       throw TimeUnit.notSupported(name.text, INTERVAL);

@@ -36,6 +36,8 @@ public final class TimeFunctions {
   private static final DateTimeFormatter TIME_OF_DAY =
       DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss.SSSSSS yyyy", Locale.ROOT);
 
+  private static final long SECONDS_BEFORE_2000 = 946_684_800;
+
   private TimeFunctions() {}
 
   public static void bind(Bindings to) {
@@ -340,11 +342,13 @@ public final class TimeFunctions {
     if (Double.isNaN(seconds)) {
       throw OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "timestamp cannot be NaN");
     }
-    double micros = Math.rint(seconds * 1e6);
+    // PostgreSQL rounds the distance from 2000, which decides the last digit.
+    double since2000 = Math.rint((seconds - SECONDS_BEFORE_2000) * 1e6);
+    double micros = since2000 + SECONDS_BEFORE_2000 * 1e6;
     if (!(micros >= Timestamps.MIN && micros < 0x1p63)) {
       throw OrreryException.of(
           SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range: \"%s\"", seconds);
     }
-    return (long) micros;
+    return Timestamps.plus((long) since2000, SECONDS_BEFORE_2000 * Timestamps.SECOND);
   }
 }

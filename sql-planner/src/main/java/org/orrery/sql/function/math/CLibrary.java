@@ -1,0 +1,73 @@
+package org.orrery.sql.function.math;
+
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * Mathematical functions of the machine's C library. PostgreSQL calls them too, and the JDK's often
+ * differ from them in the last digit. They are linked when the first one is called.
+ */
+@SuppressWarnings({"restricted", "EnumOrdinal"})
+enum CLibrary {
+  ACOS,
+  ACOSH,
+  ASIN,
+  ASINH,
+  ATAN,
+  ATAN2,
+  ATANH,
+  CBRT,
+  COS,
+  COSH,
+  EXP,
+  LOG,
+  LOG10,
+  POW,
+  SIN,
+  SINH,
+  TAN,
+  TANH;
+
+  /** What linking costs is not paid by a server that only declares the functions. */
+  private static final class Linked {
+    static final MethodHandle UNARY = handle(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_DOUBLE));
+    static final MethodHandle BINARY =
+        handle(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_DOUBLE, JAVA_DOUBLE));
+    static final MemorySegment[] ADDRESSES =
+        Arrays.stream(values()).map(Linked::address).toArray(MemorySegment[]::new);
+
+    private static MethodHandle handle(FunctionDescriptor descriptor) {
+      return Linker.nativeLinker().downcallHandle(descriptor, Linker.Option.critical(false));
+    }
+
+    private static MemorySegment address(CLibrary function) {
+      return Linker.nativeLinker()
+          .defaultLookup()
+          .findOrThrow(function.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  /** Calls a function of one argument. */
+  double of(double a) {
+    try {
+      return (double) Linked.UNARY.invokeExact(Linked.ADDRESSES[ordinal()], a);
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot call " + this + " of the C library", e);
+    }
+  }
+
+  /** Calls a function of two arguments. */
+  double ofBoth(double a, double b) {
+    try {
+      return (double) Linked.BINARY.invokeExact(Linked.ADDRESSES[ordinal()], a, b);
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot call " + this + " of the C library", e);
+    }
+  }
+}
