@@ -29,6 +29,7 @@ public final class DoubleVector extends Vector {
   private @Nullable Late late;
 
   private int block;
+  private @Nullable RowSelection wanted;
 
   /** Whether the values are still to be read. */
   private boolean isAwaited;
@@ -39,8 +40,8 @@ public final class DoubleVector extends Vector {
     /** Whether a block has NULLs; if so, it is not to be read later. */
     boolean hasNulls(int block);
 
-    /** Replaces the content of {@code target} with a block. */
-    void read(int block, DoubleVector target);
+    /** Replaces the content of {@code target} with a block, or with its wanted rows. */
+    void read(int block, @Nullable RowSelection wanted, DoubleVector target);
 
     /** The sum of rows' mantissas if somebody has kept it, else {@link #NO_SUM}. */
     long sum(int block, int first, int count);
@@ -63,11 +64,16 @@ public final class DoubleVector extends Vector {
     this.values = values;
   }
 
-  /** Takes a block's values for its own once they are needed; none of them is NULL. */
-  public void readLater(Late source, int newBlock) {
+  /**
+   * Takes a block's values for its own once they are needed; none of them is NULL.
+   *
+   * @param rows no others are read or summed; null for all
+   */
+  public void readLater(Late source, int newBlock, @Nullable RowSelection rows) {
     clear();
     late = source;
     block = newBlock;
+    wanted = rows;
     isAwaited = true;
   }
 
@@ -75,7 +81,7 @@ public final class DoubleVector extends Vector {
     Late source = late;
     isAwaited = false;
     if (source != null) {
-      source.read(block, this);
+      source.read(block, wanted, this);
       late = source;
     }
   }

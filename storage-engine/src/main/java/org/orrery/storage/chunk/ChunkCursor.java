@@ -203,7 +203,7 @@ final class ChunkCursor implements ScanCursor {
         late[index] = column;
       }
       if (column != null && !column.hasNulls(block)) {
-        vector.readLater(column, block);
+        vector.readLater(column, block, wanted);
         return vector;
       }
     }

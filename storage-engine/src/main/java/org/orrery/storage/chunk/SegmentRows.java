@@ -301,8 +301,8 @@ final class SegmentRows implements SealedRows {
     }
 
     @Override
-    public void read(int block, DoubleVector target) {
-      reader.read(columnId, block, target);
+    public void read(int block, @Nullable RowSelection wanted, DoubleVector target) {
+      reader.read(columnId, block, wanted, target);
     }
 
     @Override

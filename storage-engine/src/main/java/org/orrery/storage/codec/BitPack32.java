@@ -105,14 +105,22 @@ public final class BitPack32 {
    * {@code target[i]} becomes {@code target[i - 1] + base + extras[i]} plus value {@code i}, modulo
    * 2^32.
    *
+   * @param from a multiple of 32; values {@code [from, count)} are written
    * @param width 1 to 32
-   * @param before stands for {@code target[-1]}
+   * @param before stands for {@code target[from - 1]}
    */
   static void sumUp(
-      int[] words, int count, int width, int[] extras, int before, int base, int[] target) {
+      int[] words,
+      int from,
+      int count,
+      int width,
+      int[] extras,
+      int before,
+      int base,
+      int[] target) {
     int mask = -1 >>> (32 - width);
     int value = before;
-    for (int at = 0; at < count; at += LANES) {
+    for (int at = from; at < count; at += LANES) {
       int bit = at / LANES * width;
       int shift = bit & 31;
       int word = (bit >>> 5) * LANES - at;
@@ -130,5 +138,34 @@ public final class BitPack32 {
         }
       }
     }
+  }
+
+  /**
+   * The sum of the first values, modulo 2^32.
+   *
+   * @param count a multiple of 32
+   * @param width 1 to 32
+   */
+  static int sum(int[] words, int count, int width) {
+    int mask = -1 >>> (32 - width);
+    int sum = 0;
+    for (int row = 0; row < count / LANES; row++) {
+      int bit = row * width;
+      int shift = bit & 31;
+      int word = (bit >>> 5) * LANES;
+      sum += sumOfRow(words, word, shift, mask);
+      if (shift + width > 32) {
+        sum += sumOfRow(words, word + LANES, 0, mask >>> (32 - shift)) << (32 - shift);
+      }
+    }
+    return sum;
+  }
+
+  private static int sumOfRow(int[] words, int word, int shift, int mask) {
+    int sum = 0;
+    for (int lane = 0; lane < LANES; lane++) {
+      sum += (words[word + lane] >>> shift) & mask;
+    }
+    return sum;
   }
 }

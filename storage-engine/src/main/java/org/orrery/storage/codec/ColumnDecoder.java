@@ -32,6 +32,7 @@ public final class ColumnDecoder {
   private final long[] upper = new long[BlockLimits.BLOCK_ROWS_MAX];
   private int rows;
   private int nullMode;
+  private boolean isPartial;
 
   /** A decoder that takes the memory it needs. */
   public ColumnDecoder() {
@@ -94,6 +95,7 @@ public final class ColumnDecoder {
     openBlock(target.kind());
     Corruption.check(rows <= target.capacity(), "more rows than there is room for");
     target.clear();
+    isPartial = false;
     bytes.isPartial = false;
     applyNulls(target);
     if (nullMode != NullMask.ALL_NULL) {
@@ -104,7 +106,7 @@ public final class ColumnDecoder {
 
   /** Whether the block decoded last has the values of all rows, wanted or not. */
   public boolean isWhole() {
-    return !bytes.isPartial;
+    return !isPartial && !bytes.isPartial;
   }
 
   /** Rows of the block opened last. */
@@ -138,7 +140,7 @@ public final class ColumnDecoder {
         integers.open(cursor, rows);
         integers.decode(v.values(), 0);
       }
-      case DoubleVector v -> decodeDoubles(v);
+      case DoubleVector v -> decodeDoubles(wanted, v);
       case BytesVector v -> bytes.decode(cursor, rows, wanted, v);
       case NumericVector v -> decodeNumerics(v);
       case IntervalVector v -> {
@@ -155,10 +157,10 @@ public final class ColumnDecoder {
     integers.decode(target, 0);
   }
 
-  private void decodeDoubles(DoubleVector vector) {
+  private void decodeDoubles(@Nullable RowSelection wanted, DoubleVector vector) {
     int codec = cursor.getByte();
     if (codec == ColumnEncoder.DOUBLE_DECIMAL) {
-      decodeDecimals(vector);
+      decodeDecimals(wanted, vector);
       return;
     }
     double[] target = vector.values();
@@ -177,13 +179,17 @@ public final class ColumnDecoder {
     }
   }
 
-  private void decodeDecimals(DoubleVector vector) {
+  private void decodeDecimals(@Nullable RowSelection wanted, DoubleVector vector) {
     int power = cursor.getByte();
     Corruption.check(power <= DoubleVector.EXPONENT_MAX, "decimal exponent");
     integers.open(cursor, rows);
     int exceptions = cursor.getCount(rows);
     if (exceptions == 0 && integers.fitsInts()) {
-      integers.decode(vector.startDecimals(power), 0);
+      int from = wanted == null || wanted.count() == 0 ? 0 : wanted.positions()[0];
+      int to =
+          wanted == null || wanted.count() == 0 ? rows : wanted.positions()[wanted.count() - 1] + 1;
+      isPartial = to - from < rows;
+      integers.decodeSome(vector.startDecimals(power), from, to);
       return;
     }
     double[] target = vector.values();

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class IntegerDecoder {
 
+  /** A loop in which each value follows from the one so far before it compiles to vector code. */
+  private static final int STRIDE = 64;
+
   private final int[] intWords = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] ints = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -146,9 +149,11 @@ final class IntegerDecoder {
       Arrays.fill(target, at, at + count, (int) base);
       return;
     }
-    // What overflows on the way is made good at the end: ints are numbers modulo 2^32.
-    if (width > 0 && width <= Integer.SIZE && codec == IntegerCodec.DELTA_FOR) {
-      sumUp(target, at);
+    if (areSmallDifferences()) {
+      sumUp(at == 0 ? target : ints, 0, count);
+      if (at > 0) {
+        System.arraycopy(ints, 0, target, at, count);
+      }
       return;
     }
     if (width <= Integer.SIZE && codec == IntegerCodec.FOR) {
@@ -163,6 +168,19 @@ final class IntegerDecoder {
     for (int i = 0; i < count; i++) {
       target[at + i] = (int) longWords[i];
     }
+  }
+
+  /** Decodes at least the values {@code [from, to)} into their places in ints that hold them. */
+  void decodeSome(int[] target, int from, int to) {
+    if (areSmallDifferences()) {
+      sumUp(target, from - from % BitPack32.LANES, to);
+    } else {
+      decode(target, 0);
+    }
+  }
+
+  private boolean areSmallDifferences() {
+    return codec == IntegerCodec.DELTA_FOR && width > 0 && width <= Integer.SIZE;
   }
 
   /** Whether the header alone shows that every value is this one. */
@@ -228,10 +246,15 @@ final class IntegerDecoder {
       Arrays.fill(target, from, to, first);
       return;
     }
+    int head = Math.min(to, from + STRIDE);
     long value = first;
-    for (int i = from; i < to; i++) {
+    for (int i = from; i < head; i++) {
       target[i] = value;
       value += step;
+    }
+    long leap = STRIDE * step;
+    for (int i = head; i < to; i++) {
+      target[i] = target[i - STRIDE] + leap;
     }
   }
 
@@ -277,16 +300,17 @@ final class IntegerDecoder {
     }
   }
 
-  /** The first value and the exceptions have 0 as their packed words. */
-  private void sumUp(int[] target, int at) {
+  /**
+   * The first value and the exceptions have 0 as their packed words. What overflows on the way is
+   * made good at the end: ints are numbers modulo 2^32.
+   */
+  private void sumUp(int[] target, int from, int to) {
+    int before = (int) (first + base * (from - 1)) + BitPack32.sum(intWords, from, width);
     for (int i = 0; i < exceptionCount; i++) {
       extras[positions[i]] = (int) distances[i];
+      before += positions[i] < from ? (int) distances[i] : 0;
     }
-    BitPack32.sumUp(
-        intWords, count, width, extras, (int) (first - base), (int) base, at == 0 ? target : ints);
-    if (at > 0) {
-      System.arraycopy(ints, 0, target, at, count);
-    }
+    BitPack32.sumUp(intWords, from, to, width, extras, before, (int) base, target);
     for (int i = 0; i < exceptionCount; i++) {
       extras[positions[i]] = 0;
     }

@@ -251,7 +251,8 @@ public final class SegmentReader implements AutoCloseable {
     }
     values = Vector.allocate(columns().get(column).kind(), blockRows(block));
     BlockDecoder decoder = decoders.take();
-    decode(column, block, wanted, values, decoder);
+    // Numbers are cheap enough to be decoded whole, which serves the next look-up too.
+    decode(column, block, values instanceof DoubleVector ? null : wanted, values, decoder);
     boolean isWhole = decoder.columns().isWhole();
     decoders.giveBack(decoder);
     if (values instanceof DoubleVector doubles) {

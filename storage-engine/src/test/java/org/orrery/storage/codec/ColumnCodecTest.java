@@ -155,6 +155,33 @@ class ColumnCodecTest {
   }
 
   @Test
+  void theWantedRowsOfAWalkOfAnyWidthComeBack() {
+    for (int round = 0; round < 400; round++) {
+      int reach = 1 << (round % 18);
+      int rows = ROW_COUNTS[random.nextInt(ROW_COUNTS.length)];
+      long[] at = {random.nextInt(1000)};
+      Vector walk =
+          doubles(
+              rows,
+              () -> at[0] += random.nextInt(random.nextInt(60) == 0 ? 500_000 : 2 * reach) - reach);
+      roundTrip(walk, 0, rows);
+      int[] wanted = random.ints(1 + random.nextInt(3), 0, rows).sorted().distinct().toArray();
+      var target = new DoubleVector(rows);
+
+      decoder.decode(
+          MemorySegment.ofArray(buffer.array()),
+          8,
+          buffer.size() - 8,
+          new RowSelection(wanted, wanted.length),
+          target);
+
+      for (int row : wanted) {
+        assertSame(walk, row, target, row);
+      }
+    }
+  }
+
+  @Test
   void jitteredTimesAreDistancesFromALine() {
     long[] at = {0};
     IntFunction<Vector> times =

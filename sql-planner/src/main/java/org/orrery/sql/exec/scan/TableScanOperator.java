@@ -263,7 +263,7 @@ public final class TableScanOperator implements Operator {
         return null;
       }
     }
-    RowSelection wanted = hasText ? wanted(batch) : null;
+    RowSelection wanted = hasText || !isMoved ? wanted(batch) : null;
     loadAll(block, columns, columnCount, wanted);
     count(block, batch.size());
     measure(columns, batch.size(), block.visibleCount() - batch.size());

@@ -167,7 +167,7 @@ public final class TimedGroups implements Operator {
       return null;
     }
     long from = isDescending ? end : start;
-    long length = width(from, isDescending, all);
+    long length = width(start, end, isDescending);
     for (length =
             Math.multiplyHigh(length, rowsNeeded + 1L) != 0 ? all : length * (rowsNeeded + 1L);
         length > 0 && length < all / GROWTH;
@@ -181,11 +181,15 @@ public final class TimedGroups implements Operator {
     return null;
   }
 
-  /** No less than the time that the group at the end takes. */
-  private long width(long from, boolean isDescending, long all) {
-    var times = new long[Long.SIZE - 1 - Long.numberOfLeadingZeros(all) + 1];
+  /** No less than the time that a whole group at one end of {@code [start, end]} takes. */
+  private long width(long start, long end, boolean isDescending) {
+    // The group at the end is cut, but its key says where it begins and the one before ends.
+    long begin = key(new long[] {isDescending ? end : start})[0];
+    long from = isDescending ? Math.max(start + 1, begin) - 1 : begin;
+    var times = new long[Long.SIZE - Long.numberOfLeadingZeros(end - start)];
     for (int i = 0; i < times.length; i++) {
-      times[i] = isDescending ? from - (1L << i) : from + (1L << i);
+      long step = 1L << i;
+      times[i] = isDescending ? from - Math.min(step, from - start) : from + step;
     }
     long[] keys = key(times);
     long own = key(new long[] {from})[0];
