@@ -4,9 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -25,42 +27,53 @@ public final class LineWriter {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  @GuardedBy("lock")
-  private final Deque<String> waiting = new ArrayDeque<>();
+  private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
+  private final Thread writer;
 
   /** Characters of the lines that are not written yet, the one being written too. */
-  @GuardedBy("lock")
-  private long unwritten;
+  private final AtomicLong unwritten = new AtomicLong();
 
   @GuardedBy("lock")
   private long dropped;
 
-  @GuardedBy("lock")
-  private boolean isStuck;
+  /** Changed under the lock. */
+  private volatile boolean isStuck;
 
   /** A writer that starts at once and ends with the process. */
   public LineWriter(OutputStream target) {
     this.target = target;
-    Thread.ofPlatform().daemon().name("log-writer").start(this::run);
+    this.writer = Thread.ofPlatform().daemon().name("log-writer").unstarted(this::run);
+    writer.start();
   }
 
-  /** Adds a line, without its end. */
+  /**
+   * Adds a line, without its end. While there is room this takes no lock, so the caller never waits
+   * for the writing thread. In a simulation such a wait would change the order of the threads.
+   */
   public void write(String line) {
+    if ((unwritten.get() < WAITING_MAX && !isStuck) || awaitRoom()) {
+      add(line);
+    }
+  }
+
+  /** Whether a line may be added; if not, it is counted as dropped. */
+  private boolean awaitRoom() {
     lock.lock();
     try {
-      if (unwritten >= WAITING_MAX && !isStuck) {
+      if (!isStuck) {
         isStuck = !awaitBelow(WAITING_MAX, PATIENCE_NANOS);
       }
-      if (isStuck) {
-        dropped++;
-        return;
-      }
-      waiting.add(line);
-      unwritten += line.length() + 1;
-      changed.signalAll();
+      dropped += isStuck ? 1 : 0;
+      return !isStuck;
     } finally {
       lock.unlock();
     }
+  }
+
+  private void add(String line) {
+    long _ = unwritten.addAndGet(line.length() + 1L);
+    waiting.add(line);
+    LockSupport.unpark(writer);
   }
 
   /** Waits until everything is written, but not for long. */
@@ -78,22 +91,23 @@ public final class LineWriter {
   private boolean awaitBelow(long limit, long nanos) {
     boolean wasInterrupted = false;
     long left = nanos;
-    long seen = unwritten;
-    while (unwritten >= limit && left > 0) {
+    long seen = unwritten.get();
+    while (unwritten.get() >= limit && left > 0) {
       try {
         left = changed.awaitNanos(left);
       } catch (InterruptedException _) {
         wasInterrupted = true;
       }
-      if (unwritten < seen) {
+      long now = unwritten.get();
+      if (now < seen) {
         left = nanos;
       }
-      seen = unwritten;
+      seen = now;
     }
     if (wasInterrupted) {
       Thread.currentThread().interrupt();
     }
-    return unwritten < limit;
+    return unwritten.get() < limit;
   }
 
   private void run() {
@@ -110,27 +124,22 @@ public final class LineWriter {
   }
 
   private String next() {
-    lock.lock();
-    try {
-      while (waiting.isEmpty()) {
-        changed.awaitUninterruptibly();
-      }
-      return waiting.remove();
-    } finally {
-      lock.unlock();
+    String line = waiting.poll();
+    while (line == null) {
+      LockSupport.park(this);
+      line = waiting.poll();
     }
+    return line;
   }
 
   private void written(String line) {
     lock.lock();
     try {
-      unwritten -= line.length() + 1;
-      if (isStuck && unwritten < WAITING_MAX / 2) {
-        isStuck = false;
-        String note = "log.dropped lines=" + dropped;
+      long left = unwritten.addAndGet(-line.length() - 1L);
+      if (isStuck && left < WAITING_MAX / 2) {
+        add("log.dropped lines=" + dropped);
         dropped = 0;
-        waiting.add(note);
-        unwritten += note.length() + 1;
+        isStuck = false;
       }
       changed.signalAll();
     } finally {

@@ -6,8 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.orrery.base.seam.sim.SimClock;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.base.seam.sim.SimScheduler;
 
 class LineWriterTest {
 
@@ -60,5 +66,31 @@ class LineWriterTest {
         .endsWith("log.dropped lines=6")
         .filteredOn(each -> each.equals(line))
         .hasSize(4);
+  }
+
+  /** The crash tests log while a seed decides which of their threads goes on. */
+  @Test
+  void writingLeavesTheOrderOfASimulationToItsSeed() {
+    var writer = new LineWriter(OutputStream.nullOutputStream());
+    assertThat(order(writer::write)).isEqualTo(order(_ -> {}));
+  }
+
+  private static List<Integer> order(Consumer<String> log) {
+    var scheduler = new SimScheduler(new SimRng(1), new SimClock());
+    List<Integer> order = new ArrayList<>();
+    for (int thread = 0; thread < 3; thread++) {
+      int number = thread;
+      scheduler.spawn(
+          "logger",
+          () -> {
+            for (int i = 0; i < 5_000; i++) {
+              log.accept("line");
+              order.add(number);
+              Thread.yield();
+            }
+          });
+    }
+    scheduler.run();
+    return order;
   }
 }
