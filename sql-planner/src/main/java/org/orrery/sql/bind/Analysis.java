@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.DatetimeWords;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
@@ -104,6 +105,9 @@ final class Analysis {
 
   /** The query of a cursor, whose result names the rows that it was made of; else null. */
   @Nullable QueryBody cursorQuery;
+
+  /** Whether a literal such as {@code 'now'} was read. */
+  boolean namesPresent;
 
   private SearchPath searchPath;
   private @Nullable Variables variables;
@@ -332,6 +336,7 @@ final class Analysis {
   void parse(String text, SqlType type, int typmod, Vector target, int row) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     type.codec().parseText(bytes, 0, bytes.length, typmod, context.format(), target, row);
+    namesPresent = namesPresent || DatetimeWords.mayNamePresent(text, type);
   }
 
   RexNode form(PgForm.Form form, SqlType type, List<RexNode> operands) {

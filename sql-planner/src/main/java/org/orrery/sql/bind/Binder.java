@@ -111,7 +111,8 @@ public final class Binder {
         analysis.dependencies,
         analysis.accesses.finish(),
         kind == PlannedStatement.Kind.SELECT && analysis.writes.isEmpty(),
-        rowNames);
+        rowNames,
+        analysis.namesPresent);
   }
 
   private static RelNode withWrites(Analysis analysis, RelNode rel) {

@@ -23,6 +23,7 @@ import org.orrery.storage.api.LockMode;
  * @param privileges what one needs to run it
  * @param isReadOnly whether it writes no table
  * @param rowNames of a cursor's query: what names the rows of tables behind {@code columns}
+ * @param namesPresent whether it has the value of a literal such as {@code 'now'}
  */
 public record BoundStatement(
     Kind kind,
@@ -32,7 +33,8 @@ public record BoundStatement(
     Map<Integer, LockMode> dependencies,
     RequiredPrivileges privileges,
     boolean isReadOnly,
-    List<RowNameColumns> rowNames) {
+    List<RowNameColumns> rowNames,
+    boolean namesPresent) {
 
   public BoundStatement {
     columns = List.copyOf(columns);

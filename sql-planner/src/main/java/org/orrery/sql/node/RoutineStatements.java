@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -49,6 +51,17 @@ final class RoutineStatements implements StatementRunner {
   @Override
   public PlannedStatement locked(Supplier<PlannedStatement> plans) {
     return session.access().locked(plans);
+  }
+
+  @Override
+  public List<ParsedStatement> parse(String sql) {
+    return session.router().statements().parse(sql);
+  }
+
+  @Override
+  public Kept plan(
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
+    return session.router().statements().planComposed(statement, sql, types, rowsMax);
   }
 
   @Override

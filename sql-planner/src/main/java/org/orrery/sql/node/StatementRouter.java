@@ -53,6 +53,11 @@ final class StatementRouter {
     this.commands = new CommandRunner(session.access());
   }
 
+  /** The prepared statements and remembered plans. */
+  Statements statements() {
+    return statements;
+  }
+
   /** The columns a prepared statement gives; null for no rows. */
   @Nullable List<ResultColumn> columns(PreparedStatement prepared) {
     Statement statement = prepared.statement();

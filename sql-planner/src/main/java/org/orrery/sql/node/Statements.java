@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -27,10 +28,12 @@ import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
+import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.StatementRunner;
 
 /** The session's prepared statements and the plans it remembers. Thread: the session's. */
 final class Statements {
@@ -56,7 +59,7 @@ final class Statements {
 
   private record Parsed(Dialect dialect, List<ParsedStatement> statements) {}
 
-  private record PlanKey(String sql, List<@Nullable SqlType> types, Reading reading) {}
+  private record PlanKey(String sql, List<@Nullable SqlType> types, int rowsMax, Reading reading) {}
 
   /** On what it depends, besides the catalog, what a text means. */
   private record Reading(
@@ -86,7 +89,7 @@ final class Statements {
         }
       };
 
-  /** What the texts of Parse messages say. Many drivers send the text with every execution. */
+  /** What recent texts say. Many clients send the text with every execution. */
   private final Map<String, Parsed> trees =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -165,7 +168,9 @@ final class Statements {
       SharedPlan shared = name.isEmpty() && types.isEmpty() ? share(preparable, sql) : null;
       PlannedStatement plan = shared == null ? plan(preparable, sql, types) : shared.plan();
       latest.shared = shared;
-      if (shared != null && !DumpedCatalog.isLoading(session.access().catalog())) {
+      // A literal such as 'now' means the time of this preparation.
+      boolean isKept = shared != null || plan.namesPresent();
+      if (isKept && !DumpedCatalog.isLoading(session.access().catalog())) {
         latest.set(plan, session.access().catalog(), session.access().planBasis());
       }
       columns = plan.columns();
@@ -198,9 +203,13 @@ final class Statements {
 
   /** Null when the statement is to be planned as it is written, if only to say what is wrong. */
   @Nullable SharedPlan share(SharedStatement shared) {
+    return share(shared, () -> plan(shared.statement(), shared.text(), List.of()));
+  }
+
+  private @Nullable SharedPlan share(SharedStatement shared, Supplier<PlannedStatement> planning) {
     PlannedStatement plan;
     try {
-      plan = plan(shared.statement(), shared.text(), List.of());
+      plan = planning.get();
     } catch (OrreryException e) {
       if (STATEMENT_ERRORS.contains(e.state().code().substring(0, 2))) {
         return null;
@@ -266,27 +275,58 @@ final class Statements {
     }
     if (DumpedCatalog.isLoading(access.catalog()) && !access.isReadOnly()) {
       new DumpLoading(access.planning().evaluation())
-          .endBefore(planUnlocked(statement, sql, types).privileges());
+          .endBefore(planUnlocked(statement, sql, types, 0).privileges());
     }
-    return access.locked(() -> planUnlocked(statement, sql, types));
+    return planLocked(statement, sql, types, 0);
+  }
+
+  /** See {@link StatementRunner#plan}. */
+  StatementRunner.Kept planComposed(
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
+    SharedStatement shared = SharedStatement.of(statement, sql, 0);
+    SharedPlan plan =
+        shared == null || shared.isOfJoin()
+            ? null
+            : share(
+                shared, () -> planLocked(shared.statement(), shared.text(), List.of(), rowsMax));
+    return plan == null
+        ? new StatementRunner.Kept(planLocked(statement, sql, types, rowsMax), List.of())
+        : new StatementRunner.Kept(plan.plan(), plan.values());
+  }
+
+  private PlannedStatement planLocked(
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
+    return session.access().locked(() -> planUnlocked(statement, sql, types, rowsMax));
   }
 
   private PlannedStatement planUnlocked(
-      PreparableStatement statement, String sql, List<@Nullable SqlType> types) {
+      PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
     RunningSession access = session.access();
     if (sql.length() > PLAN_CHARACTERS_MAX) {
-      return session.node().planner().plan(statement, types, access.planning());
+      return planAnew(statement, types, rowsMax);
     }
-    var key = new PlanKey(sql, types, reading());
+    var key = new PlanKey(sql, types, rowsMax, reading());
     CachedPlan cached = plans.get(key);
     Catalog catalog = access.catalog();
     boolean isSame = cached != null && cached.catalog().equals(catalog);
     if (cached != null && isSame && cached.plan().isValidIn(catalog, catalog)) {
       return cached.plan();
     }
-    PlannedStatement plan = session.node().planner().plan(statement, types, access.planning());
-    plans.put(key, new CachedPlan(plan, catalog));
+    PlannedStatement plan = planAnew(statement, types, rowsMax);
+    if (!plan.namesPresent()) {
+      plans.put(key, new CachedPlan(plan, catalog));
+    }
     return plan;
+  }
+
+  /** Plans a statement; of a query only the first {@code rowsMax} rows, unless that is 0. */
+  private PlannedStatement planAnew(
+      PreparableStatement statement, List<@Nullable SqlType> types, int rowsMax) {
+    PreparableStatement read =
+        rowsMax > 0 && statement instanceof SelectStatement query
+            ? query.first(rowsMax)
+            : statement;
+    return session.node().planner().plan(read, types, session.access().planning());
   }
 
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity

@@ -86,7 +86,8 @@ public final class SqlPlanner implements StatementPlanner {
         bound.parameterTypes(),
         dependencies(bound, context.catalog()),
         bound.privileges(),
-        bound.rowNames());
+        bound.rowNames(),
+        bound.namesPresent());
   }
 
   @Override

@@ -24,6 +24,7 @@ import org.orrery.storage.api.LockMode;
  * @param dependencies relations as the plan knows them, in the order to lock them
  * @param privileges what one needs to run it
  * @param rowNames of a cursor's query: what names the rows of tables behind {@code columns}
+ * @param namesPresent whether it has the value of a literal such as {@code 'now'}
  */
 public record PlannedStatement(
     Kind kind,
@@ -32,7 +33,8 @@ public record PlannedStatement(
     List<SqlType> parameterTypes,
     List<Dependency> dependencies,
     RequiredPrivileges privileges,
-    List<RowNameColumns> rowNames) {
+    List<RowNameColumns> rowNames,
+    boolean namesPresent) {
 
   public PlannedStatement {
     columns = columns == null ? null : List.copyOf(columns);
@@ -48,7 +50,15 @@ public record PlannedStatement(
       @Nullable List<ResultColumn> columns,
       List<SqlType> parameterTypes,
       List<Dependency> dependencies) {
-    this(kind, plan, columns, parameterTypes, dependencies, RequiredPrivileges.NONE, List.of());
+    this(
+        kind,
+        plan,
+        columns,
+        parameterTypes,
+        dependencies,
+        RequiredPrivileges.NONE,
+        List.of(),
+        false);
   }
 
   /**

@@ -5,10 +5,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.parser.ParsedStatement;
+import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.storage.api.Snapshot;
 
@@ -19,6 +22,24 @@ public interface StatementRunner {
 
   /** A plan whose relations are locked and have not changed since it was made. */
   PlannedStatement locked(Supplier<PlannedStatement> plans);
+
+  /** The statements of a text that a routine has made; the session remembers recent texts. */
+  List<ParsedStatement> parse(String sql);
+
+  /**
+   * Plans the only statement of such a text and locks its relations. The session keeps the plan as
+   * it keeps the plans of its client's texts.
+   *
+   * @param rowsMax how many rows of a query are read; 0 for all
+   */
+  Kept plan(PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax);
+
+  /**
+   * A plan that the session keeps.
+   *
+   * @param literals its parameters if it serves all texts that differ in literals only; else empty
+   */
+  record Kept(PlannedStatement plan, List<@Nullable Object> literals) {}
 
   /**
    * Runs a plan to its end.

@@ -1,13 +1,17 @@
 package org.orrery.data.type;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Words in the text of dates and times. */
-final class DatetimeWords {
+public final class DatetimeWords {
+
+  /** The words whose meaning depends on when they are read. */
+  private static final List<String> OF_PRESENT = List.of("now", "today", "tomorrow", "yesterday");
 
   static final String[] MONTHS = {
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
@@ -116,6 +120,22 @@ final class DatetimeWords {
     words.put("dst", new Meaning(Role.DAYLIGHT, 0));
     UNIT_LETTERS.forEach(letter -> words.put(letter, new Meaning(Role.LABEL, 0)));
     return Map.copyOf(words);
+  }
+
+  /** Whether a text may mean another value in another transaction, as {@code 'today'} does. */
+  public static boolean mayNamePresent(String text, SqlType type) {
+    // Arrays, ranges and rows may have dates and times in them.
+    if ("DARC".indexOf(type.category()) < 0) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      for (int word = 0; Character.isLetter(text.charAt(i)) && word < OF_PRESENT.size(); word++) {
+        if (text.regionMatches(true, i, OF_PRESENT.get(word), 0, OF_PRESENT.get(word).length())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   static boolean isKnown(String word) {

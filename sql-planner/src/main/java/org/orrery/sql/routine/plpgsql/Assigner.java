@@ -71,6 +71,17 @@ final class Assigner {
 
   /** Assigns what an expression gives; constants are converted when PostgreSQL plans them. */
   void assign(Target target, SqlFragment expression) {
+    if (target.field() == null && target.path().isEmpty()) {
+      long known = expression.integer(frame, frame.variable(target.variable()).type());
+      if (known != IntegerExpression.UNKNOWN) {
+        frame.put(target.variable(), known);
+        return;
+      }
+    }
+    assignValue(target, expression);
+  }
+
+  private void assignValue(Target target, SqlFragment expression) {
     if (target.field() != null && frame.shape(target.variable()) == null) {
       throw expression.explained(Frame.notAssigned(frame.variable(target.variable()).name()));
     }

@@ -29,7 +29,6 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ParsedStatement;
-import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -50,6 +49,9 @@ final class Queries {
 
   /** OID of the function behind {@code text || text}. */
   private static final int TEXTCAT = 1258;
+
+  /** OID of the function behind {@code ||} of a text and a value of another type. */
+  private static final int TEXTANYCAT = 2003;
 
   /** OID of the function that is behind {@code array || element}, too. */
   private static final int ARRAY_APPEND = 378;
@@ -164,34 +166,64 @@ final class Queries {
   /** Appends to a variable or field, where an expression is that with something behind it. */
   private boolean appends(
       SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, Target target) {
-    int function = call.function().oid();
-    if (function != TEXTCAT && function != ARRAY_APPEND) {
+    boolean isText = isConcatenation(call);
+    if (!isText && call.function().oid() != ARRAY_APPEND) {
       return false;
     }
     int number = target.variable();
     int field = target.field() == null ? Frame.WHOLE : frame.field(number, target.field());
     boolean isAppending =
-        call.arguments().getFirst() instanceof Expr.Parameter(int index, SqlType type)
+        (isText ? firstText(call) : call.arguments().getFirst())
+                instanceof Expr.Parameter(int index, SqlType type)
             && type == frame.type(number, field)
-            && call.type() == type
+            && (isText
+                ? type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR
+                : call.type() == type)
             && frame.isUnlimited(number, field)
             && planned.names().is(index, number, field);
     if (!isAppending) {
       return false;
     }
+    if (isText) {
+      return appendsText(fragment, planned, call, number, field);
+    }
     Expr added = call.arguments().get(1);
-    return function == TEXTCAT
-        ? appendsText(fragment, planned, added, number, field)
-        : added.type() == call.type().element()
-            && appendsElement(fragment, planned, added, number, field);
+    return added.type() == call.type().element()
+        && appendsElement(fragment, planned, added, number, field);
+  }
+
+  private static boolean isConcatenation(Expr.Call call) {
+    return call.function().oid() == TEXTCAT || call.function().oid() == TEXTANYCAT;
+  }
+
+  /** The {@code a} of {@code a || b || c}. */
+  private static Expr firstText(Expr text) {
+    return switch (text) {
+      case Expr.Call call when isConcatenation(call) -> firstText(call.arguments().getFirst());
+      case Expr.Relabel(Expr operand, SqlType _) -> operand;
+      default -> text;
+    };
+  }
+
+  /** The {@code '' || b || c} of {@code a || b || c}. */
+  private static Expr withoutFirstText(Expr text) {
+    return text instanceof Expr.Call call && isConcatenation(call)
+        ? new Expr.Call(
+            call.function(),
+            List.of(withoutFirstText(call.arguments().getFirst()), call.arguments().getLast()),
+            call.type())
+        : new Expr.Constant(new byte[0], BuiltinTypes.TEXT);
   }
 
   private boolean appendsText(
-      SqlFragment fragment, SqlFragment.Planned planned, Expr added, int number, int field) {
+      SqlFragment fragment, SqlFragment.Planned planned, Expr.Call call, int number, int field) {
     if (frame.growingText(number, field) == null) {
       return false;
     }
-    Object more = fragment.appended(planned, added, frame).evaluate(planned.names(), frame);
+    Object more =
+        fragment
+            .appended(planned, () -> withoutFirstText(call), frame)
+            .evaluate(planned.names(), frame);
     if (more == null) {
       return false;
     }
@@ -206,7 +238,7 @@ final class Queries {
     if (array == null || !array.isRow()) {
       return false;
     }
-    array.append(fragment.appended(planned, added, frame).evaluate(planned.names(), frame));
+    array.append(fragment.appended(planned, () -> added, frame).evaluate(planned.names(), frame));
     return true;
   }
 
@@ -302,6 +334,10 @@ final class Queries {
 
   /** Whether an expression is true; NULL is not. */
   boolean isTrue(SqlFragment condition) {
+    long known = condition.integer(frame, BuiltinTypes.BOOL);
+    if (known != IntegerExpression.UNKNOWN) {
+      return known != 0;
+    }
     Value value = evaluate(condition);
     Object converted = frame.convert(value.value(), value.type(), BuiltinTypes.BOOL, -1);
     return converted != null && (Long) converted != 0;
@@ -480,7 +516,8 @@ final class Queries {
 
   /** Runs EXECUTE. */
   Result run(Composed composed, long rowsMax) {
-    List<ParsedStatement> all = within(composed, () -> PgParser.parse(composed.sql()));
+    List<ParsedStatement> all =
+        within(composed, () -> frame.session().runner().parse(composed.sql()));
     for (ParsedStatement parsed : all) {
       if (parsed.statement() instanceof UtilityStatement.Transaction) {
         throw OrreryException.notSupported("EXECUTE of transaction commands is not implemented");
@@ -516,7 +553,7 @@ final class Queries {
     for (ParsedStatement parsed : all) {
       last =
           parsed.statement() instanceof PreparableStatement statement
-              ? collected(plan(statement, composed, rowsMax), composed.values(), rowsMax)
+              ? runHere(statement, composed, all.size() == 1, rowsMax)
               : command(
                   parsed.statement(),
                   composed.sql().substring(parsed.start(), parsed.end()),
@@ -525,18 +562,33 @@ final class Queries {
     return last;
   }
 
-  private PlannedStatement plan(PreparableStatement statement, Composed composed, long rowsMax) {
-    boolean isLimited = rowsMax > 0 && rowsMax < Integer.MAX_VALUE;
-    PreparableStatement read =
-        isLimited && statement instanceof SelectStatement query
-            ? query.first((int) rowsMax)
-            : statement;
+  /**
+   * Plans and runs a statement of EXECUTE.
+   *
+   * @param isAlone whether the text has no other statement, so that it stands for the plan
+   */
+  private Result runHere(
+      PreparableStatement statement, Composed composed, boolean isAlone, long rowsMax) {
+    int limit = rowsMax < Integer.MAX_VALUE ? (int) rowsMax : 0;
     TransitionTables tables = frame.transitionTables();
-    PlannedStatement plan =
-        tables == null
-            ? frame.session().plan(read, composed.types())
-            : tables.plan(read, composed.types());
-    return frame.session().authorize(requireParameters(plan, composed));
+    PlannedStatement plan;
+    if (isAlone && tables == null) {
+      StatementRunner.Kept kept =
+          frame.session().runner().plan(statement, composed.sql(), composed.types(), limit);
+      if (!kept.literals().isEmpty()) {
+        return collected(frame.session().authorize(kept.plan()), kept.literals(), rowsMax);
+      }
+      plan = kept.plan();
+    } else {
+      PreparableStatement read =
+          limit > 0 && statement instanceof SelectStatement query ? query.first(limit) : statement;
+      plan =
+          tables == null
+              ? frame.session().plan(read, composed.types())
+              : tables.plan(read, composed.types());
+    }
+    return collected(
+        frame.session().authorize(requireParameters(plan, composed)), composed.values(), rowsMax);
   }
 
   /** Refuses a statement of EXECUTE that names more parameters than USING gives. */

@@ -2,10 +2,12 @@ package org.orrery.sql.routine.plpgsql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
@@ -63,6 +65,9 @@ final class SqlFragment {
   /** Whether the role that {@link #planned} was made for may run the plan. */
   private boolean isAllowed;
 
+  /** The type of {@link Planned#integer}. */
+  private @Nullable SqlType integerType;
+
   private @Nullable CompiledExpression compiled;
   private @Nullable CompiledExpression appended;
   private int variable = UNKNOWN;
@@ -106,11 +111,15 @@ final class SqlFragment {
       @Nullable IntegerExpression integer) {
 
     boolean isCurrent(Frame frame) {
+      return hasSameBasis(frame) && plan.isValidIn(catalog, catalog);
+    }
+
+    /** Whether the catalog, the settings, the role and the variables' types are as they were. */
+    boolean hasSameBasis(Frame frame) {
       SessionAccess session = frame.session();
       return session.catalog() == catalog
           && session.planBasis().equals(basis)
-          && names.isCurrent(frame)
-          && plan.isValidIn(catalog, catalog);
+          && names.isCurrent(frame);
     }
 
     /** The expression's type, or that of the first column. */
@@ -200,10 +209,10 @@ final class SqlFragment {
   }
 
   /** What an expression of its plan appends to a variable, made ready if it is not. */
-  CompiledExpression appended(Planned plan, Expr expression, Frame frame) {
+  CompiledExpression appended(Planned plan, Supplier<Expr> expression, Frame frame) {
     CompiledExpression known = appended;
     if (known == null || !known.isCurrent(frame)) {
-      known = new CompiledExpression(expression, plan.plan().parameterTypes(), frame);
+      known = new CompiledExpression(expression.get(), plan.plan().parameterTypes(), frame);
       appended = known;
     }
     return known;
@@ -239,13 +248,30 @@ final class SqlFragment {
     return plan(frame);
   }
 
+  /**
+   * The value of an expression of integers that has run before and has a type; {@link
+   * IntegerExpression#UNKNOWN} in all other cases. An {@code integer} counts as a {@code bigint}.
+   */
+  long integer(Frame frame, SqlType type) {
+    Planned ready = planned;
+    IntegerExpression integer = ready == null ? null : ready.integer();
+    if (ready == null || integer == null) {
+      return IntegerExpression.UNKNOWN;
+    }
+    boolean isOfType =
+        integerType == type || (integerType == BuiltinTypes.INT4 && type == BuiltinTypes.INT8);
+    return isOfType && isReady(ready, frame) ? integer.evaluate(frame) : IntegerExpression.UNKNOWN;
+  }
+
+  /** Whether a plan may run as it is, and has nothing to lock. */
+  private boolean isReady(Planned known, Frame frame) {
+    return isAllowed && known.plan().dependencies().isEmpty() && known.hasSameBasis(frame);
+  }
+
   /** Its plan for the variables as they are, with its relations locked. */
   Planned plan(Frame frame) {
     Planned ready = planned;
-    if (isAllowed
-        && ready != null
-        && ready.plan().dependencies().isEmpty()
-        && ready.isCurrent(frame)) {
+    if (ready != null && isReady(ready, frame)) {
       return ready;
     }
     var made = new Planned[1];
@@ -260,6 +286,7 @@ final class SqlFragment {
                     known = newPlan(frame);
                     planned = known;
                     isAllowed = false;
+                    integerType = known.integer() == null ? null : known.type();
                     compiled = null;
                     appended = null;
                   }

@@ -75,6 +75,7 @@ class LineWriterTest {
     assertThat(order(writer::write)).isEqualTo(order(_ -> {}));
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // a yield is a switch that the seed decides
   private static List<Integer> order(Consumer<String> log) {
     var scheduler = new SimScheduler(new SimRng(1), new SimClock());
     List<Integer> order = new ArrayList<>();
