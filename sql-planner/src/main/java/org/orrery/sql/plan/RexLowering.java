@@ -221,6 +221,12 @@ final class RexLowering {
       plan = projected(plan, keys.stream().map(HashKeys::right).toList());
     } else if (subquery.kind() == Expr.Subquery.Kind.ANY && subquery.correlation() < 0) {
       plan = deciding(plan, subquery.operators().getFirst());
+    } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
+        && subquery.correlation() < 0
+        && isJoin(plan)) {
+      // A limit lets the join look up the partners of its first rows.
+      plan =
+          new PhysicalPlan.Limit(plan, null, new Expr.Constant(1L, BuiltinTypes.INT8), List.of());
     }
     List<Expr> captures = operands.subList(subquery.firstCaptured(), operands.size());
     if (plan instanceof PhysicalPlan.KeyedRows keyed) {
@@ -238,6 +244,12 @@ final class RexLowering {
         keys != null,
         subquery.kind() == Expr.Subquery.Kind.EXISTS ? membership(subquery, captures) : null,
         type);
+  }
+
+  private static boolean isJoin(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Project project
+        ? isJoin(project.input())
+        : plan instanceof PhysicalPlan.HashJoin;
   }
 
   /** The few rows that decide {@code x < ANY}: the extreme one, and a NULL if there is any. */
@@ -343,7 +355,8 @@ final class RexLowering {
 
   /** Whether a subquery's value is the same wherever and whenever the statement asks for it. */
   private static boolean isOneValue(PgForm.Subquery subquery, PhysicalPlan plan) {
-    return subquery.kind() == Expr.Subquery.Kind.SCALAR
+    return (subquery.kind() == Expr.Subquery.Kind.SCALAR
+            || subquery.kind() == Expr.Subquery.Kind.ARRAY)
         && subquery.correlation() < 0
         && Plans.isRepeatable(plan)
         && !Plans.readsAround(plan);

@@ -22,6 +22,14 @@ public final class JsonCursor {
   private int keyEnd;
   private boolean isObject;
 
+  /** Whether the text is jsonb's, whose keys are unique and come by their lengths. */
+  private boolean isCanonical;
+
+  /** Whether the string that was skipped last has a backslash. */
+  private boolean hasEscape;
+
+  private boolean hasKeyEscape;
+
   /** Moves to the value of a row that is not NULL. */
   public void reset(BytesVector source, int row) {
     int offset = source.offsets()[row];
@@ -31,6 +39,7 @@ public final class JsonCursor {
   /** Moves to the value that is {@code bytes[from … to)}, blanks around it allowed. */
   public void reset(byte[] bytes, int from, int to) {
     data = bytes;
+    isCanonical = false;
     limit = to;
     start = skipSpaces(from);
     end = to;
@@ -41,15 +50,23 @@ public final class JsonCursor {
 
   /** Moves to a row's jsonb, which has no blanks around it and so need not be read for its end. */
   public void resetCanonical(BytesVector source, int row) {
-    data = source.data();
-    start = source.offsets()[row];
-    end = start + source.lengths()[row];
-    limit = end;
+    int offset = source.offsets()[row];
+    resetCanonical(source.data(), offset, offset + source.lengths()[row]);
+  }
+
+  /** Moves to the jsonb that is {@code bytes[from … to)}. */
+  void resetCanonical(byte[] bytes, int from, int to) {
+    data = bytes;
+    isCanonical = true;
+    start = from;
+    end = to;
+    limit = to;
   }
 
   /** Moves to where another cursor is. */
   public void reset(JsonCursor other) {
     data = other.data;
+    isCanonical = other.isCanonical;
     limit = other.end;
     start = other.start;
     end = other.end;
@@ -143,6 +160,7 @@ public final class JsonCursor {
     int value = at;
     if (isObject) {
       int keyLimit = skipString(at);
+      hasKeyEscape = hasEscape;
       keyStart = at + 1;
       keyEnd = keyLimit - 1;
       value = skipSpaces(skipSpaces(keyLimit) + 1);
@@ -170,9 +188,13 @@ public final class JsonCursor {
     int foundStart = -1;
     int foundEnd = -1;
     for (boolean has = enter(); has; has = next()) {
-      if (isKey(key, from, to)) {
+      boolean isFound = isKey(key, from, to);
+      if (isFound) {
         foundStart = start;
         foundEnd = end;
+      }
+      if (isCanonical && (isFound || (!hasKeyEscape && keyEnd - keyStart > to - from))) {
+        break;
       }
     }
     start = foundStart;
@@ -200,13 +222,14 @@ public final class JsonCursor {
   }
 
   private boolean isKey(byte[] key, int from, int to) {
-    for (int at = keyStart; at < keyEnd; at++) {
-      if (data[at] == '\\') {
-        byte[] decoded = key().getBytes(StandardCharsets.UTF_8);
-        return Arrays.equals(decoded, 0, decoded.length, key, from, to);
-      }
+    if (hasKeyEscape) {
+      byte[] decoded = key().getBytes(StandardCharsets.UTF_8);
+      return Arrays.equals(decoded, 0, decoded.length, key, from, to);
     }
-    return Arrays.equals(data, keyStart, keyEnd, key, from, to);
+    // Keys of one length often differ only at their ends.
+    return keyEnd - keyStart == to - from
+        && (to == from || data[keyEnd - 1] == key[to - 1])
+        && Arrays.equals(data, keyStart, keyEnd, key, from, to);
   }
 
   /** The current member's key. */
@@ -250,40 +273,52 @@ public final class JsonCursor {
 
   private int skipSpaces(int from) {
     int at = from;
-    while (at < limit
-        && (data[at] == ' ' || data[at] == '\n' || data[at] == '\t' || data[at] == '\r')) {
+    // Valid JSON has no other bytes below the blank, and none above 127, outside of strings.
+    while (at < limit && data[at] <= ' ') {
       at++;
     }
     return at;
   }
 
   private int skipString(int from) {
+    byte[] text = data;
+    hasEscape = false;
     int at = from + 1;
-    while (data[at] != '"') {
-      at += data[at] == '\\' ? 2 : 1;
+    for (byte c = text[at]; c != '"'; c = text[++at]) {
+      if (c == '\\') {
+        hasEscape = true;
+        at++;
+      }
     }
     return at + 1;
   }
 
   private int skipValue(int from) {
-    int depth = 0;
+    return switch (data[from]) {
+      case '"' -> skipString(from);
+      case '{', '[' -> skipContainer(from);
+      default -> skipWord(from);
+    };
+  }
+
+  private int skipContainer(int from) {
+    byte[] text = data;
+    int depth = 1;
     int at = from;
-    do {
-      switch (data[at]) {
-        case '"' -> at = skipString(at);
-        case '{', '[' -> {
+    while (true) {
+      byte c = text[++at];
+      if (c == '"') {
+        for (c = text[++at]; c != '"'; c = text[++at]) {
+          at += c == '\\' ? 1 : 0;
+        }
+      } else if (c >= '[') {
+        if (c == '{' || c == '[') {
           depth++;
-          at++;
+        } else if ((c == '}' || c == ']') && --depth == 0) {
+          return at + 1;
         }
-        case '}', ']' -> {
-          depth--;
-          at++;
-        }
-        case ',', ':', ' ', '\n', '\t', '\r' -> at++;
-        default -> at = skipWord(at);
       }
-    } while (depth > 0);
-    return at;
+    }
   }
 
   private int skipWord(int from) {

@@ -259,13 +259,14 @@ final class ChunkScan {
       if (reader == null) {
         return false;
       }
-      sources.add(
-          new PendingSource(
-              pending,
-              own,
-              reader,
-              request,
-              hidden(own.deletes(), pending.first(), pending.rows().rowCount())));
+      try {
+        WantedRows found = lookup == null ? null : lookup.in(pending.rows(), reader);
+        DeletedRows hidden = hidden(own.deletes(), pending.first(), pending.rows().rowCount());
+        sources.add(new PendingSource(pending, own, reader, request, hidden, found));
+      } catch (RuntimeException e) {
+        reader.close();
+        throw e;
+      }
     }
     addParts(own, lookup, sources);
     return true;

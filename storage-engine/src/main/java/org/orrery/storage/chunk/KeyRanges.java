@@ -1,6 +1,7 @@
 package org.orrery.storage.chunk;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
@@ -25,18 +26,47 @@ record KeyRanges(
     List<ColumnRange> ranges,
     List<BlockPruner> pruners) {
 
-  /** What the index with the longest usable prefix is asked for, null when none is of use. */
-  static @Nullable KeyRanges best(ScanRequest request) {
-    KeyRanges best = null;
+  private static final int LIST_WEIGHT = 4;
+
+  /**
+   * What the indexes are asked for, those with the longest usable prefixes first. Behind the best
+   * come only indexes that are asked for values or lists of other columns.
+   */
+  static List<KeyRanges> of(ScanRequest request) {
+    var all = new ArrayList<KeyRanges>(1);
     List<List<Integer>> indexes = request.schema().indexes();
     for (int i = 0; i < indexes.size() && !request.ranges().isEmpty(); i++) {
       List<Integer> index = indexes.get(i);
       KeyRanges ranges = TermKind.of(index) == null ? of(request, index) : null;
-      if (ranges != null && (best == null || ranges.weight() > best.weight())) {
-        best = ranges;
+      if (ranges != null) {
+        all.add(ranges);
       }
     }
-    return best;
+    if (all.size() < 2) {
+      return all;
+    }
+    all.sort(Comparator.comparingInt(KeyRanges::weight).reversed());
+    var useful = new ArrayList<>(all.subList(0, 1));
+    for (KeyRanges each : all) {
+      if (each.weight() >= LIST_WEIGHT && !each.isCoveredBy(useful)) {
+        useful.add(each);
+      }
+    }
+    return useful;
+  }
+
+  /** Whether one of the other indexes is asked for all columns that this one is asked for. */
+  private boolean isCoveredBy(List<KeyRanges> others) {
+    for (KeyRanges other : others) {
+      if (other.askedIds().containsAll(askedIds())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Integer> askedIds() {
+    return index.subList(0, columns.size());
   }
 
   private static @Nullable KeyRanges of(ScanRequest request, List<Integer> index) {
@@ -83,7 +113,7 @@ record KeyRanges(
       if (isOne(range)) {
         weight += 8;
       } else if (range.anyOf() != null) {
-        weight += 4;
+        weight += LIST_WEIGHT;
       } else {
         weight += range.low() != null && range.high() != null ? 2 : 1;
       }

@@ -17,7 +17,8 @@ final class PendingSource extends SegmentSource {
       StagedRows staged,
       SealedRows.Reader reader,
       ScanRequest request,
-      @Nullable DeletedRows hidden) {
+      @Nullable DeletedRows hidden,
+      @Nullable WantedRows found) {
     super(
         pending.rows(),
         null,
@@ -27,7 +28,7 @@ final class PendingSource extends SegmentSource {
         request.schema(),
         request.ranges(),
         hidden,
-        null);
+        found);
     this.staged = staged;
     this.first = pending.first();
   }

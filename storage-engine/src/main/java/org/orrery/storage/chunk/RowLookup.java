@@ -30,25 +30,30 @@ final class RowLookup {
   /** Rows from which on parts of values are looked up: they cost more to read than to find. */
   private static final int TERM_ROWS_MIN = 128;
 
-  private final @Nullable KeyRanges wanted;
+  /** The best index first. The next is asked where one names many rows. */
+  private final List<KeyRanges> keys;
+
   private final List<TermLookup> terms;
   private boolean hasMissed;
 
-  private RowLookup(@Nullable KeyRanges wanted, List<TermLookup> terms) {
-    this.wanted = wanted;
+  private RowLookup(List<KeyRanges> keys, List<TermLookup> terms) {
+    this.keys = keys;
     this.terms = terms;
   }
 
   /** The lookup of a scan; null when no index is of use. */
   static @Nullable RowLookup of(ScanRequest request) {
-    KeyRanges wanted = KeyRanges.best(request);
+    List<KeyRanges> keys = KeyRanges.of(request);
     List<TermLookup> terms = TermLookup.of(request.schema(), request.terms());
-    return wanted == null && terms.isEmpty() ? null : new RowLookup(wanted, terms);
+    return keys.isEmpty() && terms.isEmpty() ? null : new RowLookup(keys, terms);
   }
 
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader) {
-    WantedRows found = wanted == null ? null : in(rows, reader, wanted);
+    WantedRows found = null;
+    for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
+      found = WantedRows.both(found, in(rows, reader, keys.get(i)));
+    }
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;
@@ -129,7 +134,10 @@ final class RowLookup {
   }
 
   private @Nullable WantedRows in(HotRows rows, int rowCount, UnaryOperator<HotIndex> seen) {
-    WantedRows found = wanted == null ? null : in(rows, rowCount, wanted, seen);
+    WantedRows found = null;
+    for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
+      found = WantedRows.both(found, in(rows, rowCount, keys.get(i), seen));
+    }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;

@@ -40,6 +40,10 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
               KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
       case PhysicalPlan.HashAggregate groups ->
           of(groups.input(), KeyFilter.moved(filters, i -> KeySources.key(groups, i)));
+      case PhysicalPlan.Window window ->
+          of(window.input(), KeyFilter.moved(filters, i -> KeySources.key(window, i)));
+      case PhysicalPlan.DistinctOn first ->
+          of(first.input(), KeyFilter.moved(filters, i -> KeySources.key(first, i)));
       case PhysicalPlan.Append append ->
           append.inputs().stream().allMatch(input -> of(input, filters));
       case PhysicalPlan.NestedLoop join ->

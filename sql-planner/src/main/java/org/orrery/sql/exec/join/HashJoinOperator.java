@@ -21,7 +21,12 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
  */
 public final class HashJoinOperator implements Operator {
 
+  /** Where one partner decides a left row, so many are tested for all rows before any others. */
+  private static final int FIRST_PARTNERS = 4;
+
   private final JoinBuild build;
+  private final boolean isOneEnough;
+  private final @Nullable UndecidedRows undecided;
   private final Operators factory;
   private final List<JoinTable> tables;
   private final JoinTable.Finder[] finders;
@@ -43,6 +48,15 @@ public final class HashJoinOperator implements Operator {
   private int table;
   private int index;
   private int chain = JoinTable.NONE;
+
+  /** The place of {@link #chain} among its left row's candidates. */
+  private int partner;
+
+  /** This pass over the left batch takes the candidates at these places, from and up to. */
+  private int partnersSkipped;
+
+  private int partnersTried;
+  private boolean hasMorePartners;
 
   /** The candidates in the band that are left for the current left row. */
   private int candidate;
@@ -75,10 +89,14 @@ public final class HashJoinOperator implements Operator {
     BitSet read = read(join, wanted);
     this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
     pairs.copyOnly(read, build.columns());
-    boolean isOneEnough =
-        residual == null && (join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI);
+    this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
+    boolean decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
+    this.undecided =
+        decidesRight && residual != null && tables.size() == 1
+            ? new UndecidedRows(pairs.rightMatched(), build.rows().rowCount())
+            : null;
     this.single =
-        tables.size() == 1 && (isOneEnough || tables.getFirst().isUnique())
+        tables.size() == 1 && ((isOneEnough && residual == null) || tables.getFirst().isUnique())
             ? new SinglePartners(build, residual, read, pairs.rightMatched())
             : null;
     BandIndex sorted = build.band();
@@ -141,17 +159,28 @@ public final class HashJoinOperator implements Operator {
         band.begin(batch, finders[0].positions(), foundCounts[0]);
       }
       pairs.startLeft();
-      table = firstTable;
-      index = -1;
-      chain = JoinTable.NONE;
+      beginPass(0, isOneEnough ? FIRST_PARTNERS : Integer.MAX_VALUE);
     }
     boolean isDone = band == null ? collect(batch) : collect(batch, band);
     Batch output = pairs.flush();
+    if (isDone && partnersTried == FIRST_PARTNERS && hasMorePartners) {
+      beginPass(FIRST_PARTNERS, Integer.MAX_VALUE);
+      return output;
+    }
     if (output != null || !isDone) {
       return output;
     }
     leftBatch = null;
     return pairs.finishLeft(batch);
+  }
+
+  private void beginPass(int skipped, int tried) {
+    partnersSkipped = skipped;
+    partnersTried = tried;
+    hasMorePartners = false;
+    table = firstTable;
+    index = -1;
+    chain = JoinTable.NONE;
   }
 
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
@@ -162,13 +191,20 @@ public final class HashJoinOperator implements Operator {
       while (chain != JoinTable.NONE || ++index < foundCounts[table]) {
         int position = finder.positions()[index];
         if (chain == JoinTable.NONE && !pairs.isKeyDecided(finder.first(index))) {
-          chain = finder.first(index);
+          chain = open(of, finder.first(index));
+          partner = 0;
         }
-        for (; chain != JoinTable.NONE && !pairs.isDecided(position); chain = of.next(chain)) {
+        for (;
+            chain != JoinTable.NONE && !pairs.isDecided(position);
+            chain = open(of, of.next(chain))) {
           if (pairs.isFull()) {
             return false;
           }
-          if (table == 0 || !isKnown(position, chain)) {
+          if (partner == partnersTried) {
+            hasMorePartners = true;
+            break;
+          }
+          if (partner++ >= partnersSkipped && (table == 0 || !isKnown(position, chain))) {
             pairs.add(batch, position, build.rows(), chain);
           }
         }
@@ -178,6 +214,11 @@ public final class HashJoinOperator implements Operator {
       index = -1;
     }
     return true;
+  }
+
+  /** The first right row of a chain, from {@code row} on, that a partner could still change. */
+  private int open(JoinTable of, int row) {
+    return undecided == null ? row : undecided.from(of, row);
   }
 
   /** The same for a join with a band, which has one table. */

@@ -33,6 +33,9 @@ final class JoinInRounds implements Operator {
   /** The right table must have so many rows for each left row of a round. */
   private static final int TABLE_ROWS_A_KEY = 8;
 
+  /** Rounds may be in vain where conditions leave out right rows, so they must cost less. */
+  private static final int FILTERED_ROWS_A_KEY = 256;
+
   private static final long ALL = Long.MAX_VALUE;
 
   private final HashJoin join;
@@ -57,7 +60,9 @@ final class JoinInRounds implements Operator {
   }
 
   private static double roundRowsMax(HashJoin join, OperatorFactory factory) {
-    return Math.min(KeyFilter.LISTED_MAX, indexedRows(join, factory) / TABLE_ROWS_A_KEY);
+    boolean keepsLeft = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
+    int rowsAKey = isRead(join.right(), keepsLeft) ? TABLE_ROWS_A_KEY : FILTERED_ROWS_A_KEY;
+    return Math.min(KeyFilter.LISTED_MAX, indexedRows(join, factory) / rowsAKey);
   }
 
   /** A right join as a left one, whose first round gives enough rows; other joins as they are. */
@@ -90,7 +95,12 @@ final class JoinInRounds implements Operator {
   private static boolean suits(HashJoin join, OperatorFactory factory) {
     if (!LeftRowsFirst.isPossible(join)
         || join.kind() == JoinKind.RIGHT_SEMI
-        || !isRead(join.right(), join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI)) {
+        || !isRead(join.right(), true)) {
+      return false;
+    }
+    if (join.kind() != JoinKind.LEFT
+        && join.kind() != JoinKind.ANTI
+        && new FewRows(factory.context().access(), List.of()).of(join.right(), List.of())) {
       return false;
     }
     // A right table of few rows is read at once, and its keys may find the left rows.

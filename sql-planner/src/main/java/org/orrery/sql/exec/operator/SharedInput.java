@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.group.DistinctOnOperator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.join.HashJoinOperator;
 import org.orrery.sql.exec.join.JoinBuild;
 import org.orrery.sql.exec.join.JoinFilters;
@@ -32,6 +34,7 @@ import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.window.WindowOperator;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
@@ -200,6 +203,13 @@ final class SharedInput implements AutoCloseable {
               () ->
                   new SortOperator(alone(sort.input(), factory, filters), sort, factory.context()),
               null);
+      case PhysicalPlan.Window window when !filters.isEmpty() -> {
+        List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(window, i));
+        yield new Chain(
+            () -> new WindowOperator(window, factory, () -> alone(window.input(), factory, ofKeys)),
+            null);
+      }
+      case PhysicalPlan.DistinctOn first when !filters.isEmpty() -> distinctOn(first, filters);
       case PhysicalPlan.NestedLoop join when !filters.isEmpty() -> {
         List<KeyFilter> ofLeft = KeyFilter.moved(filters, i -> KeySources.leftColumn(join, i));
         yield new Chain(
@@ -207,6 +217,18 @@ final class SharedInput implements AutoCloseable {
       }
       default -> null;
     };
+  }
+
+  /** Null unless few keys are wanted: storage may know the first rows of all keys. */
+  private @Nullable Chain distinctOn(PhysicalPlan.DistinctOn first, List<KeyFilter> filters) {
+    List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(first, i));
+    return new FewRows(factory.context().access(), List.of()).of(first.input(), ofKeys)
+        ? new Chain(
+            () ->
+                new DistinctOnOperator(
+                    alone(first.input(), factory, ofKeys), first, factory.context()),
+            null)
+        : null;
   }
 
   private Chain project(PhysicalPlan.Project project, List<KeyFilter> filters) {

@@ -36,6 +36,8 @@ public final class KeySources {
       case PhysicalPlan.Project project ->
           add(project.input(), Pipelines.input(project.expressions().get(column)), sources);
       case PhysicalPlan.HashAggregate groups -> add(groups.input(), key(groups, column), sources);
+      case PhysicalPlan.Window window -> add(window.input(), key(window, column), sources);
+      case PhysicalPlan.DistinctOn first -> add(first.input(), key(first, column), sources);
       case PhysicalPlan.Append append ->
           append.inputs().stream().allMatch(input -> add(input, column, sources));
       case PhysicalPlan.NestedLoop join -> add(join.left(), leftColumn(join, column), sources);
@@ -61,6 +63,16 @@ public final class KeySources {
     return column < groups.keys().size() && groups.groupingSets().size() == 1
         ? groups.keys().get(column)
         : -1;
+  }
+
+  /** A column of a window's input if the rows are partitioned by it; else -1. */
+  public static int key(PhysicalPlan.Window window, int column) {
+    return window.partition().stream().anyMatch(key -> key.column() == column) ? column : -1;
+  }
+
+  /** A column if it is a key of DISTINCT ON; else -1. */
+  public static int key(PhysicalPlan.DistinctOn first, int column) {
+    return first.keys().contains(column) ? column : -1;
   }
 
   /** A column of a join as a left one, if leaving out left rows changes no other row; else -1. */

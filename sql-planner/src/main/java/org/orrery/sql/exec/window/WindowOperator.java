@@ -2,6 +2,7 @@ package org.orrery.sql.exec.window;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -28,6 +29,7 @@ public final class WindowOperator implements Operator {
 
   private final PhysicalPlan.Window plan;
   private final Operators factory;
+  private final Supplier<Operator> input;
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final QueryMemory.Share places;
@@ -36,6 +38,12 @@ public final class WindowOperator implements Operator {
   private int next;
 
   public WindowOperator(PhysicalPlan.Window plan, Operators factory) {
+    this(plan, factory, () -> factory.create(plan.input()));
+  }
+
+  /** A window over the rows that {@code input} starts. */
+  public WindowOperator(PhysicalPlan.Window plan, Operators factory, Supplier<Operator> input) {
+    this.input = input;
     this.plan = plan;
     this.factory = factory;
     this.context = factory.context();
@@ -69,10 +77,12 @@ public final class WindowOperator implements Operator {
     var keys = new ArrayList<SortKey>(plan.partition());
     keys.addAll(plan.order());
     if (keys.isEmpty()) {
-      return SpoolOperator.readAll(factory, plan.input(), memory);
+      try (Operator all = input.get()) {
+        return SpoolOperator.readAll(context, all, plan.input().types(), memory);
+      }
     }
     var sort = new PhysicalPlan.Sort(plan.input(), keys);
-    try (var sorted = new SortOperator(factory.create(plan.input()), sort, context)) {
+    try (var sorted = new SortOperator(input.get(), sort, context)) {
       return SpoolOperator.readAll(context, sorted, plan.input().types(), memory);
     }
   }

@@ -25,15 +25,22 @@ final class JsonAccess {
 
   static void bind(Bindings to) {
     for (String type : List.of("json", "jsonb")) {
-      to.scalar(extraction(JsonAccess::member, false), type + "_object_field(" + type + ",text)");
+      boolean isJsonb = type.equals("jsonb");
       to.scalar(
-          extraction(JsonAccess::member, true), type + "_object_field_text(" + type + ",text)");
-      Step element = type.equals("json") ? JsonAccess::element : JsonAccess::elementOrScalar;
-      to.scalar(extraction(element, false), type + "_array_element(" + type + ",int4)");
-      to.scalar(extraction(element, true), type + "_array_element_text(" + type + ",int4)");
-      to.scalar(extraction(JsonAccess::path, false), type + "_extract_path(" + type + ",_text)");
+          extraction(JsonAccess::member, isJsonb, false),
+          type + "_object_field(" + type + ",text)");
       to.scalar(
-          extraction(JsonAccess::path, true), type + "_extract_path_text(" + type + ",_text)");
+          extraction(JsonAccess::member, isJsonb, true),
+          type + "_object_field_text(" + type + ",text)");
+      Step element = isJsonb ? JsonAccess::elementOrScalar : JsonAccess::element;
+      to.scalar(extraction(element, isJsonb, false), type + "_array_element(" + type + ",int4)");
+      to.scalar(
+          extraction(element, isJsonb, true), type + "_array_element_text(" + type + ",int4)");
+      to.scalar(
+          extraction(JsonAccess::path, isJsonb, false), type + "_extract_path(" + type + ",_text)");
+      to.scalar(
+          extraction(JsonAccess::path, isJsonb, true),
+          type + "_extract_path_text(" + type + ",_text)");
       to.scalar(
           Kernels.toText((_, a, row) -> cursor(a, row).type()), type + "_typeof(" + type + ")");
       to.scalar(
@@ -41,19 +48,19 @@ final class JsonAccess {
           type + "_array_length(" + type + ")");
     }
     to.scalar(
-        Kernels.test((_, a, row) -> exists(cursor(a, row), Kernels.textAt(a, 1, row))),
+        Kernels.test((_, a, row) -> exists(jsonb(a, row), Kernels.textAt(a, 1, row))),
         "jsonb_exists(jsonb,text)");
     to.scalar(
         Kernels.test(
             (_, a, row) ->
                 Jsons.texts(a, 1, row).stream()
-                    .anyMatch(key -> key != null && exists(cursor(a, row), key))),
+                    .anyMatch(key -> key != null && exists(jsonb(a, row), key))),
         "jsonb_exists_any(jsonb,_text)");
     to.scalar(
         Kernels.test(
             (_, a, row) ->
                 Jsons.texts(a, 1, row).stream()
-                    .allMatch(key -> key == null || exists(cursor(a, row), key))),
+                    .allMatch(key -> key == null || exists(jsonb(a, row), key))),
         "jsonb_exists_all(jsonb,_text)");
   }
 
@@ -63,8 +70,14 @@ final class JsonAccess {
     return cursor;
   }
 
+  private static JsonCursor jsonb(Vector[] arguments, int row) {
+    var cursor = new JsonCursor();
+    cursor.resetCanonical((BytesVector) arguments[0], row);
+    return cursor;
+  }
+
   /** A part of the value; NULL when there is none, and for null as text. */
-  private static ScalarKernel extraction(Step step, boolean asText) {
+  private static ScalarKernel extraction(Step step, boolean isJsonb, boolean asText) {
     return (EvaluationContext _,
         Vector[] arguments,
         int @Nullable [] selection,
@@ -75,7 +88,11 @@ final class JsonAccess {
       var target = (BytesVector) result;
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        cursor.reset(source, row);
+        if (isJsonb) {
+          cursor.resetCanonical(source, row);
+        } else {
+          cursor.reset(source, row);
+        }
         if (!step.move(cursor, arguments, row) || (asText && cursor.isNull())) {
           target.setNull(row);
         } else if (asText) {

@@ -49,7 +49,7 @@ final class JsonbContainment {
   /** Whether the jsonb of a row contains the value. */
   boolean isIn(BytesVector source, int row) {
     JsonCursor whole = cursor(0);
-    whole.reset(source, row);
+    whole.resetCanonical(source, row);
     // An array contains a scalar that is its element, but only as a whole value.
     return (whole.isArray() && wanted instanceof Scalar)
         ? hasElement(whole, wanted, 1)

@@ -17,6 +17,7 @@ import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
 import org.orrery.data.json.JsonValue.JsonNull;
 import org.orrery.data.json.JsonValue.JsonObject;
+import org.orrery.data.json.LazyJson;
 import org.orrery.data.json.path.JsonPath;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
@@ -117,7 +118,9 @@ public final class PathFunctions {
   }
 
   private static JsonValue value(Vector[] arguments, int index, int row) {
-    return JsonParser.parse(Kernels.textAt(arguments, index, row));
+    var values = (BytesVector) arguments[index];
+    int start = values.offsets()[row];
+    return LazyJson.of(values.data(), start, start + values.lengths()[row]);
   }
 
   private static JsonObject variables(JsonValue value) {
@@ -140,11 +143,12 @@ public final class PathFunctions {
 
   private static SetFunction.Rows query(
       EvaluationContext context, @Nullable Object[] arguments, boolean usesZone) {
+    var document = (byte[]) Objects.requireNonNull(arguments[0]);
     var evaluator =
         new PathEvaluator(
             context,
             JsonPath.parse(text(arguments[1])),
-            JsonParser.parse(text(arguments[0])),
+            LazyJson.of(document, 0, document.length),
             variables(JsonParser.parse(text(arguments[2]))),
             (Long) Objects.requireNonNull(arguments[3]) != 0,
             usesZone);
