@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +23,7 @@ import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.ShardOwners;
 import org.orrery.cluster.serial.SerialConflicts;
+import org.orrery.cluster.shard.BulkSealer;
 import org.orrery.cluster.shard.DataShard;
 import org.orrery.cluster.shard.HotMemory;
 import org.orrery.cluster.shard.ShardCheckpoint;
@@ -30,6 +32,7 @@ import org.orrery.cluster.shard.ShardManifest;
 import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.cluster.tso.TransactionNumbers;
+import org.orrery.cluster.txn.BulkContext;
 import org.orrery.cluster.txn.ChunkViews;
 import org.orrery.cluster.txn.ClusterContext;
 import org.orrery.cluster.txn.LockTable;
@@ -218,28 +221,6 @@ public final class LocalNode implements AutoCloseable {
       }
       DiskWatch disk = diskWatch();
       List<ShardOwners> owners = owners(log, meta);
-      var locks = new LockTable(clock, scheduler);
-      var context =
-          new ClusterContext(
-              meta,
-              owners,
-              oracle,
-              new TransactionNumbers(oracle),
-              clock,
-              new WriterPool(),
-              locks,
-              new SerialConflicts(oracle),
-              new PreparedRests(),
-              new ChunkViews(),
-              memory,
-              new WriteMemory(options.writeBytesMax()),
-              disk);
-      try {
-        new TransactionRecovery(context).run();
-      } catch (RuntimeException e) {
-        owners.forEach(ShardOwners::close);
-        throw e;
-      }
       var maintenance =
           new Maintenance(
               log,
@@ -251,6 +232,28 @@ public final class LocalNode implements AutoCloseable {
               scheduler,
               options.maintenanceNanos(),
               failed);
+      var context =
+          new ClusterContext(
+              meta,
+              owners,
+              oracle,
+              new TransactionNumbers(oracle),
+              clock,
+              new WriterPool(),
+              new LockTable(clock, scheduler),
+              new SerialConflicts(oracle),
+              new PreparedRests(),
+              new ChunkViews(),
+              memory,
+              new WriteMemory(options.writeBytesMax()),
+              bulk(maintenance),
+              disk);
+      try {
+        new TransactionRecovery(context).run();
+      } catch (RuntimeException e) {
+        owners.forEach(ShardOwners::close);
+        throw e;
+      }
       maintenance.start(options.restNanos());
       var compaction =
           new Compaction(
@@ -276,6 +279,23 @@ public final class LocalNode implements AutoCloseable {
           scrubbing,
           new LocalTables(context, maintenance, compaction, quarantine),
           hasFailed);
+    }
+
+    private BulkContext bulk(Maintenance maintenance) {
+      List<BulkSealer> all = new ArrayList<>();
+      shards.forEach(
+          (number, shard) ->
+              all.add(
+                  new BulkSealer(
+                      shard,
+                      Objects.requireNonNull(manifests.get(number)),
+                      oracle.horizon(),
+                      memory,
+                      workshops,
+                      scheduler,
+                      maintenance::betweenRounds)));
+      return new BulkContext(
+          all, workshops, options.limits(), new WriteMemory(options.writeBytesMax()));
     }
 
     private @Nullable DiskWatch diskWatch() {

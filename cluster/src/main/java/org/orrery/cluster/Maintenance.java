@@ -243,6 +243,15 @@ final class Maintenance implements AutoCloseable {
     }
   }
 
+  /** {@link #exclusively}, without a result. */
+  void betweenRounds(Runnable action) {
+    exclusively(
+        () -> {
+          action.run();
+          return null;
+        });
+  }
+
   /** Ends with the round at hand. */
   @Override
   public void close() {

@@ -54,6 +54,7 @@ final class SimFollowers implements Workshops, NodeWorkshops.Calls {
   private final Map<String, SimFileStore> disks = new TreeMap<>();
   private final Map<String, Workshop> nodes = new TreeMap<>();
   private List<String> keepers = NAMES;
+  private boolean isLeaderShort = true;
   private int seals;
   private int merges;
   private int failures;
@@ -76,7 +77,8 @@ final class SimFollowers implements Workshops, NodeWorkshops.Calls {
             status("a", NodeStatus.Role.LEADER),
             status("b", NodeStatus.Role.FOLLOWER),
             status("c", NodeStatus.Role.FOLLOWER));
-    this.leader = new NodeWorkshops(this, () -> all, _ -> keepers, clock, scheduler);
+    this.leader =
+        new NodeWorkshops(this, () -> all, _ -> keepers, () -> isLeaderShort, clock, scheduler);
     NAMES.forEach(this::restart);
   }
 
@@ -97,6 +99,11 @@ final class SimFollowers implements Workshops, NodeWorkshops.Calls {
     nodes.put(
         name,
         new Workshop(() -> data, Objects.requireNonNull(disks.get(name)), clock, scheduler, rng));
+  }
+
+  /** Gives the leader a processor to spare. */
+  void relieveLeader() {
+    isLeaderShort = false;
   }
 
   void keepOn(List<String> names) {

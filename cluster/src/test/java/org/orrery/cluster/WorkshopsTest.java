@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.sim.FaultPlan;
 import org.orrery.base.seam.sim.FaultyFileStore;
@@ -46,6 +48,20 @@ class WorkshopsTest {
           512 << 20,
           3,
           CrashWorkload.SMALL.maintenanceNanos(),
+          0,
+          0,
+          KeyFormatter.NONE);
+
+  /** Of a table without keys, 15 rows or so for one chunk skip the log. */
+  private static final NodeOptions BULKY =
+      new NodeOptions(
+          EAGER.log(),
+          new SealLimits(200, 2 << 10, 600 * SECOND_NANOS),
+          EAGER.compaction(),
+          1 << 30,
+          512 << 20,
+          3,
+          EAGER.maintenanceNanos(),
           0,
           0,
           KeyFormatter.NONE);
@@ -83,11 +99,12 @@ class WorkshopsTest {
         });
   }
 
-  @Test
-  void commitsAreWholeWhenFollowersMisbehaveAndTheLeaderDies() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void commitsAreWholeWhenFollowersMisbehaveAndTheLeaderDies(boolean isBulky) {
     var total = new int[3];
     for (long seed = SEED; seed < SEED + SEEDS; seed++) {
-      SimFollowers followers = crash(seed);
+      SimFollowers followers = crash(seed, isBulky ? BULKY : EAGER);
       total[0] += followers.seals();
       total[1] += followers.merges();
       total[2] += followers.failures();
@@ -96,7 +113,7 @@ class WorkshopsTest {
     assertThat(IntStream.of(total)).as("seals, merges, failures").allMatch(count -> count > 1);
   }
 
-  private static SimFollowers crash(long seed) {
+  private static SimFollowers crash(long seed, NodeOptions options) {
     var random = new SplittableRandom(seed);
     long call = random.nextInt(1000, 6000);
     Supplier<Fault> faults =
@@ -111,9 +128,9 @@ class WorkshopsTest {
           var disk = new SimFileStore();
           var workload = new CrashWorkload(scheduler, clock, seed);
           used.add(new SimFollowers(disk, scheduler, clock, seed, faults));
-          workload.use(used.getFirst(), EAGER);
+          workload.use(used.getFirst(), options);
           workload.run(new FaultyFileStore(disk, FaultPlan.stopAt(call)), 2, 60);
-          workload.use(Workshops.NONE, EAGER);
+          workload.use(Workshops.NONE, options);
           workload.verifyAndGoOn(disk.crash(seed), "orrery.seed=" + seed);
           return true;
         });
@@ -172,6 +189,18 @@ class WorkshopsTest {
             assertThat(segmentFiles(lab.disk(), ".oseg")).hasSize(1);
           });
     }
+  }
+
+  @Test
+  void aLeaderWithAProcessorToSpareOrdersNothing() {
+    run(
+        () -> Fault.NONE,
+        lab -> {
+          lab.followers().relieveLeader();
+          assertThat(load(lab)).hasSize(900);
+          assertThat(lab.followers().seals() + lab.followers().merges()).isZero();
+          assertThat(segmentFiles(lab.disk(), ".oseg")).hasSize(1);
+        });
   }
 
   @Test

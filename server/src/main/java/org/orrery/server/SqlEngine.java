@@ -290,6 +290,13 @@ final class SqlEngine implements Engine {
   }
 
   @Override
+  public long activeSessions() {
+    return sql.sessions().activities().stream()
+        .filter(each -> each.state() == SessionActivity.State.ACTIVE)
+        .count();
+  }
+
+  @Override
   public boolean hasPasswords() {
     return sql.hasPasswords();
   }

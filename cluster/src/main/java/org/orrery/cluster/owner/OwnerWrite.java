@@ -2,6 +2,7 @@ package org.orrery.cluster.owner;
 
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.storage.api.TableSchema;
+import org.orrery.storage.chunk.BatchEntryCodec;
 
 /**
  * Rows for one chunk, encoded.
@@ -13,4 +14,15 @@ import org.orrery.storage.api.TableSchema;
  * @param decodedBytes heap that the rows take once they are applied, roughly
  */
 public record OwnerWrite(
-    ChunkPlace place, TableSchema schema, boolean areSuccessors, byte[] rows, long decodedBytes) {}
+    ChunkPlace place,
+    TableSchema schema,
+    boolean areSuccessors,
+    byte[] rows,
+    int rowCount,
+    long decodedBytes) {
+
+  /** A write of no rows to the same chunk. */
+  public OwnerWrite withoutRows() {
+    return new OwnerWrite(place, schema, areSuccessors, BatchEntryCodec.empty(), 0, 0);
+  }
+}

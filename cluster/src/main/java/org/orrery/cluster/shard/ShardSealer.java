@@ -170,7 +170,7 @@ public final class ShardSealer {
           || (shard.keepsBodies
               && entry.chunk.hotBytes() + entry.chunk.stagedBytes() >= bytesMin)) {
         // Open orders are about to free memory, so tight memory is no reason for small segments.
-        freezeFull(entry, begun.contains(chunkId) ? this::isAtLimit : this::isFull);
+        freezeFull(entry, begun.contains(chunkId) ? limits::areReachedBy : this::isFull);
         Frozen rows = frozen(chunkId);
         rows.hot().forEach(orders::order);
         rows.staged().forEach(orders::order);
@@ -219,12 +219,8 @@ public final class ShardSealer {
     return orders.isRunning(key) && !memory.isFull();
   }
 
-  private boolean isAtLimit(int rows, long bytes) {
-    return rows >= limits.hotRowsMax() || bytes >= limits.hotBytesMax();
-  }
-
   private boolean isFull(int rows, long bytes) {
-    return isAtLimit(rows, bytes) || (rows >= TIGHT_ROWS_MIN && memory.isTight());
+    return limits.areReachedBy(rows, bytes) || (rows >= TIGHT_ROWS_MIN && memory.isTight());
   }
 
   private boolean isFull(ShardChunk entry) {

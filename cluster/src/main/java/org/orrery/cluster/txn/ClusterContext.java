@@ -26,6 +26,7 @@ import org.orrery.storage.resource.DiskWatch;
  * @param chunkViews how open transactions see chunks
  * @param hotMemory holds writers up while too much is hot
  * @param writeMemory what transactions hold before it is hot
+ * @param bulk lets large statements skip the log
  * @param disk slows writes down and refuses them when the volume is full; null for no such check
  */
 public record ClusterContext(
@@ -41,6 +42,7 @@ public record ClusterContext(
     ChunkViews chunkViews,
     HotMemory hotMemory,
     WriteMemory writeMemory,
+    BulkContext bulk,
     @Nullable DiskWatch disk) {
 
   /** Shorter waits are not worth one. */

@@ -105,7 +105,11 @@ public final class ClusterTransaction implements Transaction {
     this.unseen = new UnseenCommits(context);
     this.waits = new HolderWaits(locks, unseen, notes == null ? error -> error : notes::explain);
     this.window = new StagingWindow(WriteBuffers.WINDOW_BYTES, context.writeMemory(), waits);
-    this.buffers = new WriteBuffers(context, this::stage);
+    this.buffers =
+        new WriteBuffers(
+            context,
+            this::stage,
+            () -> new BulkWrites.Owner(this::stage, window, this::id, () -> sub));
     this.ownChunks = new OwnChunks(context, this::change);
     this.router = new BatchRouter(context, locks, ownChunks);
     TimestampOracle oracle = context.oracle();

@@ -69,6 +69,11 @@ final class OwnerBuffer {
     return writer.size();
   }
 
+  /** Heap that the rows take once they are applied, roughly. */
+  long decodedBytes() {
+    return decodedBytes;
+  }
+
   /** Adds rows; {@code full} gets what has to go first. */
   void add(Batch rows, Consumer<OwnerWrite> full) {
     long decoded = BatchEntryCodec.sizeMax(rows);
@@ -120,9 +125,9 @@ final class OwnerBuffer {
   /** The rows so far; the buffer is empty then. */
   OwnerWrite take() {
     byte[] rows = Arrays.copyOf(writer.body().array(), writer.size());
+    var write = new OwnerWrite(place, schema, areSuccessors, rows, writer.rowCount(), decodedBytes);
     writer.begin(schema);
-    long decoded = decodedBytes;
     decodedBytes = 0;
-    return new OwnerWrite(place, schema, areSuccessors, rows, decoded);
+    return write;
   }
 }

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.shard.EntryBuilder;
@@ -32,12 +34,18 @@ final class WriteBuffers {
   private final Stage stage;
   private final long bytesMax;
   private final SequencedMap<Long, OwnerBuffer> buffers = new LinkedHashMap<>();
+  private final Supplier<BulkWrites.Owner> owner;
+
+  /** Takes the large writes; null until the first. */
+  private @Nullable BulkWrites bulk;
+
   private long bytes;
 
   /** Bytes that the node's memory of writes counts. */
   private long countedBytes;
 
-  WriteBuffers(ClusterContext context, Stage stage) {
+  WriteBuffers(ClusterContext context, Stage stage, Supplier<BulkWrites.Owner> owner) {
+    this.owner = owner;
     this.context = context;
     this.stage = stage;
     this.bytesMax = context.writeMemory().share(BYTES_MAX);
@@ -65,10 +73,31 @@ final class WriteBuffers {
     }
     bytes -= buffer.size();
     try {
-      buffer.add(rows, write -> stage.accept(place.shard(), List.of(write)));
+      buffer.add(rows, write -> bulk().add(write));
     } finally {
       bytes += buffer.size();
     }
+    Long idle = bulk == null ? null : bulk.idleChunk();
+    if (idle != null) {
+      release(idle);
+    }
+  }
+
+  private BulkWrites bulk() {
+    if (bulk == null) {
+      bulk = new BulkWrites(context.bulk(), owner.get());
+    }
+    return bulk;
+  }
+
+  /** Sends off the rows in a chunk's buffer, with those that {@link #bulk} holds. */
+  private void release(long chunkId) {
+    OwnerBuffer buffer = buffers.get(chunkId);
+    if (buffer != null && !buffer.isEmpty()) {
+      bytes -= buffer.size();
+      bulk().add(buffer.take());
+    }
+    bulk().release(chunkId);
   }
 
   /** Stages everything when it has grown large. To be called after {@link #add}. */
@@ -84,6 +113,16 @@ final class WriteBuffers {
    * once applied, into the window's memory.
    */
   void stage() {
+    for (OwnerBuffer buffer : buffers.values()) {
+      long chunkId = buffer.place().info().chunkId();
+      if ((bulk != null && bulk.holds(chunkId))
+          || buffer.decodedBytes() >= context.bulk().bytesMin()) {
+        release(chunkId);
+      }
+    }
+    if (bulk != null) {
+      bulk.finish();
+    }
     if (buffers.size() > 1) {
       stageByShard();
     } else if (!buffers.isEmpty()) {
@@ -129,6 +168,9 @@ final class WriteBuffers {
 
   /** Drops everything. */
   void clear() {
+    if (bulk != null) {
+      bulk.clear();
+    }
     for (OwnerBuffer buffer : buffers.values()) {
       buffer.close();
     }
@@ -154,6 +196,9 @@ final class WriteBuffers {
 
   /** The shard of all rows if they fit one entry; 0 otherwise. */
   int singleShard() {
+    if (bulk != null && !bulk.isEmpty()) {
+      return 0;
+    }
     int shard = 0;
     int size = 0;
     for (OwnerBuffer buffer : buffers.values()) {

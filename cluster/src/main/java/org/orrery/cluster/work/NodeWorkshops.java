@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The followers as the leader's {@link Workshops}. An order goes to the least busy node that keeps
- * up, has the leader's version and has room. A node that fails an order or is too slow gets none
- * for a while. Safe for all threads.
+ * The followers as the leader's {@link Workshops}. An order costs more in all than the work itself,
+ * so the leader gives none while it has a processor to spare. An order goes to the least busy node
+ * that keeps up, has the leader's version and has room. A node that fails an order or is too slow
+ * gets none for a while. Safe for all threads.
  */
 public final class NodeWorkshops implements Workshops {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWorkshops.class);
@@ -76,6 +77,7 @@ public final class NodeWorkshops implements Workshops {
   private final Calls calls;
   private final Supplier<List<NodeStatus>> nodes;
   private final LongFunction<List<String>> keepers;
+  private final BooleanSupplier isShort;
   private final Clock clock;
   private final Scheduler scheduler;
   private final Set<Sent> running = ConcurrentHashMap.newKeySet();
@@ -90,16 +92,19 @@ public final class NodeWorkshops implements Workshops {
    *
    * @param nodes all members as this node knows them
    * @param keepers the nodes that have a chunk's segments
+   * @param isShort whether the leader's sessions take all of its processors
    */
   public NodeWorkshops(
       Calls calls,
       Supplier<List<NodeStatus>> nodes,
       LongFunction<List<String>> keepers,
+      BooleanSupplier isShort,
       Clock clock,
       Scheduler scheduler) {
     this.calls = calls;
     this.nodes = nodes;
     this.keepers = keepers;
+    this.isShort = isShort;
     this.clock = clock;
     this.scheduler = scheduler;
   }
@@ -126,6 +131,9 @@ public final class NodeWorkshops implements Workshops {
 
   @Override
   public @Nullable Job start(Order order) {
+    if (!isShort.getAsBoolean()) {
+      return null;
+    }
     var fit = new ArrayList<>(fitNodes());
     if (order.readsSegments()) {
       List<String> names = keepers.apply(order.chunkId());

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
@@ -30,9 +31,20 @@ class IngestIT {
 
   private static final Pattern LATE = Pattern.compile("work.failed .*(too slow|no answer)");
 
+  /** With it, one busy session makes the leader short of processors. */
+  private static final Map<String, String> ONE_PROCESSOR =
+      Map.of("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=1");
+
   @Test
   void copyThroughFollowersEndsAsAtTheLeaderAndSurvivesEitherNode() throws SQLException {
-    try (OrreryCluster cluster = OrreryCluster.start("512m")) {
+    try (OrreryCluster cluster = new OrreryCluster("512m")) {
+      cluster.startAll(
+          name ->
+              cluster.start(
+                  name,
+                  cluster.home().resolve(name),
+                  ONE_PROCESSOR,
+                  cluster.options(name, OrreryCluster.NAMES)));
       String leader = cluster.leader();
       String follower = cluster.others(leader).getFirst();
       var _ =

@@ -93,8 +93,14 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
             (peer, request) -> network.call(peer, NodeCalls.Service.WRITE_SEGMENT, request),
             this::statuses,
             chunkId -> Objects.requireNonNull(member).keeping().keepers(chunkId),
+            this::isShortOfProcessors,
             setup.clock(),
             setup.scheduler());
+  }
+
+  private boolean isShortOfProcessors() {
+    Engine engine = serving();
+    return engine != null && engine.activeSessions() >= setup.scheduler().computeThreads();
   }
 
   /** Checks that this node may talk to some others. */

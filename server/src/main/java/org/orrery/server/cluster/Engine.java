@@ -18,6 +18,9 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
   /** Whether a superuser has a password, so that every client must prove who it is. */
   boolean hasPasswords();
 
+  /** How many sessions run a statement. */
+  long activeSessions();
+
   /** Ends as a crash would. */
   void abandon();
 

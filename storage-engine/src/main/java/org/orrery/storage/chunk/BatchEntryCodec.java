@@ -42,6 +42,11 @@ public final class BatchEntryCodec {
 
   private BatchEntryCodec() {}
 
+  /** A body without columns or rows. */
+  public static byte[] empty() {
+    return new byte[] {FORMAT, 0};
+  }
+
   /** Most bytes that the selected rows of a batch may take in a body. */
   public static long sizeMax(Batch batch) {
     long size = 0;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -456,7 +457,11 @@ public final class Chunk implements AutoCloseable {
 
   /** The staged rows to seal. Those of one transaction are published in this order. */
   public List<FrozenStaged> frozenStaged() {
-    return pending.frozen(version, info.chunkId(), () -> nextContainer++);
+    return pending.frozen(version, info.chunkId(), this::takeContainer);
+  }
+
+  int takeContainer() {
+    return nextContainer++;
   }
 
   /**
@@ -467,14 +472,14 @@ public final class Chunk implements AutoCloseable {
    * @param index the log index applied last
    * @return null when the transaction has ended
    */
-  public @Nullable ChunkState prepareStaged(SealedStaged sealed, long index) {
-    StagedRows staged = version.stagedOf(sealed.source().transactionId());
-    return staged == null ? null : checkpoint(PendingRows.put(version, staged, sealed), index);
+  public @Nullable ChunkState prepareStaged(NewPending segment, long index) {
+    ChunkVersion next = PendingRows.put(version, segment);
+    return next == null ? null : checkpoint(next, index);
   }
 
   /** Puts a pending segment in the place of the rows in memory. */
-  public void publishStaged(SealedStaged sealed, ChunkState state) {
-    version = PendingRows.put(version, version.begunBy(sealed.source().transactionId()), sealed);
+  public void publishStaged(NewPending segment, ChunkState state) {
+    version = Objects.requireNonNull(PendingRows.put(version, segment));
     checkpointed(state);
   }
 

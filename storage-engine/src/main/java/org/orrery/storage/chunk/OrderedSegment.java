@@ -21,6 +21,7 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.api.Workshops;
+import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.StagedRows;
@@ -89,6 +90,19 @@ public final class OrderedSegment<T> {
   /** Orders what {@link Sealer#sealStaged} does; null when this node has to do it. */
   public static @Nullable OrderedSegment<SealedStaged> of(
       FrozenStaged frozen, SegmentFiles files, Workshops workshops) {
+    return of(frozen, frozen.part().rows().bytes(), files, workshops);
+  }
+
+  /** The same for rows that this node has not decoded. */
+  public static @Nullable OrderedSegment<SealedStaged> of(
+      BulkRows rows, SegmentFiles files, Workshops workshops) {
+    var slabs = new HotRows(rows.schema());
+    rows.bodies().forEach(slabs::keep);
+    return of(rows.frozenIn(slabs), rows.decodedBytes(), files, workshops);
+  }
+
+  private static @Nullable OrderedSegment<SealedStaged> of(
+      FrozenStaged frozen, long bytes, SegmentFiles files, Workshops workshops) {
     StagedRows.Part part = frozen.part();
     var wanted =
         new Wanted<SealedStaged>(
@@ -98,7 +112,6 @@ public final class OrderedSegment<T> {
             List.of(frozen.numbers() == null ? 0 : Math.min(Batch.ROWS_MAX, part.count())),
             _ -> List.of(),
             (file, rows, all) -> new SealedStaged(frozen, file, rows, all.getFirst()));
-    long bytes = part.rows().bytes();
     return isWorthIt(bytes, part.count(), workshops)
         ? start(wanted, false, bytes, SegmentOrder.of(frozen), files, workshops)
         : null;

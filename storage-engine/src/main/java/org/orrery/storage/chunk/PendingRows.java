@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.mvcc.StagedRows;
@@ -106,11 +107,32 @@ final class PendingRows {
     return all;
   }
 
-  /** The version with rows of {@code staged} in a segment. */
-  static ChunkVersion put(ChunkVersion version, StagedRows staged, SealedStaged sealed) {
+  /** The version with a further pending segment; null when its transaction has ended. */
+  static @Nullable ChunkVersion put(ChunkVersion version, NewPending segment) {
+    return switch (segment) {
+      case SealedStaged sealed -> put(version, sealed);
+      case NewPending.Bulk bulk -> put(version, bulk);
+    };
+  }
+
+  private static @Nullable ChunkVersion put(ChunkVersion version, SealedStaged sealed) {
+    StagedRows staged = version.stagedOf(sealed.source().transactionId());
+    if (staged == null) {
+      return null;
+    }
     Invariant.check(
         sealed.source().part().equals(staged.oldestFrozen()),
         "staged rows are sealed in their order");
     return version.with(staged.sealed()).with(sealed.segment());
+  }
+
+  private static ChunkVersion put(ChunkVersion version, NewPending.Bulk bulk) {
+    long id = bulk.transactionId();
+    StagedRows staged = version.begunBy(id);
+    return version
+        .with(staged.withSegment(bulk.sub(), bulk.index(), bulk.rows().rowCount()))
+        .with(
+            new PendingSegment(
+                id, staged.rowCount(), bulk.file(), bulk.rows(), bulk.lastOrdinals()));
   }
 }

@@ -12,7 +12,8 @@ import org.orrery.storage.mvcc.StagedNumbers;
  * @param lastOrdinals see {@link PendingSegment#lastOrdinals}
  */
 public record SealedStaged(
-    FrozenStaged source, SegmentFile file, SealedRows rows, int[] lastOrdinals) {
+    FrozenStaged source, SegmentFile file, SealedRows rows, int[] lastOrdinals)
+    implements NewPending {
 
   /**
    * Runs {@code publication}, which puts the file into the manifest and the chunk.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.TableSchema;
 import org.orrery.storage.api.TupleIds;
@@ -253,6 +254,20 @@ public final class StagedRows {
         oldest.frozenIndex(),
         Arrays.copyOfRange(parts, 1, parts.length),
         splitAt(oldest.end()),
+        deletes);
+  }
+
+  /** These and rows that came in a pending segment, not in the log. No rows may be in memory. */
+  public StagedRows withSegment(int sub, long index, int count) {
+    Invariant.check(parts.length == 0, "rows in pending segments come first");
+    int end = sealedRows + count;
+    return new StagedRows(
+        transactionId,
+        numbers,
+        end,
+        index,
+        parts,
+        extended(runs, sub, index, end, sealedRows),
         deletes);
   }
 

@@ -1,0 +1,176 @@
+package org.orrery.cluster.shard;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.Scheduler;
+import org.orrery.cluster.log.Proposals;
+import org.orrery.storage.api.Workshops;
+import org.orrery.storage.chunk.BulkRows;
+import org.orrery.storage.chunk.NewPending;
+import org.orrery.storage.chunk.OrderedSegment;
+import org.orrery.storage.chunk.SealedRows;
+import org.orrery.storage.chunk.SealedStaged;
+import org.orrery.storage.chunk.Sealer;
+import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.manifest.ChunkState;
+import org.orrery.storage.manifest.SegmentFile;
+import org.orrery.storage.mvcc.GcHorizon;
+
+/**
+ * Writes a transaction's rows to a pending segment of one of a shard's chunks, without the log. The
+ * manifest makes the rows durable, and the transaction's commit record decides their fate as for
+ * any pending segment. Any thread.
+ */
+public final class BulkSealer {
+
+  private final DataShard shard;
+  private final ShardManifest manifest;
+  private final Sealer sealer;
+  private final HotMemory memory;
+  private final Workshops workshops;
+  private final Scheduler scheduler;
+  private final Executor betweenRounds;
+
+  /**
+   * A sealer for {@code shard}.
+   *
+   * @param betweenRounds runs a change of the manifest at once, while nobody else makes one
+   */
+  public BulkSealer(
+      DataShard shard,
+      ShardManifest manifest,
+      GcHorizon horizon,
+      HotMemory memory,
+      Workshops workshops,
+      Scheduler scheduler,
+      Executor betweenRounds) {
+    this.shard = shard;
+    this.manifest = manifest;
+    this.sealer = new Sealer(manifest.segments(), horizon);
+    this.memory = memory;
+    this.workshops = workshops;
+    this.scheduler = scheduler;
+    this.betweenRounds = betweenRounds;
+  }
+
+  /**
+   * Begins to write a segment, on another thread or node. The transaction must have a step in the
+   * chunk, so that its end is applied there, and stage no rows in it until the job has ended.
+   *
+   * @return null when the chunk takes these rows only through the log
+   */
+  public @Nullable Job begin(
+      long chunkId, long transactionId, List<HotRows.Body> bodies, long decodedBytes) {
+    BulkRows rows;
+    ShardChunk entry;
+    shard.lock.lock();
+    try {
+      entry = shard.entry(chunkId);
+      if (entry == null || !BulkRows.areTakenBy(entry.chunk, transactionId)) {
+        return null;
+      }
+      rows = BulkRows.of(entry.chunk, transactionId, shard.appliedIndex(), bodies, decodedBytes);
+    } finally {
+      shard.lock.unlock();
+    }
+    var job = new Job(entry, transactionId);
+    var _ = job.written.completeAsync(() -> job.write(rows), body -> scheduler.spawn("seal", body));
+    return job;
+  }
+
+  /** What has been written; it does not keep the decoded rows in the heap. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Written(SegmentFile file, SealedRows rows, int[] lastOrdinals) {}
+
+  /** A segment in the making. Its transaction's thread ends it once, in one of two ways. */
+  public final class Job {
+
+    private final ShardChunk entry;
+    private final long transactionId;
+    private final CompletableFuture<Written> written = new CompletableFuture<>();
+    private volatile boolean isAbandoned;
+
+    private Job(ShardChunk entry, long transactionId) {
+      this.entry = entry;
+      this.transactionId = transactionId;
+    }
+
+    private Written write(BulkRows rows) {
+      OrderedSegment<SealedStaged> order = OrderedSegment.of(rows, manifest.segments(), workshops);
+      SealedStaged taken = order == null ? null : order.take(() -> isAbandoned);
+      SealedStaged sealed = taken != null ? taken : writeHere(rows);
+      return new Written(sealed.file(), sealed.rows(), sealed.lastOrdinals());
+    }
+
+    private SealedStaged writeHere(BulkRows rows) {
+      if (isAbandoned) {
+        throw OrreryException.of(SqlState.QUERY_CANCELED, "the rows were rolled back");
+      }
+      memory.awaitRoom();
+      memory.add(rows.decodedBytes());
+      try {
+        return sealer.sealStaged(rows.decoded());
+      } finally {
+        memory.add(-rows.decodedBytes());
+      }
+    }
+
+    /** Whether {@link #publish} would not wait for the segment. */
+    public boolean isDone() {
+      return written.isDone();
+    }
+
+    /**
+     * Waits for the segment and gives it to its transaction.
+     *
+     * @param sub the sub-transaction that has written the rows
+     * @throws OrreryException {@code 53100}, {@code 53200}, {@code 58030}; the rows are gone then
+     */
+    public void publish(int sub) {
+      Written segment = Proposals.await(written);
+      try {
+        betweenRounds.execute(() -> publish(segment, sub));
+      } catch (OrreryException e) {
+        if (e.state() == SqlState.DISK_FULL) {
+          segment.rows().discard();
+        } else {
+          // The manifest may name the file. If not, the next start removes it.
+          segment.rows().release();
+        }
+        throw e;
+      }
+    }
+
+    private void publish(Written segment, int sub) {
+      shard.lock.lock();
+      try {
+        if (!shard.isPresent(entry)) {
+          segment.rows().discard();
+          return;
+        }
+        long index = shard.appliedIndex();
+        var bulk =
+            new NewPending.Bulk(
+                transactionId, sub, index, segment.file(), segment.rows(), segment.lastOrdinals());
+        ChunkState state = Objects.requireNonNull(entry.chunk.prepareStaged(bulk, index));
+        manifest.put(state);
+        entry.chunk.publishStaged(bulk, state);
+        entry.isDurable(index);
+        shard.changed(entry);
+      } finally {
+        shard.lock.unlock();
+      }
+    }
+
+    /** Ends the work and removes its files. A job that has failed has left none that count. */
+    public void abandon() {
+      isAbandoned = true;
+      var _ = written.thenAccept(segment -> segment.rows().discard()).handle((_, _) -> true).join();
+    }
+  }
+}

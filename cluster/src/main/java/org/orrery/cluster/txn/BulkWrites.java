@@ -1,0 +1,188 @@
+package org.orrery.cluster.txn;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.cluster.owner.OwnerWrite;
+import org.orrery.cluster.shard.BulkSealer;
+import org.orrery.storage.hot.HotRows;
+
+/**
+ * Keeps a large statement's rows out of the log of a cluster, where every byte goes to every node.
+ * The encoded rows of each chunk are held until they fill a segment ({@link BulkSealer}). Rows that
+ * turn out too few for one are staged as usual. One thread.
+ */
+final class BulkWrites {
+
+  /** Segments of one transaction that are written at the same time. */
+  private static final int JOBS_MAX = 2;
+
+  /** Longer rows need the log's path, which keeps their blocks small enough to read. */
+  private static final long ROW_BYTES_MAX = 16 << 10;
+
+  /** A load has moved on from a chunk when each other chunk has got so many writes since. */
+  private static final int IDLE_WRITES = 3;
+
+  /** The transaction whose rows these are. */
+  record Owner(WriteBuffers.Stage stage, StagingWindow window, LongSupplier id, IntSupplier sub) {}
+
+  /** The held rows of one chunk. */
+  private static final class Load {
+
+    private final List<OwnerWrite> writes = new ArrayList<>();
+    private int rowCount;
+    private long decodedBytes;
+    private long bytes;
+    private long lastWrite;
+  }
+
+  private record Running(long chunkId, BulkSealer.Job job, long bytes) {}
+
+  private final BulkContext context;
+  private final Owner owner;
+
+  /** By chunk; the one that was written last is at the end. */
+  private final SequencedMap<Long, Load> loads = new LinkedHashMap<>();
+
+  private final Deque<Running> running = new ArrayDeque<>();
+  private long writeCount;
+
+  BulkWrites(BulkContext context, Owner owner) {
+    this.context = context;
+    this.owner = owner;
+  }
+
+  /** Whether all rows have been staged or are in pending segments. */
+  boolean isEmpty() {
+    return loads.isEmpty() && running.isEmpty();
+  }
+
+  /** Whether rows of a chunk are held. */
+  boolean holds(long chunkId) {
+    return loads.containsKey(chunkId);
+  }
+
+  /** A chunk whose rows are held although no more seem to come; null for none. */
+  @Nullable Long idleChunk() {
+    Map.Entry<Long, Load> oldest = loads.firstEntry();
+    return oldest != null
+            && writeCount - oldest.getValue().lastWrite >= (long) IDLE_WRITES * loads.size()
+        ? oldest.getKey()
+        : null;
+  }
+
+  /** Holds rows, or stages them after those that came before them. */
+  void add(OwnerWrite write) {
+    long chunkId = write.place().info().chunkId();
+    if (!isFit(write)) {
+      release(chunkId);
+      stage(List.of(write));
+      return;
+    }
+    Load load = Objects.requireNonNullElseGet(loads.remove(chunkId), Load::new);
+    loads.put(chunkId, load);
+    load.writes.add(write);
+    load.rowCount += write.rowCount();
+    load.decodedBytes += write.decodedBytes();
+    load.bytes += write.rows().length;
+    load.lastWrite = ++writeCount;
+    context.memory().add(write.rows().length);
+    while (!running.isEmpty() && running.getFirst().job().isDone()) {
+      publishOldest();
+    }
+    if (context.memory().isFull()) {
+      finish();
+    } else if (context.limits().areReachedBy(load.rowCount, load.decodedBytes)) {
+      release(chunkId);
+    }
+  }
+
+  private boolean isFit(OwnerWrite write) {
+    return !write.areSuccessors()
+        && write.schema().uniqueKeys().isEmpty()
+        && write.decodedBytes() / ROW_BYTES_MAX <= write.rowCount()
+        && context.workshops().bytesMin() < Long.MAX_VALUE;
+  }
+
+  /** Sends the held rows of a chunk on their way. */
+  void release(long chunkId) {
+    Load load = loads.get(chunkId);
+    if (load == null) {
+      return;
+    }
+    BulkSealer.Job job = load.decodedBytes < context.bytesMin() ? null : begin(load);
+    loads.remove(chunkId);
+    if (job != null) {
+      running.addLast(new Running(chunkId, job, load.bytes));
+    } else {
+      context.memory().add(-load.bytes);
+      stage(load.writes);
+    }
+  }
+
+  private BulkSealer.@Nullable Job begin(Load load) {
+    while (running.size() >= JOBS_MAX) {
+      publishOldest();
+    }
+    OwnerWrite first = load.writes.getFirst();
+    int shard = first.place().shard();
+    // A step without rows makes the chunk, gives it the schema, and has it await the outcome.
+    owner.stage().accept(shard, List.of(first.withoutRows()));
+    owner.window().awaitAll();
+    List<HotRows.Body> bodies = new ArrayList<>();
+    int rowCount = 0;
+    for (OwnerWrite write : load.writes) {
+      bodies.add(new HotRows.Body(rowCount, write.rowCount(), write.rows()));
+      rowCount += write.rowCount();
+    }
+    return context
+        .sealers()
+        .get(shard - 1)
+        .begin(first.place().info().chunkId(), owner.id().getAsLong(), bodies, load.decodedBytes);
+  }
+
+  /** In a chunk, staged rows come after all pending segments. */
+  private void stage(List<OwnerWrite> writes) {
+    long chunkId = writes.getFirst().place().info().chunkId();
+    while (running.stream().anyMatch(each -> each.chunkId() == chunkId)) {
+      publishOldest();
+    }
+    writes.forEach(write -> owner.stage().accept(write.place().shard(), List.of(write)));
+  }
+
+  private void publishOldest() {
+    Running oldest = running.removeFirst();
+    try {
+      oldest.job().publish(owner.sub().getAsInt());
+    } finally {
+      context.memory().add(-oldest.bytes());
+    }
+  }
+
+  /** Hands all rows over to their chunks. */
+  void finish() {
+    List.copyOf(loads.keySet()).forEach(this::release);
+    while (!running.isEmpty()) {
+      publishOldest();
+    }
+  }
+
+  /** Drops the rows that no chunk has yet. */
+  void clear() {
+    loads.values().forEach(load -> context.memory().add(-load.bytes));
+    loads.clear();
+    for (Running each : running) {
+      each.job().abandon();
+      context.memory().add(-each.bytes());
+    }
+    running.clear();
+  }
+}

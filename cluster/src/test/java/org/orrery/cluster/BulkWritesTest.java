@@ -1,0 +1,189 @@
+package org.orrery.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.orrery.cluster.TestTables.KEYED;
+import static org.orrery.cluster.TestTables.SERIES;
+import static org.orrery.cluster.TestTables.row;
+import static org.orrery.cluster.TestTables.rows;
+import static org.orrery.cluster.TestTables.segmentFiles;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.cluster.SimFollowers.Fault;
+import org.orrery.cluster.TestTables.Row;
+import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.TableSchema;
+import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.Transaction.Isolation;
+
+/** Large statements on a node with followers write segments, and little to the log. */
+class BulkWritesTest {
+
+  private static final long SEED = Long.getLong("orrery.seed", 1);
+  private static final int BATCH_ROWS = 1000;
+
+  /** Segments of about 50,000 rows; fewer than 12,000 take the log. */
+  private static final NodeOptions OPTIONS = NodeOptions.DEFAULT.withHeap(32 << 20);
+
+  private record Lab(LocalNode node, SimFileStore disk, SimFollowers followers) {
+
+    Transaction begin() {
+      return node.tables().begin(Isolation.READ_COMMITTED);
+    }
+
+    long loggedBytes() {
+      return node.usage().log().durableLsn();
+    }
+  }
+
+  /** Runs a test, cuts the power, and returns the rows that a new node finds. */
+  private static List<Row> afterCrash(TableSchema schema, Consumer<Lab> test) {
+    List<Row> found = new ArrayList<>();
+    Simulation.run(
+        SEED,
+        (scheduler, clock) -> {
+          var disk = new SimFileStore();
+          var followers = new SimFollowers(disk, scheduler, clock, SEED, () -> Fault.NONE);
+          LocalNode node = LocalNode.open(disk, scheduler, clock, OPTIONS, followers, _ -> {});
+          SimFileStore left;
+          try {
+            test.accept(new Lab(node, disk, followers));
+            left = disk.crash(SEED);
+          } finally {
+            node.abandon();
+          }
+          try (LocalNode next = LocalNode.open(left, scheduler, clock, OPTIONS, _ -> {})) {
+            found.addAll(rows(next.tables(), schema));
+          }
+          return true;
+        });
+    return found;
+  }
+
+  /** Appends rows that do not compress well, all for one chunk, and returns them. */
+  private static List<Row> append(Transaction open, TableSchema schema, int chunk, int batches) {
+    var random = new SplittableRandom(31L * chunk + batches);
+    List<Row> all = new ArrayList<>();
+    for (int batch = 0; batch < batches; batch++) {
+      List<Row> rows = new ArrayList<>();
+      for (int i = 0; i < BATCH_ROWS; i++) {
+        rows.add(row(1000L * chunk + i, "t" + random.nextLong(), random.nextDouble()));
+      }
+      open.append(schema, TestTables.batch(rows));
+      all.addAll(rows);
+    }
+    return all;
+  }
+
+  private static void assertSame(List<Row> found, List<Row> expected) {
+    assertThat(found.size()).isEqualTo(expected.size());
+    assertThat(new HashSet<>(found).equals(new HashSet<>(expected))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rowsSkipTheLogAndOutliveACrash(boolean isLeaderShort) {
+    List<Row> written = new ArrayList<>();
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            lab -> {
+              if (!isLeaderShort) {
+                lab.followers().relieveLeader();
+              }
+              try (Transaction open = lab.begin()) {
+                written.addAll(append(open, SERIES, 0, 20));
+                written.addAll(append(open, SERIES, 1, 120));
+                open.commit();
+              }
+              assertThat(lab.loggedBytes()).isLessThan(written.size());
+              assertThat(lab.followers().seals() > 0).isEqualTo(isLeaderShort);
+            });
+    assertSame(found, written);
+  }
+
+  @Test
+  void savepointsDeletesAndSmallRestsKeepTheirMeaning() {
+    List<Row> written = new ArrayList<>();
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            lab -> {
+              TableAccess tables = lab.node().tables();
+              try (Transaction open = lab.begin()) {
+                written.addAll(append(open, SERIES, 0, 20));
+                int savepoint = open.savepoint();
+                var _ = append(open, SERIES, 0, 21);
+                var _ = open.savepoint();
+                var _ = append(open, SERIES, 0, 70);
+                open.rollbackTo(savepoint);
+                assertThat(TestTables.delete(tables, SERIES, open, 7)).isEqualTo(20);
+                written.removeIf(row -> row.time() == 7);
+                written.addAll(append(open, SERIES, 0, 1));
+                open.flush();
+                // These follow rows in memory, so they take the log too.
+                written.addAll(append(open, SERIES, 0, 22));
+                assertSame(rows(tables, SERIES, open.snapshot()), written);
+                assertThat(rows(tables, SERIES)).isEmpty();
+                open.commit();
+              }
+            });
+    assertSame(found, written);
+  }
+
+  @Test
+  void anOpenTransactionLeavesNoRow() {
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            lab -> {
+              Transaction open = lab.begin();
+              var _ = append(open, SERIES, 0, 60);
+              open.flush();
+              assertThat(segmentFiles(lab.disk(), ".oseg")).isNotEmpty();
+            });
+    assertThat(found).isEmpty();
+  }
+
+  @Test
+  void aRollbackLeavesNoFile() {
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            lab -> {
+              try (Transaction open = lab.begin()) {
+                var _ = append(open, SERIES, 0, 120);
+              }
+              lab.node().sealAll();
+              assertThat(segmentFiles(lab.disk(), ".oseg")).isEmpty();
+            });
+    assertThat(found).isEmpty();
+  }
+
+  @Test
+  void keysAreStillChecked() {
+    List<Row> found =
+        afterCrash(
+            KEYED,
+            lab -> {
+              try (Transaction open = lab.begin()) {
+                var _ = append(open, KEYED, 0, 20);
+                assertThatThrownBy(
+                        () -> {
+                          var _ = append(open, KEYED, 0, 20);
+                          open.commit();
+                        })
+                    .hasMessageContaining("duplicate key");
+              }
+            });
+    assertThat(found).isEmpty();
+  }
+}
