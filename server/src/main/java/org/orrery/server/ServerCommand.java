@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code orrery [server]}: runs a node until it is told to stop. One that has failed, because the
- * disk did not do what it was told, is followed by another that recovers from the files.
+ * {@code orrery [server]}: runs a node until it is told to stop. An engine that has failed because
+ * of its disk is followed by another that recovers from the files.
  */
 @Command(
     name = "server",

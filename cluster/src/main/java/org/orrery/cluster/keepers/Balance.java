@@ -15,8 +15,8 @@ import org.orrery.storage.api.ChunkPlacement.Rule;
 
 /**
  * Chooses keepers. It spreads each hypertable's chunks over the nodes in proportion to their
- * weights, so that each table's queries use all nodes. Chunks are counted and not weighed: those of
- * one table are much alike, and a count does not change while a chunk fills. Not thread-safe.
+ * weights, so that each table's queries use all nodes. Chunks are counted and not weighed: one
+ * table's chunks are much alike, and a count does not change while a chunk fills. Not thread-safe.
  */
 final class Balance {
 

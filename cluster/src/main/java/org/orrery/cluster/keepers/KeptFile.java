@@ -6,7 +6,8 @@ import org.orrery.storage.chunk.SegmentFiles;
 
 /**
  * A segment or an index of one, on this node's disk or away. Whenever a name gets other bytes, or
- * its file comes or goes, the name gets a new instance: who holds an old one can change nothing.
+ * its file comes or goes, the name gets a new instance. The holder of an old instance can change
+ * nothing.
  */
 final class KeptFile {
 

@@ -144,7 +144,7 @@ public final class KeptFiles implements FileStore {
     }
   }
 
-  /** Whether a path is that of a segment or of an index of one. */
+  /** Whether a path names a segment or a segment's index. */
   static boolean isSegment(Path path) {
     return SegmentFiles.chunkOf(path.getFileName().toString()) >= 0;
   }

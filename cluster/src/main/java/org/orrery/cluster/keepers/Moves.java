@@ -65,7 +65,7 @@ final class Moves {
     }
   }
 
-  /** Those of some files of which a node has a copy, or may have one. */
+  /** The files among {@code paths} of which a node has a copy, or may have one. */
   List<Path> heldBy(String node, List<Path> paths) {
     List<Path> held = new ArrayList<>();
     for (int from = 0; from < paths.size(); from += KeeperMessages.FILES_MAX) {

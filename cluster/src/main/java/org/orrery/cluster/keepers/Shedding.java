@@ -36,7 +36,7 @@ final class Shedding {
   }
 
   /**
-   * Gives up those of some copies that all keepers confirm.
+   * Gives up the spare copies that all keepers confirm.
    *
    * @param endNanos no further step begins after this
    * @return the bytes that were given up

@@ -29,7 +29,7 @@ public record LocalLogOptions(
     }
   }
 
-  /** The same with {@code bytes} accepted and not yet applied. */
+  /** A copy with {@code bytes} accepted and not yet applied. */
   public LocalLogOptions withPendingBytesMax(long bytes) {
     return new LocalLogOptions(
         fileBytes, capBytes, entryBytesMax, bytes, acceptNanosMax, spareFilesMax);

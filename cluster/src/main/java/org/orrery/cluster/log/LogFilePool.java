@@ -98,7 +98,7 @@ final class LogFilePool {
     }
   }
 
-  /** Looks at what is there; returns the used files, oldest first. */
+  /** Lists the log's directory; returns the used files, oldest first. */
   List<LogFile> load() throws IOException {
     store.createDirectories(directory);
     lock.lock();

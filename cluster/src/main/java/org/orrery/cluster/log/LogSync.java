@@ -71,7 +71,7 @@ final class LogSync {
     return syncedLsn;
   }
 
-  /** The log is written up to {@code lsn}. Called by who writes. */
+  /** The log is written up to {@code lsn}. Called by the log's writer. */
   void wrote(long lsn) {
     writtenLsn = lsn;
   }
@@ -82,7 +82,7 @@ final class LogSync {
   }
 
   /**
-   * The same, and has {@code then} run before it returns.
+   * Waits until a position is durable, and runs {@code then} before it returns.
    *
    * @param then short, and throws nothing: the thread that has synced runs it for all who waited
    */
@@ -106,7 +106,9 @@ final class LogSync {
     then.run();
   }
 
-  /** Makes all that is written durable. Called by who writes, so it waits for no other waiter. */
+  /**
+   * Makes all that is written durable. Called by the log's writer, so it waits for no other waiter.
+   */
   void syncWritten() throws IOException {
     StoredFile file;
     lock.lock();
@@ -230,7 +232,7 @@ final class LogSync {
     }
   }
 
-  /** Goes on with another file; all of the present one is durable. Called by who writes. */
+  /** Goes on with another file; all of the present one is durable. Called by the log's writer. */
   void goOn(StoredFile next) {
     lock.lock();
     try {

@@ -12,7 +12,8 @@ public interface PendingEntry {
   void help();
 
   /**
-   * The same, and has {@code then} run before it returns, unless it throws.
+   * Waits until the entry is applied and as durable as proposed, and runs {@code then} before it
+   * returns, unless it throws.
    *
    * @param then short, and throws nothing; it may run on the thread of another proposer
    */

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 
-/** The catalog's objects, each with the version that wrote it, and who has which name. */
+/**
+ * The catalog's objects, each with the version that wrote it, and the object that holds each name.
+ */
 final class CatalogState {
 
   private record Name(int kind, int namespace, String name) {

@@ -35,7 +35,7 @@ public record Prepared(
     rows = List.copyOf(rows);
   }
 
-  /** The same with other locks on rows. */
+  /** A copy with other locks on rows. */
   public Prepared withRows(List<HeldRows> newRows) {
     return new Prepared(transactionId, label, participants, edit, storages, locks, newRows, notes);
   }

@@ -57,7 +57,7 @@ final class KeyGuard implements AutoCloseable {
   /** No row proposed so far is later than this. */
   private long highWater;
 
-  /** Of the write that was checked last; see {@link InFlight}. */
+  /** The key hashes of the write that was checked last; see {@link InFlight}. */
   private @Nullable List<LongSet> hashes;
 
   /**
@@ -133,7 +133,7 @@ final class KeyGuard implements AutoCloseable {
    * must differ in each arbiter.
    *
    * @param arbiters indexes of the keys for which a row may have a conflict
-   * @return for each row the name of one that has one of these keys, {@link #NO_CONFLICT} for none;
+   * @return for each row the id of a row that has one of these keys, {@link #NO_CONFLICT} for none;
    *     empty without arbiters
    * @throws OrreryException {@code 23505} for the other keys, {@code 40001}
    */

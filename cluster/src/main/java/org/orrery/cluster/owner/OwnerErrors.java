@@ -23,7 +23,7 @@ public final class OwnerErrors {
     return changed(Long.MAX_VALUE);
   }
 
-  /** The same, by a commit that is not later than a timestamp. */
+  /** The error for a row that was changed by a commit not later than a timestamp. */
   static OrreryException changed(long timestamp) {
     return OrreryException.expected(
         SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange(timestamp));

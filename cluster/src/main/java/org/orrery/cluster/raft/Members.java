@@ -42,7 +42,7 @@ public record Members(List<Member> all) {
     return (int) all.stream().filter(Member::votes).count();
   }
 
-  /** The same with a member added, or in place of the member of its name. */
+  /** A copy with a member added, or in place of the member of its name. */
   public Members with(Member member) {
     return new Members(
         Stream.concat(without(member.name()).all.stream(), Stream.of(member)).toList());

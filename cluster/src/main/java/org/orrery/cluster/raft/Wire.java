@@ -41,7 +41,7 @@ public final class Wire {
     return decode(ByteBuffer.wrap(bytes), what, reader);
   }
 
-  /** The same for the rest of a buffer. */
+  /** Decodes the rest of a buffer. */
   public static <T> T decode(ByteBuffer bytes, String what, Function<ByteBuffer, T> reader) {
     try {
       return reader.apply(bytes);

@@ -34,7 +34,7 @@ final class NodeChannels implements AutoCloseable {
 
   private static final int CONNECT_MILLIS = 2_000;
 
-  /** Of a request or an answer: a list of millions of files. */
+  /** The largest request or answer: a list of millions of files. */
   static final int MESSAGE_BYTES_MAX = 256 << 20;
 
   private final EventLoopGroup loops;

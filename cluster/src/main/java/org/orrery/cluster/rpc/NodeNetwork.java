@@ -184,7 +184,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     return links;
   }
 
-  /** Says who gets the messages of Raft. */
+  /** Sets the receiver of Raft's messages. */
   public void deliverTo(Transport.Receiver receiver) {
     links.deliverTo(receiver);
   }

@@ -285,7 +285,7 @@ public final class SerialConflicts {
     return transaction;
   }
 
-  /** The same for a transaction that has written nothing. */
+  /** Commits a transaction that has written nothing. */
   void commitReads(SerialTransaction transaction) {
     if (transaction.isSafe()) {
       return;

@@ -75,7 +75,7 @@ public final class TimestampOracle {
   }
 
   /**
-   * The same for a node that others may follow.
+   * An oracle for a node that other nodes may follow.
    *
    * @param current throws when a commit may have happened elsewhere
    */

@@ -24,7 +24,7 @@ final class AbandonedChunks {
 
   private AbandonedChunks() {}
 
-  /** Drops those of some chunks that have never had rows and that nobody is writing to. */
+  /** Drops the given chunks that have never had rows and that no transaction is writing to. */
   static void drop(ClusterContext context, List<Long> chunkIds) {
     if (chunkIds.stream().noneMatch(each -> isUnused(context, each))) {
       return;

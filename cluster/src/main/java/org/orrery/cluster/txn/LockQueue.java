@@ -64,7 +64,10 @@ final class LockQueue {
     return waiters.subList(0, place).stream().anyMatch(each -> each.mode.conflictsWith(mode));
   }
 
-  /** Where a session queues: at the end, but before who waits for what it holds. */
+  /**
+   * Where a session queues: at the end, but before any session that waits for a lock of this
+   * session.
+   */
   private int place(LockSession session) {
     int own = held.getOrDefault(session, 0);
     for (int i = 0; own != 0 && i < waiters.size(); i++) {

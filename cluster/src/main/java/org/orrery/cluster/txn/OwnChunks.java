@@ -30,7 +30,7 @@ final class OwnChunks {
   private ChunkViews.View view = ChunkViews.View.NONE;
 
   /**
-   * Of a transaction.
+   * The chunks of one transaction.
    *
    * @param change adds to its edits, and has {@link #follow} called
    */
@@ -83,7 +83,7 @@ final class OwnChunks {
    * Makes a missing chunk itself where a chunk that this transaction has placed is in the way: the
    * meta group does not know of that one yet.
    *
-   * @param wanted the slices that the chunk has when no other is in the way, that of time first
+   * @param wanted the slices that the chunk has when no other chunk is in the way, time first
    * @return whether it has made the chunk
    */
   boolean fitsIn(MetaEntry.EnsureChunk entry, SpacePoint point, List<Slice> wanted) {

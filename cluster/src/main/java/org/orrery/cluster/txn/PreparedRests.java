@@ -8,8 +8,8 @@ import org.orrery.cluster.serial.SerialTransaction;
 import org.orrery.storage.api.SessionLocks;
 
 /**
- * What prepared transactions have in this node's memory, by their numbers. One that somebody is
- * ending has nothing here. Thread-safe.
+ * What prepared transactions have in this node's memory, by their numbers. A transaction that a
+ * session is ending has nothing here. Thread-safe.
  */
 public final class PreparedRests {
 

@@ -11,7 +11,7 @@ public final class WriterPool {
   /** Encoders that are kept. */
   static final int POOLED_MAX = 64;
 
-  /** One that has grown for a long row is not kept. */
+  /** A writer that has grown for a long row is not kept. */
   private static final int POOLED_BYTES_MAX = 2 << 20;
 
   private final BlockingQueue<BatchEntryCodec.Writer> free = new ArrayBlockingQueue<>(POOLED_MAX);

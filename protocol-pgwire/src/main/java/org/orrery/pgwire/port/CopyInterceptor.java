@@ -112,7 +112,7 @@ public final class CopyInterceptor {
     private final Supplier<@Nullable ByteBuffer> source;
     private final Consumer<ByteBuffer> target;
 
-    /** Of the bytes that the session gets. */
+    /** The borders of messages in the bytes that the session gets. */
     private final MessageBounds sent = MessageBounds.ofClient();
 
     /** A CopyData's header while it is incomplete or wrong. */
@@ -120,7 +120,7 @@ public final class CopyInterceptor {
 
     private ByteBuffer input = ByteBuffer.allocate(0);
 
-    /** Of the CopyData that the packer reads. */
+    /** Unread bytes of the CopyData that the packer reads. */
     private int bodyBytesLeft;
 
     Requests(Supplier<@Nullable ByteBuffer> source, Consumer<ByteBuffer> target) {

@@ -67,7 +67,7 @@ public final class Peers {
     return distinct(peers, state);
   }
 
-  /** The same sorted by name, unless it has a name or an address twice, or is too long. */
+  /** The peers sorted by name; fails if the list has a name or an address twice, or is too long. */
   static List<Peer> distinct(List<Peer> peers, SqlState state) {
     if (peers.size() > MEMBERS_MAX) {
       throw OrreryException.of(state, "a cluster has at most %d nodes", MEMBERS_MAX);

@@ -64,7 +64,9 @@ public final class RulePlanner extends HepPlanner {
     checkCancel(1);
   }
 
-  /** The same for something that weighs as much as many steps, such as a table's columns. */
+  /**
+   * Checks for a cancel after work that weighs as much as many steps, such as a table's columns.
+   */
   public void checkCancel(int weight) {
     cancellation.run();
     steps += weight;

@@ -77,7 +77,7 @@ final class AggregateCalls {
         : whenTrue(analysis, argument, filter);
   }
 
-  /** The same over some rows, whose columns may be computed in the aggregate's place. */
+  /** Guards an argument over some rows, whose columns may be computed in the aggregate's place. */
   static RexNode guarded(
       Analysis analysis, RexNode argument, @Nullable RexNode filter, RelNode rows) {
     return filter != null && Failures.readsRiskyColumn(argument, rows)

@@ -151,7 +151,7 @@ final class Analysis {
     planner.checkCancel();
   }
 
-  /** The same, before a list of columns is made. */
+  /** Checks for a cancel before a list of columns is made. */
   void checkCancelled(int columnCount) {
     planner.checkCancel(1 + columnCount / RulePlanner.COLUMNS_A_STEP);
   }
@@ -386,7 +386,7 @@ final class Analysis {
     dependencies.merge(relationOid, mode, (a, b) -> a.compareTo(b) < 0 ? b : a);
   }
 
-  /** The same for a relation; a chunk needs its table too. */
+  /** Notes that the statement depends on a relation; a chunk needs its table too. */
   void depend(Relation relation, LockMode mode) {
     depend(relation.oid(), mode);
     if (relation instanceof ChunkRelation chunk) {

@@ -46,7 +46,8 @@ sealed interface Bound {
     }
 
     /**
-     * The same as a value of a domain; of none when {@code domain} is null or over another type.
+     * This value as a value of a domain; without a domain when {@code domain} is null or over
+     * another type.
      */
     Value as(@Nullable SqlType domain) {
       SqlType known = domain != null && domain.base() == type ? domain : type;

@@ -21,7 +21,7 @@ public final class CatalogExpressions {
     return ofCatalog(analysis, () -> bindDefault(analysis, ExpressionSql.parse(sql)));
   }
 
-  /** The same as it is written in a statement. */
+  /** Binds a default as it is written in a statement. */
   static Bound bindDefault(Analysis analysis, Expression expression) {
     return ExpressionBinder.plain(Scope.inside(analysis, null), Clause.DEFAULT).bind(expression);
   }

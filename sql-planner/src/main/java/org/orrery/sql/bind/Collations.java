@@ -229,7 +229,7 @@ final class Collations {
     return copy;
   }
 
-  /** The same for the forms that compare. */
+  /** Applies the operands' collation to a form that compares. */
   @Nullable RexNode form(PgForm.Form form, List<RexNode> operands) {
     FunctionDef function =
         switch (form) {

@@ -35,7 +35,7 @@ final class CommonTable {
     return new CommonTable(rel, columns, spool, null);
   }
 
-  /** One that must not be read here. */
+  /** A common table that must not be read here. */
   static CommonTable forbidden(OrreryException flaw) {
     return new CommonTable(null, List.of(), -1, flaw);
   }

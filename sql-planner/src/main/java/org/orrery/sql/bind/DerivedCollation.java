@@ -64,7 +64,9 @@ record DerivedCollation(
     }
   }
 
-  /** The same for a reader of the expression as a column, which cannot name rivals any more. */
+  /**
+   * This collation for a reader of the expression as a column, which cannot name rivals any more.
+   */
   @Nullable DerivedCollation asColumn(int place) {
     var implicit = new DerivedCollation(entry, false, place, null);
     if (rival != null) {

@@ -7,8 +7,8 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 
 /**
- * The operands of a form that names them several times, such as GREATEST. One that is volatile or a
- * subquery is computed once, before the form.
+ * The operands of a form that names them several times, such as GREATEST. An operand that is
+ * volatile or a subquery is computed once, before the form.
  */
 final class HeldValues {
   private final Analysis analysis;
@@ -28,7 +28,7 @@ final class HeldValues {
         new PgForm.Held(values.size() - 1), PgRelType.typeOf(value.getType()), List.of());
   }
 
-  /** The same for an operand that may have no type yet. */
+  /** Holds an operand that may have no type yet. */
   Bound hold(Bound operand) {
     return operand instanceof Bound.Value value
         ? new Bound.Value(hold(value.rex()), value.type(), value.typmod(), value.position())

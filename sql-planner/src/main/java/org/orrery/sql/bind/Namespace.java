@@ -43,7 +43,7 @@ final class Namespace {
       return new Column(name, rex, type, typmod, tableOid, number, fields, newCollation, declared);
     }
 
-    /** The same of a domain; itself for null. */
+    /** This column with a domain; the column itself for null. */
     Column withDomain(@Nullable SqlType domain) {
       return domain == null
           ? this
@@ -132,7 +132,7 @@ final class Namespace {
           name, schema, relation, columns, isNameVisible, areColumnsVisible, true, rowType, facts);
     }
 
-    /** The same whose row is of a type. */
+    /** This item with a type for its whole row. */
     Item withRowType(SqlType type) {
       return new Item(
           name, schema, relation, columns, isNameVisible, areColumnsVisible, isScalar, type, facts);
@@ -151,23 +151,23 @@ final class Namespace {
           newFacts);
     }
 
-    /** The same with storage's names of its rows, as far as they may be known. */
+    /** A copy with storage's names of its rows, as far as they may be known. */
     Item withNames(@Nullable RexNode newChunk, @Nullable RexNode newRowName) {
       return with(
           columns, new RowFacts(newChunk, newRowName, writer(), presence(), facts.unlisted));
     }
 
-    /** The same with what says who has written its rows. */
+    /** A copy with what says who has written its rows. */
     Item withWriter(@Nullable RexNode newWriter) {
       return with(columns, new RowFacts(chunk(), rowName(), newWriter, presence(), facts.unlisted));
     }
 
-    /** The same on the side of an outer join that may have no row. */
+    /** This item on the side of an outer join that may have no row. */
     Item withPresence(RexNode newPresence) {
       return with(columns, new RowFacts(chunk(), rowName(), writer(), newPresence, facts.unlisted));
     }
 
-    /** The same with columns that only their names reach. */
+    /** A copy with columns that only their names reach. */
     Item withUnlisted(List<Column> unlisted) {
       return with(columns, new RowFacts(chunk(), rowName(), writer(), presence(), unlisted));
     }
@@ -177,7 +177,7 @@ final class Namespace {
       return with(columns.stream().map(Column::withoutOrigin).toList(), facts);
     }
 
-    /** The same as part of a wider row that starts {@code offset} columns earlier. */
+    /** This item as part of a wider row that starts {@code offset} columns earlier. */
     Item shifted(int offset) {
       var moved = new ArrayList<Column>();
       columns.forEach(column -> moved.add(column.withRex(RexUtil.shift(column.rex(), offset))));

@@ -193,7 +193,7 @@ final class QueryDraft {
         : new Rels.DistinctOn(keyed.rel(), keyed.columns());
   }
 
-  /** ORDER BY and DISTINCT ON, whose keys are among those of the order. */
+  /** ORDER BY and DISTINCT ON, whose keys are among the sort keys. */
   private RelNode sorted(RelNode rows) {
     if (sort.isEmpty()) {
       return rows;

@@ -363,7 +363,7 @@ final class RelationBinder {
         .withWriter(hasWriters(relation, isOfTree) ? XminColumn.of(analysis, chunk, row) : null);
   }
 
-  /** Whether the rows of a table, and of those that it stands for, say who has written them. */
+  /** Whether the rows of a table, and of the tables that it stands for, keep their {@code xmin}. */
   private boolean hasWriters(Relation relation, boolean isOfTree) {
     return relation instanceof TableEntry table
         && (isOfTree ? TableTree.withRows(analysis.catalog, table) : List.of(table))

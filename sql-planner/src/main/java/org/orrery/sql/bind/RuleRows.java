@@ -45,7 +45,7 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
         event == TriggerEntry.Event.DELETE ? -1 : 0);
   }
 
-  /** The same rows, with the generated columns of NEW computed. */
+  /** These rows, with the generated columns of NEW computed. */
   RuleRows withGenerated(Analysis analysis) {
     if (newAt < 0
         || !(relation instanceof TableEntry table)

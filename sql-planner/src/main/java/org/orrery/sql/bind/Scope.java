@@ -663,7 +663,7 @@ final class Scope {
     return expand(found, star.position());
   }
 
-  /** The same for {@code (t).*}. */
+  /** Expands {@code (t).*}. */
   List<Target> expand(Found found, int position) {
     var targets = new ArrayList<Target>();
     for (Column column : found.item().columns()) {

@@ -53,7 +53,7 @@ public final class ShownQuery implements NamesInQuery {
   private final ExplicitExpressions explicit;
   private final ShownSources sources;
 
-  /** Queries whose results are read by name: those of FROM and WITH. */
+  /** Queries whose results are read by name: the queries in FROM and WITH. */
   private final Set<SelectStatement> named = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final Set<SelectStatement> finished = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -69,7 +69,7 @@ public final class ShownQuery implements NamesInQuery {
   /**
    * What a query's results are called.
    *
-   * @param names those of the view; empty where the query's own count
+   * @param names the view's column names; empty where the query's own names count
    * @param areRead whether anything reads the results by name
    */
   private record Results(List<String> names, boolean areRead) {}

@@ -61,7 +61,7 @@ public final class StoredNames implements NamesInQuery {
   private final IdentityHashMap<Expression, Expression.FunctionCall> columnCalls =
       new IdentityHashMap<>();
 
-  /** Whether the names are those of a query, not of a table's expression. */
+  /** Whether the names stand in a query, not in a table's expression. */
   private boolean isOfQuery;
 
   final NotedTypes types;
@@ -135,7 +135,7 @@ public final class StoredNames implements NamesInQuery {
     operators.put(call, operator);
   }
 
-  /** Users' operators are named by OID, those of extensions with their schema. */
+  /** Users' operators are named by OID, extensions' operators with their schema. */
   OperatorName name(OperatorDef operator, OperatorName written) {
     if (operator.isUsers()) {
       return StoredFunction.name(operator);
@@ -289,7 +289,7 @@ public final class StoredNames implements NamesInQuery {
         TextObjects.COLLATIONS.require(analysis.catalog, analysis.searchPath(), written));
   }
 
-  /** Users' functions are named by OID, those of extensions with their schema. */
+  /** Users' functions are named by OID, extensions' functions with their schema. */
   @Override
   public List<String> function(Expression.FunctionCall written) {
     FunctionDef function = functions.get(written);

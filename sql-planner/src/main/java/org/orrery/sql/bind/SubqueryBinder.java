@@ -29,7 +29,7 @@ import org.orrery.sql.parser.ast.SelectStatement;
 /** Subqueries in expressions. */
 final class SubqueryBinder {
 
-  /** Those that rules know. */
+  /** The comparisons that Calcite's rules know. */
   private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
   private final ExpressionBinder binder;

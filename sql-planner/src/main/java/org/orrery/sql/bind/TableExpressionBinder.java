@@ -57,7 +57,7 @@ public final class TableExpressionBinder {
   /** A column of storage that is computed of the others; see {@link TableTarget.Computed}. */
   public record Computed(int column, SqlType type, RexNode value) {
 
-    /** The same for the executor. */
+    /** Lowers a bound expression for the executor. */
     public TableTarget.Computed lowered(RexBuilder rex, Catalog catalog) {
       return new TableTarget.Computed(
           column, type, RowExpressions.lower(List.of(value), rex, catalog).getFirst());

@@ -50,7 +50,7 @@ final class TreeBinder {
     this.root = root;
   }
 
-  /** Whether rows are those of several tables, each with its table's OID. */
+  /** Whether rows come from several tables, each with its table's OID. */
   static boolean isTree(RelNode rows, int width) {
     List<String> names = rows.getRowType().getFieldNames();
     return names.size() > width + 2 && names.get(width + 2).equals(TABLE_COLUMN);
@@ -84,7 +84,7 @@ final class TreeBinder {
     return inputs.size() == 1 ? inputs.getFirst() : LogicalUnion.create(inputs, true);
   }
 
-  /** Items with the names of the rows of each table, NULL for those of others. */
+  /** Items with the row ids of each table, NULL in the rows of other tables. */
   List<Namespace.Item> rowNames(RelNode rows, List<TableEntry> tables) {
     int width = root.columns().size();
     var place =
@@ -233,7 +233,7 @@ final class TreeBinder {
         .getFirst();
   }
 
-  /** A table of the tree, with those of its indexes that decide ON CONFLICT. */
+  /** A table of the tree, with its indexes that decide ON CONFLICT. */
   private TreeTarget.Part part(TableEntry table, TableTarget target, IntPredicate isArbiter) {
     return new TreeTarget.Part(
         target,

@@ -87,7 +87,9 @@ final class UpdateBinder {
     return new Rows(target, joined.rel(), scope);
   }
 
-  /** Of a table's rows the one that a cursor stands at; a routine's variable may have its name. */
+  /**
+   * The row of a table that a cursor stands at; a routine's variable may hold the cursor's name.
+   */
   private RelNode currentOf(Expression.CurrentOf current, WriteTarget target, RelNode rows) {
     if (target.view() != null || target.isWrittenByTriggers()) {
       throw OrreryException.notSupported("WHERE CURRENT OF on a view is not implemented");

@@ -120,7 +120,7 @@ final class ViewTarget {
                 + " INSTEAD rule.");
   }
 
-  /** Aggregates and the like are found when the select list is bound as that of a write. */
+  /** Aggregates and the like are found when the select list is bound for a write. */
   private void checkColumns(String verb) {
     try {
       List<Target> _ = targets(scope(new RelationBinder(analysis).scan(table(), false)));
@@ -155,7 +155,7 @@ final class ViewTarget {
   }
 
   /**
-   * The same for a column of the view.
+   * Notes a privilege that a column of the view needs.
    *
    * @param number its attribute number
    */
@@ -296,7 +296,7 @@ final class ViewTarget {
     return new Item(name, schema, view, FromBinder.renamed(name, columns, alias), true, true);
   }
 
-  /** Those of the table's rows that the view shows. */
+  /** The table's rows that the view shows. */
   RelNode filtered(RelNode rows) {
     RelNode shown = below == null ? rows : below.filtered(rows);
     Expression where = query.where();

@@ -1,12 +1,26 @@
 /**
- * The binder: turns a syntax tree into typed relational algebra by PostgreSQL's rules. Names are
- * looked up in {@link org.orrery.sql.bind.Scope}s, expressions become Rex calls of the vocabulary
- * that {@code sql.plan} describes, {@code unknown} literals and {@code $n} get their types from
- * where they stand, and every error has PostgreSQL's SQLSTATE, words and position.
+ * The binder: turns a syntax tree into typed relational algebra ({@code sql.algebra}) by
+ * PostgreSQL's rules. Every error has PostgreSQL's SQLSTATE, words and position. Queries,
+ * expressions and writes contain each other, so their binders share one package. Start with {@code
+ * Binder}.
  *
- * <p>Start with {@link org.orrery.sql.bind.Binder}. One {@link org.orrery.sql.bind.Analysis} serves
- * one statement; nothing here is shared between threads. No Rex or row type made here carries a
- * type modifier: those are kept beside, for the result's description and for length coercions.
+ * <ul>
+ *   <li>Queries: {@code QueryBinder}, {@code SelectBinder}, {@code FromBinder}, {@code
+ *       GroupBinder}, {@code WindowBinder}, {@code WithBinder}.
+ *   <li>Expressions: {@code ExpressionBinder}, {@code CallBinder}, {@code SubqueryBinder}.
+ *   <li>Names: {@code Scope} and {@code Namespace}.
+ *   <li>Types and overloads: {@code Coercion}, {@code Polymorphism}, {@code Collations}, and the
+ *       classes named {@code …Resolver}.
+ *   <li>Writes: {@code InsertBinder}, {@code UpdateBinder}, {@code MergeBinder}, {@code
+ *       WriteTarget}, {@code ViewTarget}, {@code RuleBinder}.
+ *   <li>Rights: {@code Accesses}, {@code RowSecurity}, {@code TargetPolicies}.
+ *   <li>Text that the catalog keeps: the classes named {@code Stored…} write it, {@code
+ *       CatalogExpressions} binds it, and {@code ShownQuery} shows it.
+ * </ul>
+ *
+ * <p>One {@code Analysis} serves one statement, on one thread. Calcite's types carry no type
+ * modifier here; the binder keeps modifiers beside them, for the result's description and for
+ * length coercions.
  */
 @NullMarked
 package org.orrery.sql.bind;

@@ -222,8 +222,9 @@ public enum AvailableExtension {
   }
 
   /**
-   * Whether a built-in operator can be used. Those of {@code ltree} and {@code intarray} wait for
-   * their extension, since they would give other expressions a meaning or make them ambiguous.
+   * Whether a built-in operator can be used. The operators of {@code ltree} and {@code intarray}
+   * wait for their extension, since they would give other expressions a meaning or make them
+   * ambiguous.
    */
   public static boolean isUsable(Catalog catalog, OperatorDef operator) {
     boolean waits = operator.oid() >= LTREE.oidFirst && operator.oid() < MODDATETIME.oidFirst;

@@ -52,7 +52,7 @@ abstract class CatalogMaps {
     this.databaseNumber = databaseNumber;
   }
 
-  /** The same maps as another value's. */
+  /** Shares the maps of another value. */
   CatalogMaps(CatalogMaps other) {
     this.databaseNumber = other.databaseNumber;
     this.entries = other.entries;

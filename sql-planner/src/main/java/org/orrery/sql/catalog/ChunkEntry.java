@@ -52,7 +52,7 @@ public record ChunkEntry(
     return new ChunkEntry(oid, tableOid, newSchemaOid, newName, standIns);
   }
 
-  /** The same with an own index in the place of its part of a hypertable's index. */
+  /** A copy with an own index in the place of its part of a hypertable's index. */
   public ChunkEntry withStandIn(int tableIndexOid, int ownIndexOid) {
     var all = new HashMap<>(standIns);
     all.put(tableIndexOid, ownIndexOid);

@@ -104,7 +104,10 @@ public record CollationEntry(
     return TextObjects.COLLATIONS;
   }
 
-  /** PostgreSQL's collations, those of ICU's locales, and American English of the C library. */
+  /**
+   * PostgreSQL's collations, the collations of ICU's locales, and American English of the C
+   * library.
+   */
   static List<CollationEntry> builtIn() {
     var all = new ArrayList<CollationEntry>();
     all.add(builtIn(DEFAULT_OID, "default", Provider.DEFAULT, ""));

@@ -78,14 +78,14 @@ public record ColumnEntry(
     this(number, name, type, typmod, isNotNull, defaultSql, false, missingText);
   }
 
-  /** The same under another name. */
+  /** A copy under another name. */
   public ColumnEntry withName(String newName) {
     var copy = new Copy();
     copy.name = newName;
     return copy.build();
   }
 
-  /** The same as a column of another table. */
+  /** A copy with the number that the column has in another table. */
   public ColumnEntry withNumber(int newNumber) {
     var copy = new Copy();
     copy.number = newNumber;
@@ -98,35 +98,37 @@ public record ColumnEntry(
         number, name, newType, newTypmod, isNotNull, defaultSql, isGenerated, missingText);
   }
 
-  /** The same of another version of its type. */
+  /** A copy with another version of its type. */
   ColumnEntry relinked(SqlType newVersion) {
     var copy = new Copy();
     copy.type = newVersion;
     return copy.build();
   }
 
-  /** The same, refusing NULL or not. */
+  /** A copy that refuses NULL, or takes it. */
   public ColumnEntry withNotNull(boolean refusesNull) {
     var copy = new Copy();
     copy.isNotNull = refusesNull;
     return copy.build();
   }
 
-  /** The same with another DEFAULT, null for none. */
+  /** A copy with another DEFAULT, null for none. */
   public ColumnEntry withDefault(@Nullable String sql) {
     var copy = new Copy();
     copy.defaultSql = sql;
     return copy.build();
   }
 
-  /** The same with another value in older rows, null for NULL. */
+  /** A copy with another value in older rows, null for NULL. */
   public ColumnEntry withMissing(@Nullable String text) {
     var copy = new Copy();
     copy.missingText = text;
     return copy.build();
   }
 
-  /** The same computed by its expression, or not: then it has no DEFAULT either. */
+  /**
+   * A copy that its expression computes; for null, a copy that is not generated and has no DEFAULT.
+   */
   public ColumnEntry asGenerated(@Nullable String sql) {
     var copy = new Copy();
     copy.defaultSql = sql;
@@ -134,7 +136,7 @@ public record ColumnEntry(
     return copy.build();
   }
 
-  /** The same of another collation. */
+  /** A copy with another collation. */
   public ColumnEntry withCollation(int oid) {
     var copy = new Copy();
     copy.collationOid = oid;

@@ -11,7 +11,7 @@ import org.orrery.sql.catalog.codec.WhenAbsent;
  * @param plainBytes what the chunk's values took without encoding when it was converted
  * @param settings how its rows were sorted then
  * @param rowCount how many rows it had then; -1 when that is not known
- * @param hadOpenRows whether rows stayed unsealed, as those of the converting transaction do
+ * @param hadOpenRows whether rows stayed unsealed, as the converting transaction's rows do
  * @param load how rows were loaded into it since a function last converted it
  */
 public record CompressedChunkEntry(
@@ -31,7 +31,7 @@ public record CompressedChunkEntry(
     UNSORTED
   }
 
-  /** The same of another chunk, to which the rows are written anew. */
+  /** A copy for another chunk, to which the rows are written anew. */
   public CompressedChunkEntry of(int chunkOid) {
     return new CompressedChunkEntry(chunkOid, tableOid, plainBytes, settings, rowCount, true, load);
   }

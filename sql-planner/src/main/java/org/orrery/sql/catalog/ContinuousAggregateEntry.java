@@ -35,7 +35,7 @@ public record ContinuousAggregateEntry(
     return Integer.toUnsignedString(oid);
   }
 
-  /** The same with or without the rows that are not kept yet. */
+  /** A copy with or without the rows that are not kept yet. */
   public ContinuousAggregateEntry withMaterializedOnly(boolean only) {
     return new ContinuousAggregateEntry(
         oid, tableOid, sourceOid, partialViewOid, directViewOid, bucketColumn, bucket, only);

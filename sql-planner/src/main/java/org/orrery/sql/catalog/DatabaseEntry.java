@@ -40,7 +40,7 @@ public record DatabaseEntry(
   static final DatabaseEntry TEMPLATE1 =
       new DatabaseEntry(1, "template1", SystemSchemas.POSTGRES_ROLE, 1, true, true, -1);
 
-  /** The same as it was at the beginning. */
+  /** The template that stays as a new database was at the beginning. */
   static final DatabaseEntry TEMPLATE0 =
       new DatabaseEntry(4, "template0", SystemSchemas.POSTGRES_ROLE, 2, true, false, -1);
 
@@ -50,19 +50,19 @@ public record DatabaseEntry(
         SqlState.INVALID_CATALOG_NAME, "database \"%s\" does not exist", String.valueOf(name));
   }
 
-  /** The same under another name. */
+  /** A copy under another name. */
   public DatabaseEntry withName(String newName) {
     return new DatabaseEntry(
         oid, newName, ownerOid, number, isTemplate, allowsConnections, connectionLimit);
   }
 
-  /** The same of another owner. */
+  /** A copy with another owner. */
   public DatabaseEntry withOwner(int newOwner) {
     return new DatabaseEntry(
         oid, name, newOwner, number, isTemplate, allowsConnections, connectionLimit);
   }
 
-  /** The same with other rules for its use. */
+  /** A copy with other rules for its use. */
   public DatabaseEntry with(boolean template, boolean connections, int limit) {
     return new DatabaseEntry(oid, name, ownerOid, number, template, connections, limit);
   }

@@ -28,7 +28,7 @@ public record DefaultAclEntry(int oid, int roleOid, int schemaOid, char objectTy
     return roleOid;
   }
 
-  /** The same with another list. */
+  /** A copy with another list. */
   public DefaultAclEntry withList(Acl changed) {
     return new DefaultAclEntry(oid, roleOid, schemaOid, objectType, changed);
   }

@@ -14,7 +14,10 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Kind
     /** The dependent object is a piece of the referenced one: neither goes without the other. */
     INTERNAL('i'),
 
-    /** A partition's index or constraint goes with that of the partitioned table, never alone. */
+    /**
+     * A partition's index or constraint goes with its counterpart on the partitioned table, never
+     * alone.
+     */
     PARTITION_PRIMARY('P'),
 
     /** A partition's index or constraint goes with the partition, never alone. */

@@ -44,17 +44,17 @@ public record DistributionEntry(int oid, int factor, List<String> nodes, List<St
     return new ChunkPlacement.Rule(factor, Set.copyOf(nodes), Set.copyOf(blocked));
   }
 
-  /** The same with another number of copies. */
+  /** A copy with another number of copies. */
   public DistributionEntry withFactor(int newFactor) {
     return new DistributionEntry(oid, newFactor, nodes, blocked);
   }
 
-  /** The same with other named nodes. */
+  /** A copy with other named nodes. */
   public DistributionEntry withNodes(List<String> newNodes) {
     return new DistributionEntry(oid, factor, newNodes, blocked);
   }
 
-  /** The same with other blocked nodes. */
+  /** A copy with other blocked nodes. */
   public DistributionEntry withBlocked(List<String> newBlocked) {
     return new DistributionEntry(oid, factor, nodes, newBlocked);
   }

@@ -115,7 +115,7 @@ public final class Edges {
     return on(references.found(), Kind.NORMAL);
   }
 
-  /** A search for names in stored text, whose bare columns, OLD and NEW are those of a relation. */
+  /** A search for names in stored text, whose bare columns, OLD and NEW belong to a relation. */
   public TextReferences references(@Nullable Relation over) {
     return new TextReferences(catalog, over);
   }

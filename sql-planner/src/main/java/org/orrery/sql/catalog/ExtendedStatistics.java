@@ -39,25 +39,25 @@ public record ExtendedStatistics(
     return schemaOid != 0 || table == null ? schemaOid : table.schemaOid();
   }
 
-  /** The same in another schema, or under another name. */
+  /** A copy in another schema, or under another name. */
   public ExtendedStatistics withPlace(int newSchemaOid, String newName) {
     return new ExtendedStatistics(
         oid, newSchemaOid, newName, ownerOid, target, kinds, columns, expressions, read);
   }
 
-  /** The same of another owner. */
+  /** A copy with another owner. */
   public ExtendedStatistics withOwner(int newOwner) {
     return new ExtendedStatistics(
         oid, schemaOid, name, newOwner, target, kinds, columns, expressions, read);
   }
 
-  /** The same with another target. */
+  /** A copy with another target. */
   public ExtendedStatistics withTarget(int newTarget) {
     return new ExtendedStatistics(
         oid, schemaOid, name, ownerOid, newTarget, kinds, columns, expressions, read);
   }
 
-  /** The same with other texts of its expressions. */
+  /** A copy with other texts of its expressions. */
   public ExtendedStatistics withExpressions(UnaryOperator<String> changed) {
     return new ExtendedStatistics(
         oid,

@@ -43,7 +43,7 @@ public record ExtensionEntry(
     return available != null && available.isRelocatable();
   }
 
-  /** The same in another schema. */
+  /** A copy in another schema. */
   public ExtensionEntry withSchema(int schema) {
     return new ExtensionEntry(oid, name, schema, version, createdMicros, uuid, exportedUuid);
   }

@@ -78,17 +78,17 @@ public record ForeignKeyEntry(
     return setColumns.isEmpty() ? columns : setColumns;
   }
 
-  /** The same under another name. */
+  /** A copy under another name. */
   public ForeignKeyEntry withName(String newName) {
     return with(newName, isDeferrable, isDeferred, isValidated, disabledSides);
   }
 
-  /** The same once all rows were checked. */
+  /** A copy that says that all rows were checked. */
   public ForeignKeyEntry validated() {
     return with(name, isDeferrable, isDeferred, true, disabledSides);
   }
 
-  /** The same with other times of checking. */
+  /** A copy with other times of checking. */
   public ForeignKeyEntry withTimes(boolean deferrable, boolean deferred) {
     return with(name, deferrable, deferred, isValidated, disabledSides);
   }
@@ -98,7 +98,7 @@ public record ForeignKeyEntry(
     return isReferenced ? 2 : 1;
   }
 
-  /** The same with the triggers of one of its tables disabled, or enabled. */
+  /** A copy with the triggers of one of its tables disabled, or enabled. */
   public ForeignKeyEntry withDisabled(boolean isReferenced, boolean isDisabled) {
     int sides =
         isDisabled ? disabledSides | side(isReferenced) : disabledSides & ~side(isReferenced);

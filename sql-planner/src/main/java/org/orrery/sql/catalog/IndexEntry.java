@@ -104,7 +104,7 @@ public record IndexEntry(
     return predicateSql == null && !columns().contains(0);
   }
 
-  /** The same under another name or in another schema. */
+  /** A copy under another name or in another schema. */
   public IndexEntry withPlace(int newSchemaOid, String newName) {
     var copy = new Copy();
     copy.schemaOid = newSchemaOid;
@@ -112,7 +112,7 @@ public record IndexEntry(
     return copy.build();
   }
 
-  /** The same as that of a PRIMARY KEY or UNIQUE constraint, which it gets the name of. */
+  /** A copy that backs a PRIMARY KEY or UNIQUE constraint and takes the constraint's name. */
   public IndexEntry withConstraint(String newName, boolean isOfPrimary, int newConstraintOid) {
     var copy = new Copy();
     copy.name = newName;
@@ -121,21 +121,21 @@ public record IndexEntry(
     return copy.build();
   }
 
-  /** The same with a constraint that is checked in another way. */
+  /** A copy with a constraint that is checked in another way. */
   public IndexEntry withExclusion(@Nullable RowExclusion newExclusion) {
     var copy = new Copy();
     copy.exclusion = newExclusion;
     return copy.build();
   }
 
-  /** The same with other parameters. */
+  /** A copy with other parameters. */
   public IndexEntry withParameters(List<String> newParameters) {
     var copy = new Copy();
     copy.parameters = newParameters;
     return copy.build();
   }
 
-  /** Whether it is that of an EXCLUDE constraint. */
+  /** Whether the index backs an EXCLUDE constraint. */
   public boolean isOfExclude() {
     return exclusion != null && !isUnique;
   }
@@ -145,21 +145,21 @@ public record IndexEntry(
     return isUnique && exclusion == null;
   }
 
-  /** The same with columns that INCLUDE names. */
+  /** A copy with columns that INCLUDE names. */
   public IndexEntry withIncluded(List<Integer> numbers) {
     var copy = new Copy();
     copy.included = numbers;
     return copy.build();
   }
 
-  /** The same with NULLs equal to each other or not. */
+  /** A copy with NULLs equal to each other or not. */
   public IndexEntry withNullsNotDistinct(boolean newNullsNotDistinct) {
     var copy = new Copy();
     copy.nullsNotDistinct = newNullsNotDistinct;
     return copy.build();
   }
 
-  /** The same with other keys and another condition. */
+  /** A copy with other keys and another condition. */
   public IndexEntry withKeys(List<Key> newKeys, @Nullable String newPredicateSql) {
     var copy = new Copy();
     copy.keys = newKeys;
@@ -167,7 +167,7 @@ public record IndexEntry(
     return copy.build();
   }
 
-  /** The same with its expressions and condition changed. */
+  /** A copy with its expressions and condition changed. */
   public IndexEntry withExpressions(UnaryOperator<String> changed) {
     var changedKeys = new ArrayList<Key>();
     for (Key key : keys) {
@@ -186,8 +186,8 @@ public record IndexEntry(
    * @param operatorClass the operator class asked for; null for the type's own
    * @param storedAs of a unique index the storage column that keeps the key's values beside the
    *     row, NULL outside the index; 0 for none
-   * @param collation the collation asked for, the name of a built-in one or {@code #} and the OID
-   *     of another; null for that of the column or expression
+   * @param collation the collation asked for: the name of a built-in collation, or {@code #} and an
+   *     OID; null for the collation of the column or expression
    * @param isBySortKey whether storage keeps the sort keys of the values, as a nondeterministic
    *     collation or a type with several forms of one value needs
    * @param classOid the operator class if it is a user's or an extension's, else 0
@@ -252,14 +252,14 @@ public record IndexEntry(
           .sum();
     }
 
-    /** The same whose values, or their sort keys, storage keeps. */
+    /** A copy for which storage keeps either the values or their sort keys. */
     public Key bySortKey(boolean isSo) {
       var copy = new KeyCopy();
       copy.isBySortKey = isSo;
       return copy.build();
     }
 
-    /** The same of a column with another number. */
+    /** A copy for a column with another number. */
     public Key withColumn(int number) {
       var copy = new KeyCopy();
       copy.column = number;
@@ -273,7 +273,7 @@ public record IndexEntry(
       return copy.build();
     }
 
-    /** The same by another expression, or by one of another type. */
+    /** A copy with another expression or type. */
     public Key withExpression(String sql, @Nullable SqlType newType) {
       var copy = new KeyCopy();
       copy.expressionSql = sql;

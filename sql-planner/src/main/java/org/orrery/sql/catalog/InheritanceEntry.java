@@ -34,7 +34,7 @@ public record InheritanceEntry(
     return new InheritanceEntry(oid, List.of(parent), null, null, List.of());
   }
 
-  /** The same as a child of one more table, of which it has all columns and conditions already. */
+  /** A copy with one more parent, whose columns and conditions the table has already. */
   public InheritanceEntry withParent(
       int parent, @Nullable PartitionBound newBound, List<Integer> newDeclared) {
     var all = new ArrayList<>(parents);
@@ -42,13 +42,13 @@ public record InheritanceEntry(
     return new InheritanceEntry(oid, all, key, newBound, newDeclared);
   }
 
-  /** The same without a parent. */
+  /** A copy without a parent. */
   public InheritanceEntry withoutParent(int parent) {
     return new InheritanceEntry(
         oid, parents.stream().filter(each -> each != parent).toList(), key, null, declared);
   }
 
-  /** The same with other texts of the expressions that it is cut by. */
+  /** A copy with other texts of the expressions that it is cut by. */
   public InheritanceEntry withExpressions(UnaryOperator<String> changed) {
     return key == null
         ? this

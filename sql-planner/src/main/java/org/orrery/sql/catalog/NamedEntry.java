@@ -13,7 +13,7 @@ public sealed interface NamedEntry extends ObjectEntry
   /** What messages call the sort. */
   String noun();
 
-  /** The same object in another namespace, under another name or of another owner. */
+  /** A copy with another namespace, name or owner. */
   NamedEntry withPlace(int newNamespace, String newName, int newOwnerOid);
 
   @Override

@@ -29,7 +29,7 @@ public record OperatorEntry(
     boolean canHash)
     implements ObjectEntry {
 
-  /** The same in another schema or of another owner. */
+  /** A copy with another schema or owner. */
   public OperatorEntry with(int newSchemaOid, int newOwnerOid) {
     return new OperatorEntry(
         oid,
@@ -47,7 +47,7 @@ public record OperatorEntry(
         canHash);
   }
 
-  /** The same with other estimators. */
+  /** A copy with other estimators. */
   public OperatorEntry withEstimators(int newRestriction, int newJoin) {
     return new OperatorEntry(
         oid,

@@ -71,7 +71,7 @@ public record PartitionKey(
     return parts;
   }
 
-  /** The same with other texts of its expressions. */
+  /** A copy with other texts of its expressions. */
   public PartitionKey withExpressions(UnaryOperator<String> changed) {
     return new PartitionKey(
         strategy,

@@ -74,7 +74,7 @@ public record RelationStorageEntry(int oid, boolean isUnlogged, Map<Integer, Col
     return columns.getOrDefault(number, Column.PLAIN);
   }
 
-  /** The same with other settings of a column. */
+  /** A copy with other settings of a column. */
   public RelationStorageEntry with(int number, Column column) {
     var all = new HashMap<>(columns);
     all.put(number, column);

@@ -61,7 +61,7 @@ public record RoleEntry(
     return validUntilMicros == null || wallMicros < validUntilMicros ? passwordVerifier : null;
   }
 
-  /** The same with or without an attribute. */
+  /** A copy with or without an attribute. */
   public RoleEntry with(Attribute attribute, boolean isSet) {
     Set<Attribute> changed = EnumSet.noneOf(Attribute.class);
     changed.addAll(attributes);
@@ -73,23 +73,23 @@ public record RoleEntry(
     return new RoleEntry(oid, name, changed, connectionLimit, validUntilMicros, passwordVerifier);
   }
 
-  /** The same under another name. */
+  /** A copy under another name. */
   public RoleEntry withName(String newName) {
     return new RoleEntry(
         oid, newName, attributes, connectionLimit, validUntilMicros, passwordVerifier);
   }
 
-  /** The same with another limit of sessions. */
+  /** A copy with another limit of sessions. */
   public RoleEntry withConnectionLimit(int limit) {
     return new RoleEntry(oid, name, attributes, limit, validUntilMicros, passwordVerifier);
   }
 
-  /** The same with a password that ends at another time. */
+  /** A copy with a password that ends at another time. */
   public RoleEntry withValidUntil(@Nullable Long micros) {
     return new RoleEntry(oid, name, attributes, connectionLimit, micros, passwordVerifier);
   }
 
-  /** The same with another password. */
+  /** A copy with another password. */
   public RoleEntry withPassword(@Nullable String verifier) {
     return new RoleEntry(oid, name, attributes, connectionLimit, validUntilMicros, verifier);
   }

@@ -33,7 +33,7 @@ public record RoleSettingsEntry(int oid, int databaseOid, int roleOid, Map<Strin
     return databaseOid;
   }
 
-  /** The same with other values. */
+  /** A copy with other values. */
   public RoleSettingsEntry withValues(Map<String, String> changed) {
     return new RoleSettingsEntry(oid, databaseOid, roleOid, changed);
   }

@@ -127,7 +127,7 @@ public record RoutineEntry(
     return aggregate != null ? 'a' : isProcedure ? 'p' : 'f';
   }
 
-  /** The same with other objects for its types. */
+  /** A copy with other objects for its types. */
   public RoutineEntry withTypes(UnaryOperator<SqlType> types) {
     var copy = new Copy();
     copy.parameters =
@@ -143,7 +143,7 @@ public record RoutineEntry(
     return copy.build();
   }
 
-  /** The same with other texts for the defaults of its parameters. */
+  /** A copy with other texts for the defaults of its parameters. */
   RoutineEntry withDefaults(UnaryOperator<String> changed) {
     var copy = new Copy();
     copy.parameters =
@@ -218,14 +218,14 @@ public record RoutineEntry(
     return returnType == BuiltinTypes.TRIGGER;
   }
 
-  /** The same with a body of SQL's own. */
+  /** A copy with a body of SQL's own. */
   public RoutineEntry withBody(String newBody) {
     var copy = new Copy();
     copy.body = newBody;
     return copy.build();
   }
 
-  /** The same in another place, under another name or of another owner. */
+  /** A copy with another schema, name or owner. */
   public RoutineEntry with(int newSchema, String newName, int newOwner) {
     var copy = new Copy();
     copy.schemaOid = newSchema;

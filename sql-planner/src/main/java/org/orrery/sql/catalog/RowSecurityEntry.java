@@ -61,12 +61,12 @@ public record RowSecurityEntry(int oid, boolean isEnabled, boolean isForced, Lis
       roles = List.copyOf(roles);
     }
 
-    /** The same under another name. */
+    /** A copy under another name. */
     public Policy withName(String newName) {
       return new Policy(oid, newName, isPermissive, command, roles, usingQuery, checkQuery);
     }
 
-    /** The same for other roles. */
+    /** A copy for other roles. */
     public Policy withRoles(List<Integer> newRoles) {
       return new Policy(oid, name, isPermissive, command, newRoles, usingQuery, checkQuery);
     }
@@ -104,7 +104,7 @@ public record RowSecurityEntry(int oid, boolean isEnabled, boolean isForced, Lis
     return null;
   }
 
-  /** The same with a policy in the place of the one with its OID, or added. */
+  /** A copy with a policy in the place of the one with its OID, or added. */
   public RowSecurityEntry with(Policy policy) {
     var all = new ArrayList<>(without(policy.oid()).policies());
     all.add(policy);
@@ -112,7 +112,7 @@ public record RowSecurityEntry(int oid, boolean isEnabled, boolean isForced, Lis
     return new RowSecurityEntry(oid, isEnabled, isForced, all);
   }
 
-  /** The same without a policy. */
+  /** A copy without a policy. */
   public RowSecurityEntry without(int policyOid) {
     return new RowSecurityEntry(
         oid,

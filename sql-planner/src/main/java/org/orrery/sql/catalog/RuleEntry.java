@@ -14,9 +14,9 @@ import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 
 /**
- * A rule ON INSERT, UPDATE or DELETE. Its texts are stored as those of views are, but for OLD, NEW
- * and the tables that actions write. Those cannot have lists of column aliases, so the texts hold
- * placeholders for their names, and {@link #withNames} puts in the names of today.
+ * A rule ON INSERT, UPDATE or DELETE. Its texts are stored like a view's text, except for OLD, NEW
+ * and the tables that actions write. These relations cannot have lists of column aliases, so the
+ * texts hold placeholders for their column names, and {@link #withNames} puts in the current names.
  *
  * @param enabled as {@code pg_rewrite.ev_enabled}
  * @param actions the statements; none for NOTHING

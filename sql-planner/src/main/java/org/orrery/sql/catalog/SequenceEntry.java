@@ -67,7 +67,7 @@ public record SequenceEntry(
     return state == null ? new SequenceStore.State(first, false) : state;
   }
 
-  /** The same under another name or in another schema. */
+  /** A copy under another name or in another schema. */
   public SequenceEntry withPlace(int newSchemaOid, String newName) {
     var copy = new Copy();
     copy.schemaOid = newSchemaOid;
@@ -75,21 +75,21 @@ public record SequenceEntry(
     return copy.build();
   }
 
-  /** The same with its position elsewhere. */
+  /** A copy with its position elsewhere. */
   public SequenceEntry withStorage(long newStorageId) {
     var copy = new Copy();
     copy.storageId = newStorageId;
     return copy.build();
   }
 
-  /** The same of another owner. */
+  /** A copy with another owner. */
   public SequenceEntry withOwner(int newOwner) {
     var copy = new Copy();
     copy.ownerOid = newOwner;
     return copy.build();
   }
 
-  /** The same owned by another column, or by none when {@code newTable} is 0. */
+  /** A copy owned by another column, or by none when {@code newTable} is 0. */
   public SequenceEntry ownedBy(int newTable, int newColumn) {
     var copy = new Copy();
     copy.tableOid = newTable;
@@ -97,14 +97,14 @@ public record SequenceEntry(
     return copy.build();
   }
 
-  /** The same of an identity column of the other sort. */
+  /** A copy for the other sort of identity column. */
   public SequenceEntry withIdentity(char newIdentity) {
     var copy = new Copy();
     copy.identity = newIdentity;
     return copy.build();
   }
 
-  /** The same begun anew at a value. */
+  /** A copy that begins anew at a value. */
   public SequenceEntry restarted(long value, long newStorageId) {
     var copy = new Copy();
     copy.first = value;

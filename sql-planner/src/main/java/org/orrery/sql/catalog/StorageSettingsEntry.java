@@ -43,31 +43,31 @@ public record StorageSettingsEntry(
         tableOid, List.of(), BY_PRIMARY_KEY, 0, 0, List.of(), TableAnalysis.NONE);
   }
 
-  /** The same with other parameters. */
+  /** A copy with other parameters. */
   public StorageSettingsEntry withParameters(List<String> newParameters) {
     return new StorageSettingsEntry(
         oid, newParameters, replicaIdentity, identityIndex, clusterIndex, statistics, analysis);
   }
 
-  /** The same with rows told apart otherwise. */
+  /** A copy with rows told apart otherwise. */
   public StorageSettingsEntry withIdentity(char identity, int indexOid) {
     return new StorageSettingsEntry(
         oid, parameters, identity, indexOid, clusterIndex, statistics, analysis);
   }
 
-  /** The same ordered by another index. */
+  /** A copy ordered by another index. */
   public StorageSettingsEntry withCluster(int indexOid) {
     return new StorageSettingsEntry(
         oid, parameters, replicaIdentity, identityIndex, indexOid, statistics, analysis);
   }
 
-  /** The same with other statistics. */
+  /** A copy with other statistics. */
   public StorageSettingsEntry withStatistics(List<ExtendedStatistics> newStatistics) {
     return new StorageSettingsEntry(
         oid, parameters, replicaIdentity, identityIndex, clusterIndex, newStatistics, analysis);
   }
 
-  /** The same after VACUUM or ANALYZE. */
+  /** A copy with the results of VACUUM or ANALYZE. */
   public StorageSettingsEntry withAnalysis(TableAnalysis newAnalysis) {
     return new StorageSettingsEntry(
         oid, parameters, replicaIdentity, identityIndex, clusterIndex, statistics, newAnalysis);

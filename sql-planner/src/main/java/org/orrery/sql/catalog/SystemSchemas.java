@@ -5,8 +5,8 @@ import java.util.Set;
 import org.orrery.data.type.Oids;
 
 /**
- * OIDs of the objects that every database has from its first start. PostgreSQL's own are those of
- * version 15; OIDs from 14000 to 14999 are Orrery's, since PostgreSQL uses none of them.
+ * OIDs of the objects that every database has from its first start. PostgreSQL's schemas have the
+ * OIDs of version 15; OIDs from 14000 to 14999 are Orrery's, since PostgreSQL uses none of them.
  */
 public final class SystemSchemas {
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param pages of 8 KiB that they took
  * @param vacuums how often VACUUM ran, the last time at {@code vacuumedMicros} (0 for never)
  * @param analyses how often ANALYZE ran, the last time at {@code analyzedMicros} (0 for never)
- * @param treeColumns of its rows together with those of the tables that inherit from it
+ * @param treeColumns statistics of its rows together with the rows of the tables that inherit from
+ *     it
  */
 public record TableAnalysis(
     long rows,
@@ -23,7 +24,7 @@ public record TableAnalysis(
     List<Column> columns,
     List<Column> treeColumns) {
 
-  /** Of a table that nobody has looked at. */
+  /** The analysis of a table that was never vacuumed or analyzed. */
   public static final TableAnalysis NONE =
       new TableAnalysis(-1, 0, 0, 0, 0, 0, List.of(), List.of());
 

@@ -36,7 +36,7 @@ public record TableEntry(
     checks = List.copyOf(checks);
   }
 
-  /** A table whose rows do not say who has written them. */
+  /** A table whose rows keep no {@code xmin}. */
   public TableEntry(
       int oid,
       int schemaOid,
@@ -77,22 +77,22 @@ public record TableEntry(
   public record CheckEntry(
       int oid, String name, String conditionSql, boolean isValidated, boolean isInheritable) {
 
-    /** One that tables which inherit have too. */
+    /** A check that inheriting tables get too. */
     public CheckEntry(int oid, String name, String conditionSql, boolean isValidated) {
       this(oid, name, conditionSql, isValidated, true);
     }
 
-    /** The same under another name. */
+    /** A copy under another name. */
     public CheckEntry withName(String newName) {
       return new CheckEntry(oid, newName, conditionSql, isValidated, isInheritable);
     }
 
-    /** The same with its condition written otherwise. */
+    /** A copy with its condition written otherwise. */
     public CheckEntry withCondition(String newSql) {
       return new CheckEntry(oid, name, newSql, isValidated, isInheritable);
     }
 
-    /** The same after all rows were checked. */
+    /** A copy that says that all rows were checked. */
     public CheckEntry validated() {
       return new CheckEntry(oid, name, conditionSql, true, isInheritable);
     }
@@ -136,49 +136,49 @@ public record TableEntry(
       frozen = List.copyOf(frozen);
     }
 
-    /** The same with chunks of another width from now on. */
+    /** A copy with chunks of another width from now on. */
     public Hypertable withInterval(long interval) {
       var copy = new HypertableCopy();
       copy.chunkInterval = interval;
       return copy.build();
     }
 
-    /** The same with its chunks in another schema. */
+    /** A copy with its chunks in another schema. */
     public Hypertable withChunkSchema(String schema) {
       var copy = new HypertableCopy();
       copy.chunkSchema = schema;
       return copy.build();
     }
 
-    /** The same with other settings. */
+    /** A copy with other settings. */
     public Hypertable withColumnstore(Columnstore settings) {
       var copy = new HypertableCopy();
       copy.columnstore = settings;
       return copy.build();
     }
 
-    /** The same with other dimensions beside time. */
+    /** A copy with other dimensions beside time. */
     public Hypertable withFurther(List<Dimension> dimensions) {
       var copy = new HypertableCopy();
       copy.further = dimensions;
       return copy.build();
     }
 
-    /** The same with another clock. */
+    /** A copy with another clock. */
     public Hypertable withIntegerNow(int functionOid) {
       var copy = new HypertableCopy();
       copy.integerNow = functionOid;
       return copy.build();
     }
 
-    /** The same with other columns by whose ranges chunks are to be skipped. */
+    /** A copy with other columns by whose ranges chunks are to be skipped. */
     public Hypertable withSkipping(List<Integer> columns) {
       var copy = new HypertableCopy();
       copy.skipping = columns;
       return copy.build();
     }
 
-    /** The same with other chunks that nobody may change. */
+    /** A copy with other chunks that nobody may change. */
     public Hypertable withFrozen(List<Long> chunkIds) {
       var copy = new HypertableCopy();
       copy.frozen = chunkIds;
@@ -266,7 +266,7 @@ public record TableEntry(
       long interval,
       @Nullable PartitioningFunction function) {
 
-    /** The same cut another way from now on. */
+    /** A copy that cuts new chunks another way. */
     public Dimension with(int newPartitions, long newInterval) {
       return new Dimension(id, oid, column, newPartitions, newInterval, function);
     }
@@ -292,14 +292,14 @@ public record TableEntry(
     return withVersion(version + 1);
   }
 
-  /** The same as another version. */
+  /** A copy with another version. */
   public TableEntry withVersion(int newVersion) {
     var copy = new Copy();
     copy.version = newVersion;
     return copy.build();
   }
 
-  /** The same under another name, in another schema or of another owner. */
+  /** A copy under another name, in another schema or of another owner. */
   public TableEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
     var copy = new Copy();
     copy.schemaOid = newSchemaOid;
@@ -308,14 +308,14 @@ public record TableEntry(
     return copy.build();
   }
 
-  /** The same with its rows elsewhere. */
+  /** A copy with its rows elsewhere. */
   public TableEntry withStorage(long newStorageId) {
     var copy = new Copy();
     copy.storageId = newStorageId;
     return copy.build();
   }
 
-  /** The same with other columns and constraints. */
+  /** A copy with other columns and constraints. */
   public TableEntry with(List<ColumnEntry> newColumns, int lastNumber, List<CheckEntry> newChecks) {
     var copy = new Copy();
     copy.columns = newColumns;
@@ -325,12 +325,12 @@ public record TableEntry(
     return copy.build();
   }
 
-  /** The same with other columns, none of them new. */
+  /** A copy with other columns, none of them new. */
   public TableEntry withColumns(List<ColumnEntry> newColumns) {
     return with(newColumns, lastColumnNumber, checks);
   }
 
-  /** The same with {@code changed} in the place of the column of its number. */
+  /** A copy with {@code changed} in the place of the column of its number. */
   public TableEntry withColumn(ColumnEntry changed) {
     return withColumns(
         columns.stream()
@@ -338,7 +338,7 @@ public record TableEntry(
             .toList());
   }
 
-  /** The same as another hypertable. */
+  /** A copy with other settings of its hypertable. */
   public TableEntry withHypertable(@Nullable Hypertable changed) {
     var copy = new Copy();
     copy.hypertable = changed;

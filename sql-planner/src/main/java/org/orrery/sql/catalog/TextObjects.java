@@ -147,7 +147,7 @@ public final class TextObjects<T extends TextObjectEntry> {
     return null;
   }
 
-  /** The same, or {@code 42704}; {@code 3F000} when the schema is missing. */
+  /** Finds an object or fails with {@code 42704}; {@code 3F000} when the schema is missing. */
   public T require(Catalog catalog, SearchPath path, List<String> name) {
     T found = find(catalog, path, name);
     if (found != null) {
@@ -177,7 +177,7 @@ public final class TextObjects<T extends TextObjectEntry> {
         : List.of(Objects.requireNonNull(catalog.schema(object.schemaOid())).name(), object.name());
   }
 
-  /** The same in SQL for the object of an OID; null when there is none. */
+  /** The name in SQL of the object with an OID; null when there is none. */
   public @Nullable String sqlName(Catalog catalog, SearchPath path, int oid) {
     T object = find(catalog, oid);
     return object == null ? null : Deparser.qualifiedName(shownName(catalog, path, object));

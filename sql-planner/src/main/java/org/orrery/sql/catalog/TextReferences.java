@@ -48,7 +48,7 @@ public final class TextReferences {
    * A column of an item of FROM.
    *
    * @param origin the relation's column; null for a column that a query or function computes
-   * @param isField whether the name is that of a type's field, not an alias
+   * @param isField whether the name is a type's field, not an alias
    */
   private record Column(String name, @Nullable ObjectAddress origin, boolean isField) {
     Column(String name, @Nullable ObjectAddress origin) {

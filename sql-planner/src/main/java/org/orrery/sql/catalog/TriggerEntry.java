@@ -102,14 +102,14 @@ public record TriggerEntry(
     return type;
   }
 
-  /** The same under another name. */
+  /** A copy under another name. */
   public TriggerEntry withName(String newName) {
     var copy = new Copy();
     copy.name = newName;
     return copy.build();
   }
 
-  /** The same enabled in another way. */
+  /** A copy that is enabled in another way. */
   public TriggerEntry withEnabled(char newEnabled) {
     var copy = new Copy();
     copy.enabled = newEnabled;
@@ -125,14 +125,14 @@ public record TriggerEntry(
     return copy.build();
   }
 
-  /** The same with its condition written otherwise. */
+  /** A copy with its condition written otherwise. */
   public TriggerEntry withCondition(String newSql) {
     var copy = new Copy();
     copy.whenSql = newSql;
     return copy.build();
   }
 
-  /** The same as a copy of another trigger. */
+  /** A copy that is derived from another trigger. */
   public TriggerEntry withParent(int newParentOid) {
     var copy = new Copy();
     copy.parentOid = newParentOid;

@@ -54,17 +54,17 @@ public record TypeEntry(
       checks = List.copyOf(checks);
     }
 
-    /** The same with or without NOT NULL. */
+    /** A copy with or without NOT NULL. */
     public Domain withNotNull(boolean newNotNull) {
       return new Domain(overOid, typmod, newNotNull, defaultSql, checks, collationOid);
     }
 
-    /** The same with another default; null for none. */
+    /** A copy with another default; null for none. */
     public Domain withDefault(@Nullable String sql) {
       return new Domain(overOid, typmod, isNotNull, sql, checks, collationOid);
     }
 
-    /** The same with other conditions. */
+    /** A copy with other conditions. */
     public Domain withChecks(List<TableEntry.CheckEntry> newChecks) {
       return new Domain(overOid, typmod, isNotNull, defaultSql, newChecks, collationOid);
     }
@@ -134,12 +134,12 @@ public record TypeEntry(
     };
   }
 
-  /** The same defined otherwise. */
+  /** A copy with another definition. */
   public TypeEntry with(Definition changed) {
     return new TypeEntry(oid, schemaOid, name, ownerOid, arrayOid, arrayName, changed);
   }
 
-  /** The same under other names, in another schema or of another owner. */
+  /** A copy under other names, in another schema or of another owner. */
   public TypeEntry withPlace(
       int newSchemaOid, String newName, String newArrayName, int newOwnerOid) {
     return new TypeEntry(

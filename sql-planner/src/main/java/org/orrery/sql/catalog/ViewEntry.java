@@ -64,7 +64,7 @@ public record ViewEntry(
         .anyMatch(each -> each.startsWith(prefix) && ON.contains(each.substring(prefix.length())));
   }
 
-  /** The same under another name, in another schema, or with another owner. */
+  /** A copy under another name, in another schema, or with another owner. */
   public ViewEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
     return new ViewEntry(oid, newSchemaOid, newName, newOwnerOid, columns, sql, options);
   }

@@ -21,7 +21,8 @@ public final class RowPacker implements CopyPacker {
   private static final Logger LOG = LoggerFactory.getLogger(RowPacker.class);
 
   /**
-   * Of a batch, as text and packed. Longer rows are left to the session, which has their limits.
+   * The largest batch, as text and packed. Longer rows are left to the session, which has their
+   * limits.
    */
   static final int BATCH_BYTES_MAX = 4 << 20;
 

@@ -39,10 +39,10 @@ import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.SessionLocks.Scope;
 
 /**
- * What is done before and after a dump is loaded. Who calls neither {@code
- * timescaledb_pre_restore()} nor {@code timescaledb_post_restore()} has the first done by the first
- * rows for the extension's catalog, and the second when no session loads any more: by whoever reads
- * a table next, or before the next job. Thread: the session's.
+ * What is done before and after a dump is loaded. A load need not call {@code
+ * timescaledb_pre_restore()} and {@code timescaledb_post_restore()}. The first rows for the
+ * extension's catalog then begin it. It ends once no session loads any more: at the next read of a
+ * table, or before the next job. Thread: the session's.
  */
 public final class DumpLoading {
 

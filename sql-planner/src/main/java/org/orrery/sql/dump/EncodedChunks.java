@@ -17,8 +17,8 @@ import org.orrery.sql.table.TableRows;
 
 /**
  * The chunks of a dump whose rows are in TimescaleDB's own compressed form, which nothing but
- * TimescaleDB reads. Their hypertables stay as they were loaded, and who reads one is told what to
- * do.
+ * TimescaleDB reads. Their hypertables stay as they were loaded, and a query of one fails with
+ * advice on what to do.
  *
  * @param tables of each hypertable, by its number, the tables that have the encoded rows
  * @param chunks of each hypertable the chunks that these rows belong to

@@ -11,7 +11,7 @@ import org.orrery.sql.exec.rows.RowStore;
  *
  * @param watched whose keys
  * @param before former keys; null for a referencing table
- * @param after new keys, those of a referenced table beside {@code before}; null when rows were
- *     deleted
+ * @param after new keys, for a referenced table row by row beside {@code before}; null when rows
+ *     were deleted
  */
 public record KeyChanges(WatchedKey watched, @Nullable RowStore before, @Nullable RowStore after) {}

@@ -131,7 +131,7 @@ final class PlanFigures {
     return figures;
   }
 
-  /** Of the outermost of filters and projections that ran as operators of their own. */
+  /** The measure of the outermost filter or projection that ran as an operator of its own. */
   private PlanMeasures.@Nullable Measure measure(PhysicalPlan plan) {
     PlanMeasures.Measure found = measures == null ? null : measures.find(plan);
     boolean isWithin = plan instanceof PhysicalPlan.Filter || plan instanceof PhysicalPlan.Project;

@@ -15,8 +15,8 @@ public sealed interface FunctionContribution {
   record OfRow(String signature, Implementation implementation) implements FunctionContribution {}
 
   /**
-   * A function of our own, such as those of the {@code timescaledb} extension. Its OID is from the
-   * range that {@code org.orrery.sql.function} describes.
+   * A function of our own, such as a function of the {@code timescaledb} extension. Its OID is from
+   * the range that {@code org.orrery.sql.function} describes.
    */
   record Own(FunctionDef function) implements FunctionContribution {}
 

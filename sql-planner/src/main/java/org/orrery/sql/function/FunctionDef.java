@@ -135,7 +135,7 @@ public record FunctionDef(
   }
 
   /**
-   * The same for a call whose result is rows of known columns.
+   * A copy for a call whose result is rows of known columns.
    *
    * @param type {@code record} or a composite type
    * @param columns the columns, as a query lists them or as the type has them
@@ -157,7 +157,7 @@ public record FunctionDef(
     return copy.build();
   }
 
-  /** The same for a call that has told what its polymorphic OUT columns are. */
+  /** A copy for a call that has resolved its polymorphic OUT columns. */
   public FunctionDef withOutputs(List<OutputColumn> actual) {
     var copy = new Copy();
     copy.outputs = actual;
@@ -165,7 +165,7 @@ public record FunctionDef(
   }
 
   /**
-   * The same for a call with {@code VARIADIC array} in the place of any number of arguments of any
+   * A copy for a call with {@code VARIADIC array} in the place of any number of arguments of any
    * type.
    */
   public FunctionDef withSpreadArguments() {
@@ -179,7 +179,7 @@ public record FunctionDef(
     return copy.build();
   }
 
-  /** The same, known never to raise an error or to show its arguments. */
+  /** A copy that is known never to raise an error or to show its arguments. */
   public FunctionDef asLeakproof() {
     var copy = new Copy();
     copy.isLeakproof = true;
@@ -227,7 +227,9 @@ public record FunctionDef(
     return isVariadic ? argumentTypes.getLast().element() : null;
   }
 
-  /** Whether somebody can tell how often it is called: it is volatile, and no source of chance. */
+  /**
+   * Whether the number of calls can be observed: the function is volatile, and no source of chance.
+   */
   public boolean hasEffects() {
     return volatility == Volatility.VOLATILE
         && !(schema.equals("pg_catalog") && OF_CHANCE.contains(name));

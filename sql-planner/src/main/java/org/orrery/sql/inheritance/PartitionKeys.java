@@ -31,7 +31,7 @@ public final class PartitionKeys {
   private PartitionKeys() {}
 
   /**
-   * Ranges of a partition's columns, by its own bound and those of the tables above it.
+   * Ranges of a partition's columns, by its own bound and the bounds of the tables above it.
    *
    * @param table the partition, whose columns they count
    */

@@ -44,7 +44,9 @@ public final class ReferencedParts {
     return whole;
   }
 
-  /** The parts of a foreign key, those of partitions that are partitioned before theirs. */
+  /**
+   * The parts of a foreign key; a partition's part comes before the parts of its own partitions.
+   */
   public static List<ForeignKeyEntry> all(Catalog catalog, ForeignKeyEntry key) {
     var parts = new ArrayList<ForeignKeyEntry>();
     for (InheritanceEntry child : catalog.children(key.oid())) {

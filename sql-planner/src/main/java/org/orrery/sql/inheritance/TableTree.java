@@ -76,7 +76,7 @@ public final class TableTree {
     return all;
   }
 
-  /** Those of {@link #all} that have rows. */
+  /** The tables of {@link #all} that have rows. */
   public static List<TableEntry> withRows(Catalog catalog, TableEntry root) {
     return all(catalog, root).stream().filter(each -> !isPartitioned(catalog, each)).toList();
   }

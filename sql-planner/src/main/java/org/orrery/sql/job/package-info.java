@@ -3,10 +3,10 @@
  * its own with the rights of its owner. Policies, in {@code job.policy}, are jobs whose procedures
  * come with the server.
  *
- * <p>Jobs, what became of them and their history are rows of {@link
- * org.orrery.sql.catalog.JobTables}. One {@link org.orrery.sql.node.JobScheduler} per server looks
- * for what is due when something has changed or the next time has come, and sleeps otherwise. A run
- * counts as a crash until it has said how it ended, so that one cut off by a crash is known.
+ * <p>Jobs, their statistics and their history are rows of {@link org.orrery.sql.catalog.JobTables}.
+ * One {@link org.orrery.sql.node.JobScheduler} per server looks for what is due when something has
+ * changed or the next time has come, and sleeps otherwise. A run is first recorded as crashed; a
+ * run that finishes corrects the record.
  */
 @NullMarked
 package org.orrery.sql.job;

@@ -185,7 +185,7 @@ final class LargeObjectStore {
     return result;
   }
 
-  /** Writes bytes at an offset, over what is there. */
+  /** Writes bytes at an offset, over any existing bytes. */
   void write(int oid, long offset, byte[] bytes) {
     int done = 0;
     while (done < bytes.length) {

@@ -13,7 +13,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 
 /**
- * The values of {@code log_statement}: each logs its own statements and those of the ones before.
+ * The values of {@code log_statement}: each value also logs the statements of the values before it.
  */
 enum StatementGroup {
   NONE,

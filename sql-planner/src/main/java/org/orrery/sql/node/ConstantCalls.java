@@ -15,7 +15,7 @@ import org.orrery.sql.session.SessionAccess;
 
 /**
  * Calls of constants that PostgreSQL computes when it plans, so that Bind reports their errors.
- * Calls that a condition may guard are left to the execution, as are those of subqueries and joins.
+ * Calls that a condition may guard are left to the execution, as are calls in subqueries and joins.
  */
 final class ConstantCalls {
 

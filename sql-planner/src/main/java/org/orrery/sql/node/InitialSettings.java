@@ -17,9 +17,9 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.session.RoleSwitch;
 
 /**
- * What a session begins with: the settings of ALTER DATABASE and ALTER ROLE, then those of the
- * start-up packet. The client is warned of a stored value that cannot be used; one of its own fails
- * the log-in.
+ * What a session begins with: the settings of ALTER DATABASE and ALTER ROLE, then the settings of
+ * the start-up packet. The client is warned of a stored value that cannot be used; one of its own
+ * fails the log-in.
  */
 final class InitialSettings {
 

@@ -71,7 +71,7 @@ import org.orrery.storage.api.Transaction;
 /** The session as commands and functions see it. */
 final class RunningSession implements SessionAccess {
 
-  /** Of a session whose role is gone: only what is for everybody is for it. */
+  /** The role of a session whose role was dropped: it has only the privileges of PUBLIC. */
   private static final int UNKNOWN_ROLE = -1;
 
   private record PlanBasis(Object settings, Object serverSettings, int roleOid) {

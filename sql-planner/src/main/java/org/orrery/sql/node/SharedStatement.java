@@ -205,7 +205,9 @@ final class SharedStatement {
         && body.from().stream().noneMatch(TableRef.Join.class::isInstance);
   }
 
-  /** A query inside of another. One that joins keeps its literals, which say how many rows meet. */
+  /**
+   * A query inside of another. A query that joins keeps its literals, which say how many rows meet.
+   */
   private SelectStatement inner(SelectStatement query) {
     return query.body() instanceof QueryBody.Select body && isOfOneTable(body)
         ? select(query)

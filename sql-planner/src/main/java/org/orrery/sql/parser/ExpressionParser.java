@@ -95,7 +95,7 @@ final class ExpressionParser {
     return List.copyOf(list);
   }
 
-  /** The same, at the end of a list that may be very long. */
+  /** Parses an expression onto the end of a list that may be very long. */
   void appendTo(ExpressionList list) {
     do {
       Expression constant = constant();

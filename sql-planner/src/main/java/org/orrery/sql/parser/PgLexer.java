@@ -44,7 +44,7 @@ final class PgLexer {
     return tokenize(sql, identifierBytesMax, false);
   }
 
-  /** The same, where backslashes in plain strings may begin escapes. */
+  /** Splits a text into tokens; backslashes in plain strings may begin escapes. */
   static TokenBuffer tokenize(String sql, int identifierBytesMax, boolean hasBackslashes) {
     var lexer = new PgLexer(sql, identifierBytesMax, hasBackslashes);
     try {

@@ -101,13 +101,15 @@ public final class PgParser {
     return new PgParser(sql).statements();
   }
 
-  /** The same for a statement of a user, whose settings may give it another meaning. */
+  /** Parses a user's text, to which the session's settings may give another meaning. */
   public static List<ParsedStatement> parse(String sql, Dialect dialect) {
     var tokens = PgLexer.tokenize(sql, PgLexer.IDENTIFIER_BYTES_MAX, dialect.hasBackslashes());
     return new PgParser(tokens, dialect).statements();
   }
 
-  /** Parses a query of the catalog, in which relations have names longer than those of users. */
+  /**
+   * Parses a query of the catalog, in which relations may have longer names than users can give.
+   */
   public static List<ParsedStatement> parseStored(String sql) {
     return new PgParser(PgLexer.tokenize(sql, Integer.MAX_VALUE), Dialect.STANDARD).statements();
   }

@@ -15,8 +15,8 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
- * Rows of the catalog, then rows for chunks. Chunks are looked up by the OIDs and names asked for;
- * only who asks for all gets all, some at a time.
+ * Rows of the catalog, then rows for chunks. Chunks are looked up by the OIDs and names asked for.
+ * Only a query for all chunks gets them all, some at a time.
  */
 public final class ChunkRowSource implements RowSource {
 

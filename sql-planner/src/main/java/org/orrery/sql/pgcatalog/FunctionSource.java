@@ -13,7 +13,7 @@ import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.SetFunction;
 
 /**
- * Rows of an extension's view, which are those of the function of its name, called with true.
+ * Rows of an extension's view: the result of the function with the view's name, called with true.
  *
  * @param function that name
  */

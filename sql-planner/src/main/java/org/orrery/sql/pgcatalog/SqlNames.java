@@ -140,7 +140,7 @@ public final class SqlNames {
     return isFound ? List.of(name) : List.of(home(catalog, there.getFirst()), name);
   }
 
-  /** The schema of a built-in function: that of its extension, if that is one that can move. */
+  /** The schema of a built-in function: its extension's schema, if the extension can move. */
   private static String home(Catalog catalog, FunctionDef function) {
     AvailableExtension of = AvailableExtension.of(function);
     ExtensionEntry extension =

@@ -22,7 +22,7 @@ public final class CursorScan extends AbstractRelNode {
   }
 
   /**
-   * The same rows of tables, but only those that a cursor stands at.
+   * Narrows the rows of tables to the row that a cursor stands at.
    *
    * @param parameter the parameter that has the cursor's name, from 0; -1 when it is {@code cursor}
    */

@@ -39,7 +39,7 @@ public final class DistinctValues {
   /** A sample of long values ends early. */
   private static final long SAMPLE_BYTES_MAX = 4L << 20;
 
-  /** With more counts, such as those of dropped tables, all are forgotten. */
+  /** With more counts than this, as after many dropped tables, all are forgotten. */
   private static final int KEPT_MAX = 10_000;
 
   /** Steps by the golden ratio keep the samples of chunks from meeting the same series. */

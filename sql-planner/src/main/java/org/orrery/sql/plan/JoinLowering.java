@@ -53,7 +53,7 @@ final class JoinLowering {
     return join(kind(join.getJoinType()), left, right, condition).narrowed(needed::get);
   }
 
-  /** The right input's columns among those of a join. */
+  /** The right input's columns among a join's columns. */
   static ImmutableBitSet ofRight(ImmutableBitSet columns, int leftWidth) {
     return ImmutableBitSet.of(
         columns.asList().stream().filter(i -> i >= leftWidth).map(i -> i - leftWidth).toList());

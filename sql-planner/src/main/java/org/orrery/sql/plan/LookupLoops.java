@@ -151,7 +151,7 @@ final class LookupLoops {
   }
 
   /**
-   * The plan with those of some conditions that it looks its rows up by; null for none.
+   * The plan with the conditions by which it looks its rows up; null when no condition serves.
    *
    * @param isOnce whether it runs for one row only, so that any bound is worth it
    */

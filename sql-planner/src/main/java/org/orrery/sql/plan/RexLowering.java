@@ -65,7 +65,9 @@ final class RexLowering {
     return new RexLowering(this, sides);
   }
 
-  /** Lowers an expression; {@code columns} maps its input columns to those of the lowered input. */
+  /**
+   * Lowers an expression; {@code columns} maps its input columns to the lowered input's columns.
+   */
   Expr lower(RexNode node, IntUnaryOperator columns) {
     SqlType type = PgRelType.typeOf(node.getType());
     return switch (node) {

@@ -47,7 +47,7 @@ final class UnusedJoins {
         && OuterValues.isRepeatable(join.getRight());
   }
 
-  /** The join's rows, which are those of its left input. */
+  /** The join's rows, which are the rows of its left input. */
   static Lowered without(LogicalJoin join, Lowered left) {
     int[] columns = Arrays.copyOf(left.columns(), join.getRowType().getFieldCount());
     Arrays.fill(columns, left.columns().length, columns.length, Lowered.ABSENT);

@@ -35,7 +35,7 @@ public record Acl(List<AclItem> items) {
     return new Acl(items);
   }
 
-  /** What somebody may do who has the privileges of these roles. */
+  /** The privileges that these roles have together. */
   public int privileges(Set<Integer> roles) {
     int found = 0;
     for (AclItem item : items) {
@@ -46,7 +46,7 @@ public record Acl(List<AclItem> items) {
     return found;
   }
 
-  /** What somebody may grant who has the privileges of these roles and is not the owner. */
+  /** The privileges that these roles may grant, not counting an owner's rights. */
   public int options(Set<Integer> roles) {
     int found = 0;
     for (AclItem item : items) {
@@ -93,7 +93,8 @@ public record Acl(List<AclItem> items) {
    *
    * @param isOptionOnly whether the grantee keeps the privileges and may only not grant them on
    * @param isCascade whether what the grantee granted by them goes too
-   * @throws OrreryException {@code 2BP01} when somebody has it from the grantee and may not lose it
+   * @throws OrreryException {@code 2BP01} when the grantee has passed a privilege on and there is
+   *     no cascade
    */
   public Acl revoke(
       int owner,

@@ -60,7 +60,7 @@ final class ReferencedKeys {
     return present;
   }
 
-  /** The same for one table, which is not partitioned. */
+  /** Which keys are present in one table, which is not partitioned. */
   boolean[] presentIn(ForeignKey key, KeySet keys) {
     boolean[] present = new boolean[keys.size()];
     session.lock(key.referenced(), LockMode.ROW_SHARE);

@@ -31,8 +31,8 @@ import org.orrery.storage.api.Snapshot;
 /**
  * Keeps the constraints over several rows true that storage does not enforce, foreign keys above
  * all, as PostgreSQL's triggers do: after each statement in the order in which things happened, or
- * at the transaction's end. What an action changes comes behind what is there to do already, so
- * that NO ACTION looks when all cascades are done. Thread: the session's.
+ * at the transaction's end. The changes of an action are queued behind the pending work, so that NO
+ * ACTION looks when all cascades are done. Thread: the session's.
  *
  * @see <a href="https://www.postgresql.org/docs/15/ddl-constraints.html#DDL-CONSTRAINTS-FK">Foreign
  *     Keys</a>
@@ -133,7 +133,10 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  /** Checks of many statements as those of one, which do not look at what updates made of keys. */
+  /**
+   * Merges the checks of many statements as if they were one statement's; they do not look at what
+   * updates made of keys.
+   */
   private static List<KeyChanges> merged(List<KeyChanges> changes) {
     Map<WatchedKey, KeyTable> added = new LinkedHashMap<>();
     Map<WatchedKey, RowStore> removed = new LinkedHashMap<>();

@@ -19,8 +19,8 @@ public final class WatchedKeys {
   private WatchedKeys() {}
 
   /**
-   * The keys that a write of a table may change, first those that rows exclude each other by, then
-   * those of its own foreign keys.
+   * The keys that a write of a table may change: first the keys by which rows exclude each other,
+   * then the table's foreign keys.
    *
    * @param changed positions of the columns that it assigns to in rows that are there
    */

@@ -141,12 +141,12 @@ public final class Permissions {
     return role.isSuperuser() || owns(object) || privileges(object) != 0;
   }
 
-  /** The same for a relation, for which privileges on one column are enough. */
+  /** Whether the role sees a relation, for which privileges on one column are enough. */
   public boolean sees(Relation relation) {
     return hasAny(relation, ~0);
   }
 
-  /** The same for one column, which a privilege such as DELETE does not show. */
+  /** Whether the role sees one column, which a privilege such as DELETE does not show. */
   public boolean sees(Relation relation, int column) {
     return seesAllColumns(relation) || ofColumn(relation.oid(), column) != 0;
   }
@@ -205,7 +205,7 @@ public final class Permissions {
     }
   }
 
-  /** The same for a relation. */
+  /** Requires the current role to own a relation. */
   public void requireOwner(Relation relation) {
     requireOwner(SecuredObject.of(catalog, relation));
   }

@@ -18,7 +18,7 @@ public interface RoutineBody {
     return null;
   }
 
-  /** Whether the types that it was made with are still those of a catalog. */
+  /** Whether a catalog still has the types that the body was made with. */
   default boolean isCurrent(Catalog catalog) {
     return true;
   }

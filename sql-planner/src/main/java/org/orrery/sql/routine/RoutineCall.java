@@ -17,7 +17,7 @@ import org.orrery.storage.api.Snapshot;
  * @param collationOid of the inputs; 0 for the default one
  * @param result what it gives
  * @param arguments the inputs, as of {@link org.orrery.data.Vector#get}
- * @param snapshot what its statements see; null for what is there when each of them starts
+ * @param snapshot what its statements see; null for a new snapshot at the start of each
  * @param isAtomic whether it may not end transactions
  */
 public record RoutineCall(

@@ -110,7 +110,7 @@ public final class SqlCheck {
     return session.planner().storedText(String.valueOf(routine.body()), statements, context);
   }
 
-  /** A body whose queries are kept as those of views are, and its writes as those of rules. */
+  /** A body whose queries are stored like a view's query, and its writes like a rule's actions. */
   private static String storedStatements(
       SessionAccess session,
       DdlStatement.FunctionBody body,

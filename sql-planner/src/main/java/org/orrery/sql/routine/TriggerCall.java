@@ -63,7 +63,7 @@ public record TriggerCall(
         : null;
   }
 
-  /** Plans outlive calls, so the rows are those of the call that runs now. */
+  /** Plans outlive calls, so the rows come from the call that runs now. */
   private static void produce(EvaluationContext context, String name, Consumer<Batch> output) {
     TriggerCall current = Routines.of(context.session(SessionAccess.class)).currentTrigger();
     RowStore rows = current == null ? null : current.tables().get(name);

@@ -52,7 +52,7 @@ record XmlSchemas(
           Map.entry("date", "DATE"),
           Map.entry("xml", "XML"));
 
-  /** Of a table's rows, or of a query's when {@code table} is null. */
+  /** The schema of a table's rows, or of a query's rows when {@code table} is null. */
   String ofRows(@Nullable Relation table, List<ResultColumn> columns) {
     var fields = new StringBuilder();
     for (ResultColumn column : columns) {

@@ -26,7 +26,7 @@ final class StrictJoins {
     return of(plan, ImmutableBitSet.of());
   }
 
-  /** The same for a plan whose rows are dropped when one of some columns is NULL. */
+  /** Rewrites a plan whose rows are dropped when one of some columns is NULL. */
   private static RelNode of(RelNode node, ImmutableBitSet compared) {
     if (node instanceof LogicalJoin join) {
       return of(join, compared);

@@ -197,8 +197,8 @@ public final class Names {
   }
 
   /**
-   * What ALTER names, locked: a materialized view, or a table unless {@code kind} is that of
-   * materialized views; {@code 42809} for others.
+   * The table or materialized view that ALTER names, locked. {@code 42809} for other relations, and
+   * for a table when {@code kind} asks for a materialized view.
    */
   public static TableEntry table(
       SessionAccess session, QualifiedName name, ObjectKind kind, LockMode mode) {
@@ -297,7 +297,7 @@ public final class Names {
     return false;
   }
 
-  /** The same for an index, which has no type. */
+  /** Whether the name of a new index is taken; unlike a table, an index has no type. */
   public static boolean isIndexThere(
       SessionAccess session, int schemaOid, String name, boolean ifNotExists) {
     if (!isTaken(session.catalog(), schemaOid, name)) {

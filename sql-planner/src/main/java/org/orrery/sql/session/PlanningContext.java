@@ -32,29 +32,29 @@ public record PlanningContext(
     this(catalog, searchPath, reader, evaluation, -1, null, false);
   }
 
-  /** The same for a CALL. */
+  /** This context for a CALL. */
   public PlanningContext forCall(int position) {
     return new PlanningContext(
         catalog, searchPath, reader, evaluation, position, variables, isCursor);
   }
 
-  /** The same for a statement of a routine. */
+  /** This context for a statement of a routine. */
   public PlanningContext with(@Nullable Variables names) {
     return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, names, isCursor);
   }
 
-  /** The same in another name. */
+  /** This context for another role. */
   public PlanningContext as(RowReader other) {
     return new PlanningContext(
         catalog, searchPath, other, evaluation, calledAt, variables, isCursor);
   }
 
-  /** The same for text that the catalog keeps, or that the server makes of it. */
+  /** This context for text that the catalog keeps, or that the server makes of it. */
   public PlanningContext ofCatalog() {
     return within(searchPath.ofCatalog());
   }
 
-  /** The same for text that the catalog keeps of an object in a schema. */
+  /** This context for text that the catalog keeps of an object in a schema. */
   public PlanningContext ofCatalog(int schemaOid) {
     return within(searchPath.ofCatalog(schemaOid));
   }
@@ -63,13 +63,13 @@ public record PlanningContext(
     return new PlanningContext(catalog, path, reader, evaluation, calledAt, variables, isCursor);
   }
 
-  /** The same with another catalog. */
+  /** A copy with another catalog. */
   public PlanningContext with(Catalog other) {
     return new PlanningContext(
         other, searchPath, reader, evaluation, calledAt, variables, isCursor);
   }
 
-  /** The same for the query of a cursor. */
+  /** This context for the query of a cursor. */
   public PlanningContext forCursor() {
     return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, variables, true);
   }

@@ -222,23 +222,23 @@ public interface SessionAccess extends SessionInfo {
     return plan(statement, parameterTypes, planning().reader());
   }
 
-  /** The same for rows that another may see. */
+  /** Plans a statement for the rows that another role may see. */
   PlannedStatement plan(
       PreparableStatement statement, List<@Nullable SqlType> parameterTypes, RowReader reader);
 
   /**
-   * The same for a statement of the server's own that comes again and again, such as the check of a
+   * Plans a statement of the server's own that comes again and again, such as the check of a
    * foreign key. The plan is remembered.
    */
   PlannedStatement planOwn(String sql, List<SqlType> parameterTypes);
 
-  /** The same for the query of a new view: with the session's names, and without policies. */
+  /** Plans the query of a new view: with the session's names, and without policies. */
   PlannedStatement planView(SelectStatement query);
 
-  /** The same for a query that the catalog keeps. */
+  /** Plans a query that the catalog keeps. */
   PlannedStatement planStored(SelectStatement query, RowReader reader);
 
-  /** The same for the query of a cursor, whose rows WHERE CURRENT OF finds again. */
+  /** Plans the query of a cursor, whose rows WHERE CURRENT OF finds again. */
   PlannedStatement planCursor(PreparableStatement query, List<@Nullable SqlType> parameterTypes);
 
   /** Refuses with {@code 42501} to run a statement of the user's for which a right is missing. */
@@ -256,7 +256,7 @@ public interface SessionAccess extends SessionInfo {
     return plan;
   }
 
-  /** The same for expressions that are evaluated outside of a plan. */
+  /** Checks the right to call the functions of expressions that are evaluated outside of a plan. */
   default void authorizeCalls(List<Expr> expressions) {
     Set<Integer> functions = new HashSet<>();
     for (Expr expression : expressions) {

@@ -44,7 +44,7 @@ public interface StatementPlanner {
    */
   String storedQuery(SelectStatement query, PlanningContext context);
 
-  /** The same for an INSERT, UPDATE or DELETE, with placeholders as in a rule's action. */
+  /** The stored text of an INSERT, UPDATE or DELETE, with placeholders as in a rule's action. */
   String storedWrite(PreparableStatement write, PlanningContext context);
 
   /** Shows stored queries with the types and formats of a context. */
@@ -180,7 +180,7 @@ public interface StatementPlanner {
    */
   record WrittenExpressions(Map<String, Expression> defaults, Map<String, Expression> checks) {
 
-    /** Of a statement without expressions. */
+    /** For a statement without expressions. */
     public static final WrittenExpressions NONE = new WrittenExpressions(Map.of(), Map.of());
   }
 

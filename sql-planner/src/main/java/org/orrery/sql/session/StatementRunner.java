@@ -44,7 +44,7 @@ public interface StatementRunner {
   /**
    * Runs a plan to its end.
    *
-   * @param snapshot what it sees; null for what is there now
+   * @param snapshot what the statement sees; null for a new snapshot
    * @param output takes the rows, which it must not keep
    * @return rows given or, when it gives none, written
    */
@@ -90,7 +90,7 @@ public interface StatementRunner {
       @Nullable Boolean scroll,
       boolean isHeld);
 
-  /** The same over rows that a statement without a plan has given. */
+  /** Opens a cursor over rows that a statement without a plan has given. */
   String openCursor(
       @Nullable String name,
       String sql,

@@ -6,7 +6,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Relation;
 
 /**
- * The names that a statement of a routine may use besides those of its tables. What they stand for
+ * The names that a statement of a routine may use besides its tables' columns. What they stand for
  * becomes parameters of its plan.
  */
 public interface Variables {

@@ -16,9 +16,9 @@ import org.orrery.storage.api.TableSchema;
 
 /**
  * Tables whose columns or keys a transaction has changed before it writes to them. A chunk has one
- * schema, which it takes over from who writes to it and does not give back when that is rolled
- * back. So the rows first move to a storage of the transaction's own, which a rollback takes away.
- * One transaction's; used by its thread.
+ * schema. It adopts a writer's newer schema, and keeps that schema even if the writer rolls back.
+ * So the rows first move to a storage of the transaction's own, which a rollback takes away. One
+ * transaction's; used by its thread.
  */
 public final class AlteredTables {
 

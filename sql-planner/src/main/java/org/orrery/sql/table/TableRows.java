@@ -92,7 +92,7 @@ public final class TableRows {
     return insert(session.execution(), target, rows);
   }
 
-  /** The same in a given execution. */
+  /** Inserts rows within a given execution. */
   public static long insert(ExecutionContext context, TableTarget target, PhysicalPlan rows) {
     return run(
         context, new PhysicalPlan.Modify(PhysicalPlan.Modify.Kind.INSERT, target, rows, null));

@@ -54,17 +54,17 @@ public record Notice(
     return new Notice(Severity.WARNING, state, message, null, null);
   }
 
-  /** The same with a DETAIL sentence. */
+  /** A copy with a DETAIL sentence. */
   public Notice withDetail(String newDetail) {
     return new Notice(severity, state, message, newDetail, hint, context);
   }
 
-  /** The same with a HINT sentence. */
+  /** A copy with a HINT sentence. */
   public Notice withHint(String newHint) {
     return new Notice(severity, state, message, detail, newHint, context);
   }
 
-  /** The same with the place that it comes from. */
+  /** A copy with the place that it comes from. */
   public Notice withContext(String newContext) {
     return new Notice(severity, state, message, detail, hint, newContext);
   }

@@ -132,8 +132,8 @@ public final class OrreryException extends RuntimeException {
   }
 
   /**
-   * The same error from the routine of PostgreSQL by which clients tell it from others of its
-   * state.
+   * This error with the name of PostgreSQL's routine, by which clients tell it from other errors of
+   * its state.
    */
   public OrreryException from(String newRoutine) {
     return copy(detail, hint, context, subject, newRoutine, position, inner, getCause());

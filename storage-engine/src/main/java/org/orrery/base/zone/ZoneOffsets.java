@@ -32,7 +32,7 @@ public final class ZoneOffsets {
   /** Seconds since 1970 at which {@code periods[i + 1]} begins. */
   private final long[] utcStarts;
 
-  /** The same in local time after the transition. */
+  /** Where each period starts, in local time after the transition. */
   private final long[] localStarts;
 
   /** One more than there are transitions. */

@@ -54,7 +54,7 @@ final class Trigrams {
     }
   }
 
-  /** The same for all characters that any operator takes for the same. */
+  /** Maps all characters that any operator takes for equal to one character. */
   private static char folded(char c) {
     return Character.toLowerCase(Character.toUpperCase(c));
   }

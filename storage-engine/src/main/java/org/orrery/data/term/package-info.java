@@ -1,8 +1,8 @@
 /**
- * What parts of a value an index knows rows by, and what operators ask of them: elements of arrays,
- * members of JSON, words, groups of three characters, and the bounds of ranges, networks and
- * shapes. Terms are numbers that equal parts share; different parts may share one, too, so that
- * rows with a term are candidates.
+ * Terms, by which GIN and GiST indexes find rows: elements of arrays, members of JSON, words,
+ * groups of three characters, and the bounds of ranges, networks and shapes. A term is a number.
+ * Equal parts of values have the same term, but different parts may share one too, so the rows with
+ * a term are only candidates.
  */
 @NullMarked
 package org.orrery.data.term;

@@ -1,6 +1,6 @@
 package org.orrery.data.type;
 
-/** Tells the OIDs of built-in objects from those of users' objects. OIDs are unsigned. */
+/** Tells the OIDs of built-in objects from the OIDs of users' objects. OIDs are unsigned. */
 public final class Oids {
 
   /** The least OID that is handed out: PostgreSQL's FirstNormalObjectId. */

@@ -190,7 +190,10 @@ final class RangeCodec implements TypeCodec {
       return ranges;
     }
 
-    /** A range of a multirange: its end is found first, so its own faults are those of a range. */
+    /**
+     * A range of a multirange: its end is found first, so its faults are reported as a range's
+     * faults.
+     */
     private RangeValue member() {
       int start = at;
       if (!accept('[') && !accept('(')) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.orrery.base.error.Invariant;
 
 /**
- * Locks on many relations that are taken together again and again, such as those of a plan over all
+ * Locks on many relations that are taken together again and again, such as a plan's locks on all
  * partitions of a table. Their modes are weak: none conflicts with another weak mode. Immutable;
  * groups are told apart by identity.
  */

@@ -33,7 +33,7 @@ public interface ScanCursor extends AutoCloseable {
   Vector column(int index);
 
   /**
-   * The same, but only the values of {@code wanted} rows have to be there; null for all. Long
+   * Reads a column, of which only the {@code wanted} rows must have values; null for all. Long
    * strings are decoded only for these rows.
    */
   default Vector column(int index, @Nullable RowSelection wanted) {
@@ -41,8 +41,8 @@ public interface ScanCursor extends AutoCloseable {
   }
 
   /**
-   * The same for a reader that is done with the column when it moves on or closes the cursor: the
-   * values may be read only when they are needed.
+   * Reads a column for a reader that is done with it when it moves on or closes the cursor: the
+   * values may be decoded only when they are needed.
    */
   default Vector lateColumn(int index, @Nullable RowSelection wanted) {
     return column(index, wanted);

@@ -54,12 +54,12 @@ public record ScanRequest(
     this(schema, columns, snapshot, ranges, chunkIds, terms, null);
   }
 
-  /** The same, of which all rows are wanted. */
+  /** This request for all rows. */
   public ScanRequest whole() {
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, null);
   }
 
-  /** The same, of which the first rows of each key are enough. */
+  /** This request where the first rows of each key are enough. */
   public ScanRequest with(FirstOf first) {
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, first);
   }

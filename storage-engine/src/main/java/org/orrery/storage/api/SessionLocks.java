@@ -60,7 +60,7 @@ public interface SessionLocks extends AutoCloseable {
    */
   List<HeldLock> held();
 
-  /** Hands all that is {@link #held} over to another holder, who has no session. */
+  /** Hands all locks that are {@link #held} over to a holder without a session. */
   SessionLocks detach();
 
   /** Releases everything taken for the transaction. */

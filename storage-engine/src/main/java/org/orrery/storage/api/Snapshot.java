@@ -19,7 +19,7 @@ public record Snapshot(
     this(readTimestamp, transactionId, Integer.MAX_VALUE, null);
   }
 
-  /** The same, which does not see what the transaction writes from a sub-transaction on. */
+  /** This snapshot, blind to what the transaction writes from a sub-transaction on. */
   public Snapshot before(int savepoint) {
     return new Snapshot(readTimestamp, transactionId, savepoint, watch);
   }

@@ -92,7 +92,7 @@ public record TableSchema(
         true);
   }
 
-  /** The same for a copy of the table, whose chunks get numbers from a copy of the sequence. */
+  /** This schema for a copy of the table, whose chunks get numbers from a copy of the sequence. */
   public TableSchema numberedBy(Map<Long, Long> copies) {
     if (partitioning == null) {
       return this;

@@ -93,8 +93,8 @@ public interface Transaction extends AutoCloseable {
       TableSchema schema, Batch rows, List<UniqueKey> arbiters, @Nullable RowLock lock);
 
   /**
-   * The chunk that each of the selected rows is in or goes to. A missing one is made; nobody sees
-   * it before it has rows.
+   * The chunk that each of the selected rows is in or goes to. A missing chunk is made; no reader
+   * sees it before it has rows.
    *
    * @param rows the schema's columns first
    */

@@ -103,7 +103,7 @@ abstract class BlockSource implements AutoCloseable {
   /** Puts the names of a block's rows at the start of {@code target}. */
   abstract void rowIds(int block, long[] target);
 
-  /** The same where rows have consecutive names from {@code first} on. */
+  /** Writes the ids of a block whose rows have consecutive ids from {@code first} on. */
   final void rowIds(long first, int block, long[] target) {
     long start = first + (long) block * Batch.ROWS_MAX;
     for (int row = 0; row < rows(block); row++) {

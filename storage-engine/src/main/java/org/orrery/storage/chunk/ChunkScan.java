@@ -53,7 +53,10 @@ final class ChunkScan {
     return open(version, request, lookup, null, List.of());
   }
 
-  /** The same for one who reads with others that have {@code shared}; null for the first. */
+  /**
+   * Opens a cursor that reads together with other cursors, which have {@code shared}; null for the
+   * first.
+   */
   private static @Nullable ScanCursor open(
       ChunkVersion version,
       ScanRequest request,
@@ -321,7 +324,7 @@ final class ChunkScan {
     return new DeletedRows(staged);
   }
 
-  /** Those of a few rows that are not deleted. No bitmaps are merged for them. */
+  /** The rows among a few that are not deleted. No bitmaps are merged for them. */
   private static WantedRows undeleted(
       WantedRows few, DeleteSet committed, long readTimestamp, StagedDeletes own, long firstRowId) {
     return few.where(

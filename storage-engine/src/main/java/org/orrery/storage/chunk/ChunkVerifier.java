@@ -18,8 +18,8 @@ import org.orrery.storage.segment.SegmentVerifier;
 
 /**
  * Compares what the manifest says of chunks with their files, which are read from end to end:
- * checksums, statistics, order, ranges, deletes, former names, indexes. Files that are away are
- * left out. For chunks that nobody has open. One thread.
+ * checksums, statistics, order, ranges, deletes, old ids, indexes. Files that are away are left
+ * out. For chunks that nobody has open. One thread.
  */
 public final class ChunkVerifier {
 
@@ -37,7 +37,7 @@ public final class ChunkVerifier {
     return verify(state, state.info());
   }
 
-  /** The same for a chunk whose range may have changed since it was made. */
+  /** Verifies a chunk whose range may have changed since it was made. */
   public long verifyInAnyRange(ChunkState state) {
     ChunkInfo made = state.info();
     return verify(

@@ -16,7 +16,7 @@ public record CompactionLimits(
   public static final CompactionLimits DEFAULT =
       new CompactionLimits(8, 16, 8_000_000, 1L << 30, 60_000_000_000L);
 
-  /** The same for a heap of {@code bytes}, when that is a small one. */
+  /** These limits, lowered for a small heap of {@code bytes}. */
   public CompactionLimits withHeap(long bytes) {
     return new CompactionLimits(
         segmentsMin,
@@ -26,7 +26,7 @@ public record CompactionLimits(
         quietNanos);
   }
 
-  /** The same with {@code segments} merged at once; of one alone the deleted rows are left out. */
+  /** A copy with {@code segments} merged at once; of one alone the deleted rows are left out. */
   public CompactionLimits withSegmentsMax(int segments) {
     return new CompactionLimits(segmentsMin, segments, rowsMax, bytesMax, quietNanos);
   }

@@ -11,7 +11,7 @@ import org.orrery.data.Batch;
  * logarithmic number of times and a few late rows do not have a whole chunk rewritten; or segments
  * of large transactions, which came as they were and take twice the space of sorted ones; or one
  * with many deleted rows; or, of a quiet chunk, one that is not in the table's present order. Only
- * segments whose rows all snapshots see and whose rows' former names nobody knows any more.
+ * segments whose rows all snapshots see, and whose old row ids are no longer in use.
  */
 final class CompactionPolicy {
 

@@ -92,7 +92,7 @@ final class FirstRows {
     return new FirstRows(timestamp, best.rows());
   }
 
-  /** Whether a snapshot may see rows that were deleted for who has looked for these. */
+  /** Whether a snapshot may see rows that were deleted when these rows were chosen. */
   boolean isNewerThan(long timestamp) {
     return readTimestamp > timestamp;
   }

@@ -132,7 +132,7 @@ final class FirstRowsSource extends BlockSource {
         && segment.file().maxCsn() <= request.snapshot().readTimestamp();
   }
 
-  /** The same by numbers of columns, which stay when others are dropped. */
+  /** The request by column ids, which stay when other columns are dropped. */
   static ScanRequest.FirstOf byId(TableSchema schema, ScanRequest.FirstOf wanted) {
     var keys = new Integer[wanted.keys().size()];
     for (int i = 0; i < keys.length; i++) {

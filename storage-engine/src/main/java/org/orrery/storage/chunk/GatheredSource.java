@@ -45,7 +45,7 @@ final class GatheredSource extends BlockSource {
         table.rows(), RowIds.hot(table.firstArrival()), Arrays.copyOf(rows, count));
   }
 
-  /** The same of a few rows of a part of the reader's own rows. */
+  /** A source of a few rows from a part of the reader's own rows. */
   static GatheredSource of(StagedRows own, StagedRows.Part part, WantedRows found) {
     int[] rows = found.toArray();
     int count = 0;

@@ -6,9 +6,9 @@ import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.TableSchema;
 
 /**
- * Which indexes the segments of a chunk should have. A chunk learns of a new schema when somebody
- * writes to it; an index is created without that, and files that are written meanwhile must have
- * it. Any thread.
+ * Which indexes the segments of a chunk should have. A chunk learns of a new schema when a
+ * transaction writes to it. CREATE INDEX writes no rows, yet files that are written meanwhile must
+ * have the index. Any thread.
  */
 final class IndexNeeds {
 

@@ -11,7 +11,7 @@ import org.orrery.storage.api.TableSchema;
  *     free for files that are gone when the merge is done
  * @param schema the table when they were chosen
  * @param sources the segments, whose rows all snapshots see
- * @param names former names of rows that may still be in use, oldest first
+ * @param names old row ids that may still be in use, oldest first
  * @param horizon rows deleted at or before this are left out
  */
 public record MergeInput(

@@ -26,7 +26,7 @@ public record MergedSegments(
     input.sources().forEach(each -> each.rows().discard());
   }
 
-  /** The rows' former names. */
+  /** The old row ids. */
   Translation[] translations(long retiredAfter) {
     return translations(input, ordinals, retiredAfter);
   }
@@ -42,8 +42,8 @@ public record MergedSegments(
   }
 
   /**
-   * All former names of the rows for the file beside the segment: those in the sources, and those
-   * that the sources' rows had before and that may still be in use.
+   * All old row ids for the file beside the segment: the ids in the sources, and the earlier ids of
+   * the sources' rows that may still be in use.
    */
   static List<Translation> allNames(MergeInput input, List<int[]> ordinals) {
     var known = new ArrayList<>(input.names());

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.storage.manifest.SegmentFile;
 
 /**
- * The former names of a segment's rows as bytes, little-endian.
+ * The old ids of a segment's rows as bytes, little-endian.
  *
  * <pre>
  * map   u32 CRC-32C of what follows, u32 parts, parts × part
- * part  u64 first former name, u32 names, names × i32 ordinal in the segment (-1 left out)
+ * part  u64 first old id, u32 names, names × i32 ordinal in the segment (-1 left out)
  * </pre>
  */
 final class NameMap {
@@ -27,8 +27,8 @@ final class NameMap {
   private NameMap() {}
 
   /**
-   * Whether the manifest has the names of a segment's rows, and no file does. Those of merged
-   * segments are more than their chunk knows by heart.
+   * Whether the manifest has the names of a segment's rows, and no file does. The map of a merged
+   * segment holds more ids than its chunk keeps in memory.
    */
   static boolean isInline(int level, List<Translation> names) {
     return level == 0

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The segments of a node in which damage was found since its start, until their chunks are dropped:
- * nothing of them is read any more. After a start it is found again by who reads them. Any thread.
+ * nothing of them is read any more. After a start, the next read of the files finds the damage
+ * again. Any thread.
  */
 public final class Quarantine {
 

@@ -71,7 +71,7 @@ public interface SealedRows {
       read(columnId, block, null, target);
     }
 
-    /** The same, but only the values of {@code wanted} rows have to be there; null for all. */
+    /** Reads a block, of which only the {@code wanted} rows must have values; null for all. */
     void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
 
     /**

@@ -16,8 +16,8 @@ final class Sealing {
   private Sealing() {}
 
   /**
-   * The version with the oldest hot table replaced and every name of its rows translated. The
-   * former names do not retire before {@link #dated} says when.
+   * The version with the oldest hot table replaced and every name of its rows translated. The old
+   * ids do not retire before {@link #dated} says when.
    */
   static ChunkVersion replaceOldest(ChunkVersion version, SealedHot sealed, long horizon) {
     HotView oldest = version.hot()[0];
@@ -42,7 +42,7 @@ final class Sealing {
 
   /**
    * The version with segments replaced by one of their rows and every name of these translated. The
-   * former names do not retire before {@link #dated} says when.
+   * old ids do not retire before {@link #dated} says when.
    */
   static ChunkVersion replaceMerged(ChunkVersion version, MergedSegments merged, long horizon) {
     var segments = new ArrayList<SegmentView>();

@@ -35,7 +35,7 @@ import org.orrery.storage.segment.SortColumn;
 
 /**
  * A shard's segment files in one directory: {@code <chunk>-<container>.oseg}, and beside a young
- * one {@code .map}, its rows' former names ({@link NameMap}) when they are many.
+ * one {@code .map}, its old row ids ({@link NameMap}) when they are many.
  */
 public final class SegmentFiles implements SegmentOpener {
 
@@ -86,7 +86,7 @@ public final class SegmentFiles implements SegmentOpener {
     return Long.parseLong(name, 0, end, 10);
   }
 
-  /** The name of the file with the former names of a segment's rows. */
+  /** The name of the file with the old ids of a segment's rows. */
   public static String mapNameOf(String segmentName) {
     return segmentName.replace(".oseg", ".map");
   }
@@ -327,8 +327,7 @@ public final class SegmentFiles implements SegmentOpener {
   /**
    * Makes a segment durable under its name, and its map if there is to be a file.
    *
-   * @param names former names of its rows, asked for once they are written; without any there is no
-   *     map
+   * @param names old ids of its rows, asked for once they are written; without any there is no map
    * @param rows appends at least one row
    */
   SegmentFile create(

@@ -20,6 +20,6 @@ public interface SegmentOpener {
    */
   SealedRows open(long chunkId, SegmentFile file);
 
-  /** The former names of a segment's rows that somebody may still use. */
+  /** The old ids of a segment's rows that may still be in use. */
   List<Translation> formerNames(long chunkId, ChunkState.Segment segment);
 }

@@ -6,7 +6,7 @@ import org.orrery.storage.api.SealedPiece;
 
 /**
  * Deals the blocks of a chunk out to the cursors that read it together, {@value #BLOCKS} of one
- * container at a time, to who asks first. Any thread.
+ * container at a time, in the order in which they ask. Any thread.
  */
 final class Stripes {
 

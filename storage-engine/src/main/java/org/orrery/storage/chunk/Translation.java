@@ -3,7 +3,7 @@ package org.orrery.storage.chunk;
 /**
  * Where rows went when their hot table was sealed or their segment was merged with others.
  *
- * @param firstName former name of the first; the others' follow
+ * @param firstName the old id of the first row; the other rows' ids follow it
  * @param ordinals for each of them the ordinal in the segment, -1 when no snapshot saw it any more
  * @param container the segment's number
  * @param retiredAfter once no snapshot reads at or before this, nobody knows the old names; {@code

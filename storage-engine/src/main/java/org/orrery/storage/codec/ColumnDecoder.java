@@ -65,7 +65,7 @@ public final class ColumnDecoder {
     return decode(source, offset, length, null, target);
   }
 
-  /** The same, but only the values of {@code wanted} rows have to be there; null for all. */
+  /** Decodes a block, of which only the {@code wanted} rows must have values; null for all. */
   public long decode(
       MemorySegment source,
       long offset,
@@ -80,7 +80,7 @@ public final class ColumnDecoder {
     }
   }
 
-  /** The same of a source that reads what is wanted of the block, when it is. */
+  /** Decodes a block from a source that reads only the wanted parts, on demand. */
   public long decode(
       RemoteBytes source, long offset, long length, @Nullable RowSelection wanted, Vector target) {
     try {

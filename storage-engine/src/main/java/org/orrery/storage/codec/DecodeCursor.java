@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads little-endian bytes front to back: of a memory segment, or of a source that reads each part
  * when it is wanted, for blocks too large to be in memory whole. Large parts leave by one bulk
- * copy, because per-element access to segments does not vectorise. Single bytes are read ahead:
- * taken from the segment, each is so much code for the JVM that compiling who reads a few of them
- * takes it longer than a start has time. Every read past the end is {@code XX001}. Not thread-safe.
+ * copy, because per-element access to segments does not vectorise. Single bytes are read ahead. A
+ * read from the memory segment compiles to so much code that the JVM would take too long to compile
+ * the callers at a start. Every read past the end is {@code XX001}. Not thread-safe.
  */
 public final class DecodeCursor {
 

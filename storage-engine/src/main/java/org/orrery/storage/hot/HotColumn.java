@@ -72,7 +72,7 @@ public abstract sealed class HotColumn
    */
   public abstract void read(int from, int count, Vector target);
 
-  /** The same, but only the values of {@code wanted} rows have to be there; null for all. */
+  /** Reads rows, of which only the {@code wanted} rows must have values; null for all. */
   public void read(int from, int count, @Nullable RowSelection wanted, Vector target) {
     read(from, count, target);
   }

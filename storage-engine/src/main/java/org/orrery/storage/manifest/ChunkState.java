@@ -43,14 +43,14 @@ public record ChunkState(
   /**
    * A segment.
    *
-   * @param hasMap whether the file with its rows' former names is still needed
-   * @param names the former names themselves when they are few, and need no file; else empty
+   * @param hasMap whether the file with its old row ids is still needed
+   * @param names the old ids themselves when they are few, and need no file; else empty
    */
   public record Segment(SegmentFile file, DeleteSet deletes, boolean hasMap, byte[] names) {
 
     private static final byte[] NONE = {};
 
-    /** A segment whose rows' former names are in a file, or known to nobody. */
+    /** A segment whose old row ids are in a file, or no longer in use. */
     public Segment(SegmentFile file, DeleteSet deletes, boolean hasMap) {
       this(file, deletes, hasMap, NONE);
     }

@@ -43,7 +43,7 @@ public final class Manifest implements AutoCloseable {
   /** Version of what is written and read. Grows with every change of what records hold. */
   static final int VERSION = 3;
 
-  /** Its chunk states have no former names of rows; it is written anew when it is opened. */
+  /** Its chunk states have no old row ids; it is written anew when it is opened. */
   static final int VERSION_WITHOUT_NAMES = 2;
 
   /** What a file has that does not say it. */

@@ -62,7 +62,7 @@ final class StateCodec {
   /**
    * Reads a state.
    *
-   * @param hasNames whether former names of rows may be in it, which earlier versions had not
+   * @param hasNames whether old row ids may be in it, which earlier versions had not
    */
   static ChunkState decode(ByteBuffer source, SharedSchemas schemas, boolean hasNames) {
     var info =

@@ -1,4 +1,7 @@
-/** What the engine may use of memory and disk, and the errors when there is no more. */
+/**
+ * Watches the free space of the data directory's volume, and refuses writes when too little is
+ * left.
+ */
 @NullMarked
 package org.orrery.storage.resource;
 

@@ -192,7 +192,7 @@ public final class SegmentReader implements AutoCloseable {
     decode(column, block, null, target, decoder);
   }
 
-  /** The same, but only the values of {@code wanted} rows have to be there; null for all. */
+  /** Decodes a block, of which only the {@code wanted} rows must have values; null for all. */
   public void decode(
       int column, int block, @Nullable RowSelection wanted, Vector target, BlockDecoder decoder) {
     ColumnStatistics statistics = pageOf(column, block);

@@ -33,7 +33,8 @@ final class StatisticsCollector {
   }
 
   /**
-   * The same of rows that {@code encoder} has just encoded, whose mantissas are quicker to read.
+   * Collects the statistics of rows that {@code encoder} has just encoded, whose mantissas are
+   * quicker to read.
    */
   static void collect(
       Vector vector,

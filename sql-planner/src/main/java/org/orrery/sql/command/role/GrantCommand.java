@@ -285,7 +285,10 @@ final class GrantCommand {
     return kind == Grantable.TABLE ? "table" : kind.noun();
   }
 
-  /** Privileges on columns: those named, and when a table's are revoked those of its columns. */
+  /**
+   * Privileges on columns: the named columns, and all columns when a table's privileges are
+   * revoked.
+   */
   private void onColumns(
       GrantPrivileges grant, SecuredObject object, int ofTable, List<Integer> grantees) {
     Relation relation =

@@ -48,7 +48,7 @@ final class MembershipCommands {
   }
 
   /**
-   * Refuses with {@code 42501} to change who is in a role.
+   * Refuses with {@code 42501} unless the grantor may change a role's members.
    *
    * @param grantor who lets members in or out
    */

@@ -415,7 +415,7 @@ public final class ForeignKeyCommands {
     }
   }
 
-  /** Changes a foreign key with its parts and those of partitions. */
+  /** Changes a foreign key with its parts, and its copies on partitions. */
   private void changeAll(ForeignKeyEntry key, UnaryOperator<ForeignKeyEntry> changed) {
     session.apply(new CatalogChange(session.catalog()).put(changed.apply(key)));
     for (InheritanceEntry child : session.catalog().children(key.oid())) {

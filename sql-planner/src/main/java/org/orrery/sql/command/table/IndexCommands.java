@@ -315,9 +315,7 @@ public final class IndexCommands {
     return type == BuiltinTypes.CITEXT;
   }
 
-  /**
-   * Whether rows are to be found by an expression; chunks are scanned for those of a hypertable.
-   */
+  /** Whether rows are to be found by an expression; a hypertable's chunks are scanned instead. */
   private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
     return table.hypertable() == null
@@ -501,7 +499,7 @@ public final class IndexCommands {
   }
 
   /**
-   * An index that is there as that of a constraint.
+   * Makes an existing index the index of a constraint.
    *
    * @param name of the constraint and from now on of the index
    */

@@ -89,8 +89,8 @@ final class InheritedColumns {
   /**
    * All columns of the table, numbered.
    *
-   * @param hasTypes whether its own columns have types; those of partitions and typed tables only
-   *     say more about inherited ones
+   * @param hasTypes whether its own columns have types; the columns of partitions and typed tables
+   *     only say more about inherited columns
    */
   List<ColumnEntry> merged(TableDefinition own, boolean hasTypes) {
     for (int i = 0; i < own.columns().size(); i++) {

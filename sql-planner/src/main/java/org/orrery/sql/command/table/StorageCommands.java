@@ -229,7 +229,7 @@ public final class StorageCommands {
     return OrreryException.of(SqlState.UNDEFINED_OBJECT, "%s", message);
   }
 
-  /** Refuses a tablespace but the one that everything is in; null stands for that one. */
+  /** Refuses every tablespace but the default, for which null stands too. */
   static void requirePlace(@Nullable String tablespace) {
     if ("pg_global".equals(tablespace)) {
       throw OrreryException.of(

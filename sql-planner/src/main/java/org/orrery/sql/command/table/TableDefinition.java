@@ -188,7 +188,7 @@ final class TableDefinition {
                 .change(table, ColumnCommands.column(table, name), _ -> said));
   }
 
-  /** Adds a column of another table, with an identity like that of another column, or none. */
+  /** Adds a column of another table, with an identity copied from another column, or with none. */
   void copy(ColumnEntry column, @Nullable SequenceEntry identity) {
     checkNew(column.name());
     TypeFinder.use(session, declared(session.catalog(), column));

@@ -25,7 +25,7 @@ import org.orrery.sql.session.TypeFinder;
 
 /**
  * CREATE TYPE name, and CREATE TYPE name (INPUT = …, OUTPUT = …). There are no functions in C, so a
- * base type's input and output functions are other names of those of a built-in type.
+ * base type's input and output functions are aliases of a built-in type's functions.
  */
 public final class BaseTypeCommands {
   /** What says only how PostgreSQL lays values out in its pages. */

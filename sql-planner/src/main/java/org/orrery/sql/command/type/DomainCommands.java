@@ -123,7 +123,7 @@ public final class DomainCommands {
   }
 
   /**
-   * The expressions of a domain as the catalog keeps them: those of a table with one column {@code
+   * The expressions of a domain as the catalog keeps them: as if for a table with one column {@code
    * value}.
    */
   private TableEntry typed(

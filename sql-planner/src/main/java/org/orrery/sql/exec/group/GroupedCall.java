@@ -266,7 +266,7 @@ public final class GroupedCall implements AutoCloseable {
             && aggregate.keepsOrder());
   }
 
-  /** Bytes of heap held, roughly; without those of DISTINCT, which counts its own. */
+  /** Bytes of heap held, roughly; without DISTINCT, which counts its own. */
   long retainedBytes() {
     return accumulator.retainedBytes() + (buffered == null ? 0 : buffered.retainedBytes());
   }

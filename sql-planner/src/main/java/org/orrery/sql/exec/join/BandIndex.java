@@ -16,7 +16,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RadixSort;
 
 /**
- * The right rows of a join with a {@link Band}, those of each key sorted by their starts. The
+ * The right rows of a join with a {@link Band}; each key's rows are sorted by their starts. The
  * candidates for a left row are one range, found by two binary searches: it ends with the last row
  * that starts early enough, and begins with the first row that reaches far enough. The join still
  * tests its whole condition. Immutable.

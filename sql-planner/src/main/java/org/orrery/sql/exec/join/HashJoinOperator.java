@@ -221,7 +221,7 @@ public final class HashJoinOperator implements Operator {
     return undecided == null ? row : undecided.from(of, row);
   }
 
-  /** The same for a join with a band, which has one table. */
+  /** Collects pairs for a join with a band, which has one table. */
   private boolean collect(Batch batch, BandIndex.Search search) {
     JoinTable.Finder finder = finders[0];
     while (true) {

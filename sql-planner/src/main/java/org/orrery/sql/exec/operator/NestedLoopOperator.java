@@ -15,8 +15,8 @@ import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.exec.top.AskedFirstRows;
 
 /**
- * Joins each left row with all right rows: kept ones when the right input is independent, else
- * those of a run made for the left row.
+ * Joins each left row with all right rows. An independent right input is kept; a dependent one runs
+ * again for each left row.
  */
 final class NestedLoopOperator implements Operator {
 

@@ -41,7 +41,7 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
     this.input = new SharedInput(scan, factory, List.of(), null);
   }
 
-  /** Whether other nodes might help with a scan. One that looks its rows up needs none. */
+  /** Whether other nodes might help with a scan. A scan that looks its rows up needs no help. */
   static boolean suits(PhysicalPlan.TableScan scan, ExecutionContext context) {
     return scan.filter() != null
         && scan.indexes().ofBounds() == 0

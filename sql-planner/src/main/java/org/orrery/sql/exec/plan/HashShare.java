@@ -10,7 +10,7 @@ public record HashShare(PartitionHash hash, int modulus, int remainder) {
   /** What PostgreSQL's {@code hash_combine64} adds to the hash of each column. */
   private static final long COMBINING = 0x49a0f4dd15e5a8e3L;
 
-  /** The hash of a key with one more column; that of no columns is 0. */
+  /** The hash of a key with one more column; a key without columns has the hash 0. */
   public static long combined(long before, long ofColumn) {
     return before ^ (ofColumn + COMBINING + (before << 54) + (before >>> 7));
   }

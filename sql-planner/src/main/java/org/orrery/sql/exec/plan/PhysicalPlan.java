@@ -95,7 +95,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
       this(table, columns, columnTypes, bounds, filter, chunks, withRowIds, ScanIndexes.NONE);
     }
 
-    /** The same by other indexes. */
+    /** This scan with other indexes. */
     public TableScan withIndexes(ScanIndexes others) {
       return new TableScan(table, columns, columnTypes, bounds, filter, chunks, withRowIds, others);
     }
@@ -503,7 +503,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
       keys = List.copyOf(keys);
     }
 
-    /** The same keys of rows that further operators make of these. */
+    /** These keys with other plans, which put further operators above the present ones. */
     public KeyedRows with(PhysicalPlan newEach, PhysicalPlan newAll) {
       return new KeyedRows(newEach, newAll, keys, rowsRead, rowsMax);
     }

@@ -57,7 +57,7 @@ public record ScanIndexes(
     return new ScanIndexes(index, firstColumns, terms, optional, kept, firstOf);
   }
 
-  /** The same where the first rows of each key are enough. */
+  /** These indexes for a scan of which the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
     return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, kept, first);
   }

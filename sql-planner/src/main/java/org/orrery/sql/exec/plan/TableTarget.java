@@ -15,7 +15,7 @@ import org.orrery.storage.api.TableSchema;
 /**
  * A table that a statement writes.
  *
- * @param schema the table for storage: the table's columns, then those of stored keys
+ * @param schema the table for storage: the table's columns, then the columns of stored keys
  * @param relationName what messages call it: the table, or a chunk that the statement names
  * @param columnNames names of the table's columns, in the schema's order
  * @param columnTypes types of the table's columns, in the schema's order
@@ -73,7 +73,7 @@ public record TableTarget(
    *
    * @param assigned attribute numbers of the columns that UPDATE assigns to
    * @param merged what a MERGE may do; none for other statements
-   * @param isInstead whether they write instead of the statement: those of a view
+   * @param isInstead whether the triggers write instead of the statement, as a view's triggers do
    * @param isPart whether the statement names another table, so that only triggers for rows fire
    */
   public record Triggered(
@@ -219,7 +219,7 @@ public record TableTarget(
       return name == null && domain == null;
     }
 
-    /** One of the table's own. */
+    /** A check that the table declares itself. */
     public Check(String name, Expr condition) {
       this(name, condition, null);
     }

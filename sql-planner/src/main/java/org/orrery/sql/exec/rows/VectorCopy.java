@@ -33,8 +33,8 @@ public final class VectorCopy {
 
   /**
    * Copies {@code count} selected rows of a batch's column, from the {@code first}th selected on,
-   * to {@code target} from {@code targetRow} on. Those rows of {@code target} must be fresh or
-   * cleared.
+   * to {@code target} from {@code targetRow} on. The rows of {@code target} that are written must
+   * be fresh or cleared.
    */
   public static void append(
       Batch batch, int column, int first, int count, Vector target, int targetRow) {

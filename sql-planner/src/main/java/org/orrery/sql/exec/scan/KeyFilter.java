@@ -53,7 +53,7 @@ public record KeyFilter(
     return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
   }
 
-  /** The same filters on other columns, without those whose column becomes -1. */
+  /** The filters moved to other columns; a filter whose column becomes -1 is dropped. */
   public static List<KeyFilter> moved(List<KeyFilter> filters, IntUnaryOperator columns) {
     var moved = new ArrayList<KeyFilter>(filters.size());
     for (KeyFilter filter : filters) {

@@ -162,7 +162,10 @@ public final class Pipelines {
     };
   }
 
-  /** The same over rows of the scan's table that come from elsewhere, which its filter tests. */
+  /**
+   * Runs the chain over rows of the scan's table that come from elsewhere, and tests them by the
+   * scan's filter.
+   */
   public static Operator over(PhysicalPlan plan, Operators factory, Operator rows) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->

@@ -54,7 +54,7 @@ public final class ScanBounds {
     return ranges;
   }
 
-  /** Adds a range, or narrows that of its column; false when no row can be in both. */
+  /** Adds a range, or narrows its column's range; false when no row can be in both. */
   private static boolean narrow(List<ColumnRange> ranges, ColumnRange range) {
     for (int i = 0; i < ranges.size(); i++) {
       if (ranges.get(i).column() == range.column()) {

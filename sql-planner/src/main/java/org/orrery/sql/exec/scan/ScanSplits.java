@@ -20,8 +20,8 @@ import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 
 /**
- * The splits of a scan, shared by the operators that read it together: each takes the next one; who
- * finds none left helps another with the one it reads.
+ * The splits of a scan, shared by the operators that read it together. Each operator takes the next
+ * split; when none is left, it helps another operator with its split.
  */
 public final class ScanSplits {
 

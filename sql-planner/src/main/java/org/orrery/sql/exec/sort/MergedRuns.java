@@ -9,7 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.VectorCopy;
 
-/** Sorted runs in files as one. Of equal rows those of the earlier run come first. */
+/** Sorted runs in files as one. Among equal rows, the earlier run's rows come first. */
 final class MergedRuns {
 
   private final List<SqlType> types;

@@ -73,7 +73,7 @@ final class InRowOrder {
     return count[0];
   }
 
-  /** Sets those of {@code columns} whose expressions have effects. */
+  /** Sets the {@code columns} whose expressions have effects. */
   void compute(Evaluator[] evaluators, Batch batch, Vector[] columns) {
     Vector[] results = VectorCopy.allocate(types, batch.rowCount());
     var one = new int[1];

@@ -43,7 +43,7 @@ public final class MeasuredOperator implements Operator {
     return new MeasuredOperator(operator, measures.of(node), context.clock(), run);
   }
 
-  /** The same for an operator whose node took some time to prepare. */
+  /** Measures an operator whose node took some time to prepare. */
   public static Operator of(
       PhysicalPlan node, Operator operator, ExecutionContext context, Object run, long nanos) {
     Operator result = of(node, operator, context, run);

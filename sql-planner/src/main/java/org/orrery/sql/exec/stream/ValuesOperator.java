@@ -19,7 +19,7 @@ public final class ValuesOperator implements Operator {
   private final int batchRowsMax;
   private int nextRow;
 
-  /** Of each column the last expression that was compiled, with its evaluator. */
+  /** For each column, the last expression that was compiled, with its evaluator. */
   private final @Nullable Expr[] compiled;
 
   private final @Nullable Evaluator[] evaluators;

@@ -44,7 +44,7 @@ public final class RepeatedOrder {
 
   private static final int STARTS_MIN = 16;
 
-  /** The same where storage knows the rows. */
+  /** The least number of starts where storage knows the rows. */
   private static final int STARTS_MIN_KNOWN = 4;
 
   /** Rows of a table that are read and sorted in the time of one start, roughly. */

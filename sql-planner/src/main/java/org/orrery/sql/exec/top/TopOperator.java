@@ -80,7 +80,7 @@ public final class TopOperator implements Operator {
     return buffer;
   }
 
-  /** Takes rows beside those of the input. */
+  /** Takes further rows beside the input's rows. */
   public void add(Batch batch) {
     context.checkCancelled();
     keep(batch);

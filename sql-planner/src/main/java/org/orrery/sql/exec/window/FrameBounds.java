@@ -43,7 +43,7 @@ final class FrameBounds {
   private final @Nullable ValueOrder order;
 
   /**
-   * Those of a call.
+   * The bounds of a call's frame.
    *
    * @param keys what the window's rows are sorted by
    * @param types of the input's columns

@@ -8,8 +8,8 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
- * The results of one window call, in pages like those of a {@link RowStore}, which are put into a
- * file once memory is short. Written from the first row to the last.
+ * The results of one window call, in pages like a {@link RowStore}'s, which go to a file once
+ * memory is short. Written from the first row to the last.
  */
 final class WindowColumn implements AutoCloseable {
 

@@ -79,7 +79,7 @@ final class WindowRanks {
     }
   }
 
-  /** {@code ntile}: the number of buckets is that of the partition's first row. */
+  /** {@code ntile}: the partition's first row gives the number of buckets. */
   static WindowEvaluator tiles(int column) {
     return (rows, partition, target) -> {
       int start = rows.partitionStart(partition);

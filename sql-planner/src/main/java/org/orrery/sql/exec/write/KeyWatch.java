@@ -61,7 +61,7 @@ final class KeyWatch implements AutoCloseable {
     account();
   }
 
-  /** The selected rows of {@code before} become those of {@code after}, each the one beside it. */
+  /** Each selected row of {@code before} becomes the row of {@code after} at the same place. */
   void updated(Batch before, Batch after) {
     for (Watcher each : watchers) {
       each.changed(before, after);

@@ -18,7 +18,7 @@ import org.orrery.storage.api.Transaction;
  */
 record NewNames(LongVector chunks, LongVector rows) {
 
-  /** Of the rows that a transaction has appended last. Waits until they are staged. */
+  /** The ids of the rows that a transaction has appended last. Waits until they are staged. */
   static NewNames of(Transaction transaction, TableSchema schema, Batch stored) {
     var names = new NewNames(new LongVector(stored.rowCount()), new LongVector(stored.rowCount()));
     long[] chunkIds = transaction.chunkIds(schema, stored);

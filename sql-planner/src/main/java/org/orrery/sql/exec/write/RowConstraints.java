@@ -33,7 +33,7 @@ import org.orrery.storage.api.TableSchema;
  */
 final class RowConstraints {
 
-  /** Of a value in the detail of an error. */
+  /** The most bytes of a value in the detail of an error. */
   private static final int SHOWN_BYTES_MAX = 64;
 
   /** A condition, ready to run. */

@@ -16,7 +16,7 @@ import org.orrery.storage.api.TableSchema;
 
 /**
  * Roughly the order in which storage keeps a table's rows: by chunk, then by the columns that
- * sealed rows are sorted by. Rows that come in it meet each block of what is there once, and those
+ * sealed rows are sorted by. Rows that come in this order meet each stored block once, and the rows
  * of one batch lie together. Equal rows keep their order. Immutable.
  */
 final class StorageOrder {

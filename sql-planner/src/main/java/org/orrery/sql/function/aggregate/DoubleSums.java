@@ -149,7 +149,7 @@ final class DoubleSums {
     return isExact;
   }
 
-  /** The same for whole numbers, which takes neither a product nor a quotient for each. */
+  /** Adds a run of whole numbers, which takes neither a product nor a quotient for each. */
   private boolean addWholeRun(int group, double[] values, int start, int end) {
     long sum = 0;
     boolean isExact = true;

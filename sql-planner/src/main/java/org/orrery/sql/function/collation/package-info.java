@@ -1,9 +1,9 @@
 /**
  * What a collation does to texts: their order, their equality and the case of their letters.
  *
- * <p>Storage and operators know one order, that of bytes. Under any other collation the binder
+ * <p>Storage and operators know only the order of bytes. Under any other collation the binder
  * compares, sorts and groups {@linkplain org.orrery.sql.function.collation.SortKeys sort keys} in
- * the place of texts, so no statistic or index of a text is ever used for an order that it has not.
+ * the place of texts, so no statistic or index of a text is ever used for the wrong order.
  */
 @NullMarked
 package org.orrery.sql.function.collation;

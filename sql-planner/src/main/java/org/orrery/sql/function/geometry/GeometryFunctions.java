@@ -105,7 +105,7 @@ public final class GeometryFunctions {
                 row));
   }
 
-  /** The same, and under a second name with the arguments swapped. */
+  /** Binds a function, and binds it again under a second name with the arguments swapped. */
   private <A, B> void bindBoth(
       String name, String swapped, Operand<A> first, Operand<B> second, Binary<A, B> function) {
     bind(name, first, second, function);

@@ -27,7 +27,7 @@ public final class ShapeSubscripts {
           GeometricTypes.LSEG, new ShapeSubscripts(GeometricTypes.LSEG, Shape.Kind.LSEG, 2),
           GeometricTypes.BOX, new ShapeSubscripts(GeometricTypes.BOX, Shape.Kind.BOX, 2));
 
-  /** The functions' numbers count down from here, beyond those of the selectors of fields. */
+  /** The functions' numbers count down from here, beyond the numbers of field selectors. */
   private static final int FIRST_OID = -10_000;
 
   private final SqlType type;

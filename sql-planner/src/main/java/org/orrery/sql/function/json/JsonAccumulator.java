@@ -13,8 +13,8 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RowAccumulator;
 
 /**
- * {@code json_agg}, {@code json_object_agg} and those of jsonb: the text between the brackets, in
- * the order the rows come, NULLs included.
+ * {@code json_agg}, {@code json_object_agg} and their jsonb forms: the text between the brackets,
+ * in the order the rows come, NULLs included.
  */
 final class JsonAccumulator implements RowAccumulator {
 

@@ -16,15 +16,15 @@ final class JsonbPaths {
 
   /** What happens at the end of the path. */
   enum Change {
-    /** Replaces what is there. */
+    /** Replaces an existing value. */
     REPLACE,
-    /** Replaces what is there or adds it. */
+    /** Replaces an existing value or adds it. */
     CREATE,
     /** Puts it before the array element that is there, or adds it. */
     INSERT_BEFORE,
     /** Puts it behind the array element that is there, or adds it. */
     INSERT_AFTER,
-    /** Takes away what is there. */
+    /** Removes an existing value. */
     DELETE;
 
     boolean adds() {

@@ -6,7 +6,7 @@ import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * Trigonometry in degrees, exact where the result is: {@code sind(30)} is 0.5. Angles are reduced
- * to the first quadrant, and results there scaled by those of 30, 45 or 60 degrees.
+ * to the first quadrant, and results there are scaled by the results for 30, 45 or 60 degrees.
  */
 public final class DegreeFunctions {
 

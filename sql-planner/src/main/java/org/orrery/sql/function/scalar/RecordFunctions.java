@@ -12,7 +12,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Comparison;
 import org.orrery.sql.function.kernel.Kernels;
 
-/** Comparisons of rows; those of a composite type order enums in them by their values. */
+/** Comparisons of rows. Rows of a composite type order their enums by the enums' values. */
 final class RecordFunctions {
 
   private RecordFunctions() {}

@@ -139,7 +139,10 @@ public final class QueryRewriting {
     return operands.isEmpty() ? null : operands.getFirst();
   }
 
-  /** The operands of a chain, with the substitute for those of the target if it has them all. */
+  /**
+   * The operands of a chain. If they include all operands of the target, the substitute replaces
+   * these.
+   */
   private static List<Tree> withoutSubset(Tree tree, Tree target, @Nullable Tree substitute) {
     if (!tree.isChain() || tree.rank() != target.rank()) {
       return tree.operands;

@@ -26,7 +26,10 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
-/** Binds the functions that make, match and rank documents; those of one value are elsewhere. */
+/**
+ * Binds the functions that make, match and rank documents. Functions of single values are in {@code
+ * ValueFunctions}.
+ */
 public final class SearchFunctions {
 
   private SearchFunctions() {}

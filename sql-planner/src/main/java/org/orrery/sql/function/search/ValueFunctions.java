@@ -174,7 +174,7 @@ final class ValueFunctions {
         lexeme.positions().stream().map(place -> new Position(place.at(), weight)).toList());
   }
 
-  /** Both, the places of the second behind those of the first. */
+  /** Both vectors, with the second's positions behind the first's. */
   private static TsVector joined(TsVector first, TsVector second) {
     int last = 0;
     var builder = new TsVector.Builder();

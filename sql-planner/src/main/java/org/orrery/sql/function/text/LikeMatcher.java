@@ -63,7 +63,7 @@ public final class LikeMatcher {
     };
   }
 
-  /** The same for ILIKE, which compares both in lower case. */
+  /** The kernel of ILIKE, which compares text and pattern in lower case. */
   static ScalarKernel ignoringCase(boolean expected) {
     return (context, arguments, selection, count, result) -> {
       long[] target = ((LongVector) result).values();

@@ -93,8 +93,8 @@ public final class ColumnstorePolicy {
   }
 
   /**
-   * One run. A chunk that cannot be converted, because somebody holds it, does not keep the others
-   * from it; the next run finds it again.
+   * One run. A chunk that another session holds is skipped, and the other chunks are converted; the
+   * next run finds it again.
    *
    * @throws OrreryException when none could be
    */

@@ -124,7 +124,10 @@ public final class PolicyFunctions {
         optional(byCreation, INTERVAL, "NULL"));
   }
 
-  /** The same for the columnstore, with an argument of older releases that means nothing. */
+  /**
+   * The parameters of the columnstore's policy, with an argument of older releases that means
+   * nothing.
+   */
   private static List<Parameter> converting(String byTime, String byCreation) {
     var parameters = new ArrayList<>(aged("hypertable", byTime, byCreation));
     parameters.add(optional("hypercore_use_access_method", BOOL, "NULL"));

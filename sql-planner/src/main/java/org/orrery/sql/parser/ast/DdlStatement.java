@@ -36,7 +36,7 @@ public sealed interface DdlStatement extends Definition {
   /** PARTITION OF parent bound. */
   record PartitionOf(QualifiedName parent, PartitionBound bound) {}
 
-  /** The bound of a partition; its place is that of the word that says of what kind it is. */
+  /** The bound of a partition; its position is the word that names its kind. */
   sealed interface PartitionBound extends AstNode {
 
     /** DEFAULT. */
@@ -81,7 +81,7 @@ public sealed interface DdlStatement extends Definition {
       int position)
       implements DdlStatement {
 
-    /** The same with the query that EXECUTE stands for. */
+    /** A copy with the query that EXECUTE stands for. */
     public CreateTableAs withQuery(SelectStatement prepared) {
       return new CreateTableAs(
           name,

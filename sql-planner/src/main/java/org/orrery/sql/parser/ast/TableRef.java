@@ -36,7 +36,7 @@ public sealed interface TableRef extends AstNode {
       int position)
       implements TableRef {
 
-    /** The same with other functions. */
+    /** A copy with other functions. */
     public Function with(List<TableFunction> others) {
       return new Function(
           others, rowsFrom, withOrdinality, lateral, alias, columnDefinitions, position);

@@ -51,7 +51,7 @@ enum PrivilegeTarget {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The names that a function takes, besides those of the privileges. */
+  /** The names that a function takes, besides the names of the privileges. */
   Set<String> oldNames() {
     return this == TABLE ? Set.of("RULE") : Set.of();
   }

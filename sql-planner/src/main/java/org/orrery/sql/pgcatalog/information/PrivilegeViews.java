@@ -24,8 +24,8 @@ import org.orrery.sql.role.RoleGraph;
 import org.orrery.sql.role.SecuredObject;
 
 /**
- * The views of roles and privileges. They show what concerns the current role: who has nothing to
- * do with a grant does not see it.
+ * The views of roles and privileges. They show what concerns the current role: a role that has
+ * nothing to do with a grant does not see it.
  */
 final class PrivilegeViews {
 

@@ -222,7 +222,7 @@ final class ClassRows {
     };
   }
 
-  /** Column numbers used, those of dropped columns included. */
+  /** Column numbers used, dropped columns included. */
   static int numbers(Relation relation) {
     return switch (relation) {
       case TableEntry table -> table.lastColumnNumber();

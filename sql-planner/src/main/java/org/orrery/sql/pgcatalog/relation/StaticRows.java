@@ -9,7 +9,7 @@ import org.orrery.sql.pgcatalog.Resources;
 import org.orrery.sql.pgcatalog.RowWriter;
 
 /**
- * Relations with the same rows in every database, but for those of extensions: access methods with
+ * Relations with the same rows in every database, except for extensions' rows: access methods with
  * their operator classes, languages, tablespaces.
  */
 final class StaticRows {
@@ -52,7 +52,7 @@ final class StaticRows {
     }
   }
 
-  /** PostgreSQL's own objects, and those of extensions that were created. */
+  /** PostgreSQL's own objects, and the objects of extensions that were created. */
   private static void owned(Catalog catalog, String file, String owner, RowWriter rows) {
     for (Map<String, String> row : Resources.named(file)) {
       AvailableExtension extension = AvailableExtension.ofBuiltIn(oid(row));

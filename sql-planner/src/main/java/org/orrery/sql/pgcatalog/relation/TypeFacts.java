@@ -118,7 +118,7 @@ final class TypeFacts {
     return collation != 0 && isSystemRelation ? C_COLLATION : collation;
   }
 
-  /** The same where a collation may have been declared; 0 stands for none. */
+  /** The collation of a column that may have declared one; 0 stands for none. */
   int collation(SqlType type, boolean isSystemRelation, int declared) {
     return declared == 0 ? collation(type, isSystemRelation) : declared;
   }

@@ -27,7 +27,7 @@ import org.orrery.sql.role.SecuredObject;
 /** {@code pg_type} and {@code pg_enum}. */
 final class TypeRows {
 
-  /** Values of enums have no OIDs of their own; they get some below those of chunks. */
+  /** Values of enums have no OIDs of their own; they get numbers below the OIDs of chunks. */
   private static final int LABEL_OID_FIRST = 0x7000_0000;
 
   private final TypeFacts types;
@@ -44,8 +44,8 @@ final class TypeRows {
   }
 
   /**
-   * Columns can have the types of an extension that was not created. Those are listed as built in,
-   * so that pg_dump finds the columns' types and does not try to define them.
+   * Columns can have the types of an extension that was not created. These types are listed as
+   * built in, so that pg_dump finds the columns' types and does not try to define them.
    */
   private void builtInTypes(Catalog catalog, RowWriter rows) {
     Set<Integer> used = null;
@@ -67,7 +67,7 @@ final class TypeRows {
     }
   }
 
-  /** OIDs of the types of users' columns, with those of their elements. */
+  /** OIDs of the types of users' columns, and of their element types. */
   private static Set<Integer> typesOfColumns(Catalog catalog) {
     var oids = new HashSet<Integer>();
     for (Relation relation : catalog.relations()) {

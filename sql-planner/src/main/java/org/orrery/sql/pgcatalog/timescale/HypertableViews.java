@@ -54,7 +54,7 @@ public final class HypertableViews {
       return table.valuesOf(hypertable.time());
     }
 
-    /** All dimensions, that of time first. */
+    /** All dimensions, time first. */
     List<Dimension> dimensions() {
       return hypertable.dimensions();
     }

@@ -95,7 +95,7 @@ final class DeclarationParser {
     return new Declared(scope, declared);
   }
 
-  /** The name of a new variable; {@code taken} are those of its block. */
+  /** The name of a new variable; {@code taken} are the names in its block. */
   private String newName(Set<String> taken, VariableScope scope) {
     int mark = cursor.mark();
     int at = cursor.position();

@@ -213,7 +213,7 @@ final class Results {
     return context(frame, frame.current);
   }
 
-  /** The same for a call that was at another statement. */
+  /** The context of an error for a call that was at another statement. */
   static String context(Frame frame, @Nullable PlpgsqlStatement current) {
     String routine = "PL/pgSQL function " + frame.program().name();
     String place = frame.place;

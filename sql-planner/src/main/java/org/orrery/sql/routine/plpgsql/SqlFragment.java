@@ -122,7 +122,7 @@ final class SqlFragment {
           && names.isCurrent(frame);
     }
 
-    /** The expression's type, or that of the first column. */
+    /** The expression's type, or the first column's type. */
     SqlType type() {
       List<ResultColumn> columns = plan.columns();
       if (columns == null) {
@@ -242,7 +242,7 @@ final class SqlFragment {
     }
   }
 
-  /** The same for the query of a cursor, whose rows WHERE CURRENT OF finds again. */
+  /** Plans the query of a cursor, whose rows WHERE CURRENT OF finds again. */
   Planned planCursor(Frame frame) {
     isCursor = true;
     return plan(frame);

@@ -47,7 +47,7 @@ record Variable(
     return type.base().variety() == SqlType.Variety.COMPOSITE ? Row.ofNulls(type.base()) : null;
   }
 
-  /** The same, which no statement may assign to. */
+  /** A copy that no statement may assign to. */
   Variable constant() {
     return new Variable(
         number, name, type, typmod, collationOid, shape, true, isNotNull, initial, cursor, line);

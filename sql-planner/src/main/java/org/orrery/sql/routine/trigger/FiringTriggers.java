@@ -61,7 +61,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   private final List<TriggerEntry> triggers;
   private final TableTarget.Triggered written;
 
-  /** When triggers may change rows: those of views write them. */
+  /** When triggers may change rows; a view's triggers write them. */
   private final Timing rowTiming;
 
   private final List<String> names;

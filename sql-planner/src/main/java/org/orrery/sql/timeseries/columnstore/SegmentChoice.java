@@ -72,9 +72,10 @@ public record SegmentChoice(
   }
 
   /**
-   * The columns to choose from, best first: those of indexes that end in the time column, which are
-   * made to find series, then those of others, then, once the table was analyzed, all columns that
-   * storage can sort. Never one of dates or times, nor one that rows are to be ordered by.
+   * The columns to choose from, best first. Columns of indexes that end in the time column lead, as
+   * such indexes are made to find series. Columns of other indexes follow, and then, once the table
+   * was analyzed, all columns that storage can sort. Never one of dates or times, nor one that rows
+   * are to be ordered by.
    */
   static List<ColumnEntry> candidates(
       TableEntry table, List<IndexEntry> indexes, TableAnalysis analysis) {

@@ -232,7 +232,10 @@ final class DimensionFunctions {
         table.name());
   }
 
-  /** The dimension of a name among those of one sort; that sort's only one without a name. */
+  /**
+   * The dimension with a name among the dimensions of one sort; without a name, that sort's only
+   * dimension.
+   */
   private static Dimension choose(
       TableEntry table, List<Dimension> dimensions, @Nullable String name, String sort) {
     if (name == null && dimensions.size() > 1) {

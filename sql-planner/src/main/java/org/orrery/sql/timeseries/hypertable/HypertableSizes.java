@@ -94,7 +94,7 @@ final class HypertableSizes {
         (context, a, _) -> a[0] == null ? null : (Object) rowCount(context, a[0]));
   }
 
-  /** The rows of a relation with those of its partitions and children. */
+  /** The rows of a relation, its partitions and its children. */
   private static long rowCount(EvaluationContext context, Object oid) {
     Catalog catalog = context.session(SessionAccess.class).catalog();
     return catalog.relation(((Long) oid).intValue()) instanceof TableEntry table

@@ -26,9 +26,9 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.pgcatalog.SessionInfo;
 
 /**
- * The functions by which TimescaleDB's releases up to 2.13 had users place data on nodes. Those in
- * {@code public} give void, where TimescaleDB's give a row: Orrery was released with that result.
- * The order of declaration gives the OIDs, which stored queries hold.
+ * The functions by which TimescaleDB's releases up to 2.13 had users place data on nodes. The
+ * functions in {@code public} give void, where TimescaleDB's give a row: Orrery was released with
+ * that result. The order of declaration gives the OIDs, which stored queries hold.
  */
 public final class MultiNodeFunctions {
   private static final String NULL = "NULL";

@@ -17,8 +17,8 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 
 /**
- * What a chunk's values take without any encoding: the length of their type each, or that of the
- * value where the type has none. Headers and padding, which a row store would add, do not count.
+ * The size of a chunk's values without any encoding: each counts with its type's length, or with
+ * its own where the type has none. Headers and padding, which a row store would add, do not count.
  */
 final class PlainSize {
 

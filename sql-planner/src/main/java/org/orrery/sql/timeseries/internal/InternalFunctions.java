@@ -12,7 +12,7 @@ import org.orrery.sql.timeseries.hypertable.ColumnstoreFunctions;
 import org.orrery.sql.timeseries.hypertable.MultiNodeFunctions;
 import org.orrery.sql.timeseries.toolkit.ToolkitFunctions;
 
-/** All functions of this package, and those of the extension that need no hypertable. */
+/** All functions of this package, and the extension's functions that need no hypertable. */
 public final class InternalFunctions {
 
   private static final int PUBLIC_OID_FIRST = 15_200;

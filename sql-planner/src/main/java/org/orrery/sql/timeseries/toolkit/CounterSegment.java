@@ -149,7 +149,7 @@ record CounterSegment(
         fit.with(next.fit, before));
   }
 
-  /** The same for a time that all its points must be in; {@code 22023} when one is not. */
+  /** This segment within a span of time; {@code 22023} when a point lies outside. */
   CounterSegment within(Bounds time) {
     if (time.lower > first.time() || time.upper <= last.time()) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "counter bounds invalid");

@@ -165,7 +165,8 @@ final class CounterSummary implements Summary<CounterSummary> {
   }
 
   /**
-   * The counter from a time for a while, its ends between those of neighbours where there are any.
+   * The counter over a span of time; its ends are interpolated with the neighbours, where there are
+   * any.
    */
   private static @Nullable CounterSegment filled(
       EvaluationContext context, SummaryFunctions<CounterSummary> functions, @Nullable Object[] a) {

@@ -75,7 +75,7 @@ public final class SystemFileStore implements FileStore {
     PRIVATE,
     /** Others could read it, and cannot any more. */
     NARROWED,
-    /** Others cannot read it, but may put files into its root and move what is there. */
+    /** Other accounts cannot read the store, but may put files into its root and move its files. */
     WRITABLE
   }
 
