@@ -76,7 +76,7 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
     var rng = new SystemRng();
     var scheduler = new SystemScheduler();
     parts.add(scheduler);
-    var engines = new Engines(config, new TlsFiles(config, clock, rng));
+    var engines = new Engines(config, clock, new TlsFiles(config, clock, rng));
     var setup =
         new NodeSetup(
             config.files(),
@@ -126,7 +126,7 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
   }
 
   /** Makes the node's engines. */
-  private record Engines(ServerConfig config, TlsFiles tls) implements Engine.Maker {
+  private record Engines(ServerConfig config, Clock clock, TlsFiles tls) implements Engine.Maker {
 
     Engines {
       ServerLog.follow(config.settings());
@@ -139,6 +139,7 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
           .settings()
           .onReload(
               () -> {
+                config.settings().noteReload(clock.wallMicros());
                 ServerLog.follow(config.settings());
                 var _ = tls.get();
               });

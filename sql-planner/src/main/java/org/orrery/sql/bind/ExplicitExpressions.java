@@ -177,6 +177,11 @@ final class ExplicitExpressions {
 
   /** A literal as a constant of a type; other expressions as they are. */
   Expression constantAs(Expression operand, @Nullable SqlType type) {
+    if (operand instanceof Expression.Row row
+        && type != null
+        && type.variety() == SqlType.Variety.COMPOSITE) {
+      return fields(row, type);
+    }
     return types.of(operand) == BuiltinTypes.UNKNOWN ? as(operand, type) : operand;
   }
 

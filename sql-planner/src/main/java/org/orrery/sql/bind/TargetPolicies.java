@@ -86,6 +86,8 @@ final class TargetPolicies {
    * @param isAssigning whether the statement has a SET clause
    */
   List<TableTarget.Check> checks(Kind kind, Set<Kind> merged, boolean isAssigning) {
+    // What the statement reads is noted under its own role, not under the owner of a view.
+    boolean isRead = target.isRead();
     return inName(
         security -> {
           var checks = new ArrayList<TableTarget.Check>();
@@ -93,10 +95,10 @@ final class TargetPolicies {
             return checks;
           }
           if (kind == Kind.INSERT || merged.contains(Kind.INSERT)) {
-            checks.addAll(security.checks(Command.INSERT, kind == Kind.INSERT && target.isRead()));
+            checks.addAll(security.checks(Command.INSERT, kind == Kind.INSERT && isRead));
           }
           if (isAssigning) {
-            checks.addAll(security.checks(Command.UPDATE, kind == Kind.INSERT || target.isRead()));
+            checks.addAll(security.checks(Command.UPDATE, kind == Kind.INSERT || isRead));
           }
           if (isAssigning && kind != Kind.UPDATE) {
             checks.addAll(security.checksOfPresent(Command.UPDATE, Rows.TO_UPDATE));

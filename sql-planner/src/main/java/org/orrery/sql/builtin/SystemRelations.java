@@ -61,14 +61,14 @@ public final class SystemRelations {
 
   private static RowSource source(RelationShape shape, Fillers fillers, String key) {
     DatabaseFiller ofCatalog = fillers.ofCatalog(key);
-    if (ofCatalog != null) {
-      var source = new CatalogRowSource(shape, ofCatalog);
+    SessionFiller ofSession = fillers.ofSession(key);
+    RowSource source =
+        ofCatalog != null
+            ? new CatalogRowSource(shape, ofCatalog)
+            : ofSession != null ? new SessionRowSource(shape, ofSession) : null;
+    if (source != null) {
       Fillers.OfChunks chunks = fillers.ofChunks(key);
       return chunks == null ? source : new ChunkRowSource(source, shape, chunks);
-    }
-    SessionFiller ofSession = fillers.ofSession(key);
-    if (ofSession != null) {
-      return new SessionRowSource(shape, ofSession);
     }
     return shape.schemaOid() == SystemSchemas.PUBLIC ? new FunctionSource(shape.name()) : EMPTY;
   }

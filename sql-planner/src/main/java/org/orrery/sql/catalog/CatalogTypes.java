@@ -30,7 +30,7 @@ import org.orrery.data.type.SqlType;
 final class CatalogTypes {
 
   /** Nothing but what is built in. */
-  static final CatalogTypes BUILT_IN = new CatalogTypes();
+  static final CatalogTypes BUILT_IN = new CatalogTypes().next(StandardDomains.all());
 
   private final Map<Integer, TypeEntry> entries = new TreeMap<>(Integer::compareUnsigned);
   private final Map<Integer, SqlType> types = new HashMap<>();
@@ -47,7 +47,7 @@ final class CatalogTypes {
 
   /** The types of the version after this one; this, when it has the same. */
   CatalogTypes next(Collection<TypeEntry> defined) {
-    return defined.isEmpty() && entries.isEmpty() ? this : next(defined, rows);
+    return next(defined, rows);
   }
 
   private CatalogTypes next(Collection<TypeEntry> defined, Map<Integer, TypeEntry> newRows) {

@@ -35,6 +35,7 @@ public final class Routines {
   private final SessionAccess session;
   private final Language plpgsql;
   private final ValueConversions conversions;
+  private final CallMeter meter;
   private final Map<Integer, Ready> ready =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -68,6 +69,7 @@ public final class Routines {
     this.plpgsql = plpgsql;
     this.session = session;
     this.conversions = new ValueConversions(session);
+    this.meter = new CallMeter(session);
   }
 
   /** Conversions between types, as assignments make them. */
@@ -198,8 +200,9 @@ public final class Routines {
   }
 
   /** Runs a call in the name of the routine's owner, if it says so, and with its settings. */
-  private <T> T run(RoutineCall call, Supplier<T> action) {
+  private <T> T run(RoutineCall call, Supplier<T> body) {
     RoutineEntry routine = call.routine();
+    Supplier<T> action = meter.counts(routine) ? () -> meter.measured(routine, body) : body;
     if (routine.isSecurityDefiner()) {
       // After a commit the role could not be set back.
       return session.actingAs(

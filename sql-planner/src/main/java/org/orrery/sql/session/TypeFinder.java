@@ -3,6 +3,7 @@ package org.orrery.sql.session;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.Typmods;
@@ -52,7 +53,7 @@ public final class TypeFinder {
       if (type == null) {
         return null;
       }
-      if (!type.isDefined()) {
+      if (Oids.isBuiltIn(type.oid())) {
         session.permissions().requireOwner(secured(session, type));
         throw OrreryException.of(
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

@@ -1,5 +1,6 @@
 package org.orrery.sql.statistics;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -18,6 +19,8 @@ public final class DatabaseCounters {
 
   /** By the OID of a table or an index. */
   private final Map<Integer, ReadCounters> reads = new ConcurrentHashMap<>();
+
+  private final Map<Integer, CallCounters> routines = new ConcurrentHashMap<>();
 
   private volatile long beginMicros;
 
@@ -38,6 +41,7 @@ public final class DatabaseCounters {
     scans.reset();
     lookups.reset();
     reads.values().forEach(ReadCounters::reset);
+    routines.clear();
   }
 
   /** Begins anew with one table or index, by its OID. */
@@ -51,6 +55,12 @@ public final class DatabaseCounters {
     if (read != null) {
       read.reset();
     }
+  }
+
+  /** Begins anew with one routine, by its OID. */
+  public void resetRoutine(int oid, long nowMicros) {
+    beginMicros = nowMicros;
+    routines.remove(oid);
   }
 
   /** A table or index is gone, by its OID, which no other gets; what it has added to sums stays. */
@@ -127,5 +137,15 @@ public final class DatabaseCounters {
   /** Rows written of one table, by its OID; a hypertable counts the rows of its chunks. */
   public RowCounters table(int oid) {
     return tables.computeIfAbsent(oid, _ -> new RowCounters(rows));
+  }
+
+  /** Calls of one routine, by its OID. */
+  public CallCounters callsOf(int routineOid) {
+    return routines.computeIfAbsent(routineOid, _ -> new CallCounters());
+  }
+
+  /** The routines whose calls were counted, by OID; some may be gone. */
+  public Map<Integer, CallCounters> routines() {
+    return Collections.unmodifiableMap(routines);
   }
 }

@@ -27,7 +27,10 @@ import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.Deparser;
+import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.pgcatalog.IndexText;
 import org.orrery.sql.pgcatalog.SqlNames;
@@ -164,7 +167,7 @@ public final class RowChecks {
                 + own(table)
                 + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions))
                 + " GROUP BY "
-                + String.join(", ", keys)
+                + keys.stream().map(RowChecks::grouped).collect(Collectors.joining(", "))
                 + " HAVING count(*) > 1 LIMIT 1");
     if (values != null) {
       TableEntry holder = holder(table, values);
@@ -277,5 +280,13 @@ public final class RowChecks {
       }
       return null;
     }
+  }
+
+  /** A key for GROUP BY, where a bare constant would mean a place in the select list. */
+  private static String grouped(String key) {
+    Expression value = ExpressionSql.parse(key);
+    return value instanceof Expression.ColumnRef || !Operands.of(value).isEmpty()
+        ? key
+        : "COALESCE(" + key + ")";
   }
 }

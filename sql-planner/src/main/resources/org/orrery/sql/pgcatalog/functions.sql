@@ -39,6 +39,15 @@ TABLE pg_prepared_statements
 
 -- Counts of a table or an index; 0 for other OIDs.
 
+-- name: pg_stat_get_function_calls(oid)
+SELECT calls FROM pg_stat_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_function_total_time(oid)
+SELECT total_time FROM pg_stat_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_function_self_time(oid)
+SELECT self_time FROM pg_stat_user_functions WHERE funcid = $1
+
 -- name: pg_stat_get_numscans(oid)
 SELECT coalesce((SELECT seq_scan FROM pg_stat_all_tables WHERE relid = $1), (SELECT idx_scan FROM pg_stat_all_indexes WHERE indexrelid = $1), 0)
 

@@ -36,6 +36,7 @@ public final class ServerSettings implements SettingView {
   private volatile Snapshot snapshot;
   private volatile @Nullable SettingFiles files;
   private volatile Runnable afterReload = () -> {};
+  private volatile long reloadMicros;
 
   private ServerSettings(SettingsRegistry registry, Snapshot snapshot) {
     this.registry = registry;
@@ -69,6 +70,16 @@ public final class ServerSettings implements SettingView {
   /** Has an action run after each {@link #reload()}. */
   public void onReload(Runnable action) {
     afterReload = action;
+  }
+
+  /** Notes the time of a {@link #reload()}, as wall µs since 1970. */
+  public void noteReload(long nowMicros) {
+    reloadMicros = nowMicros;
+  }
+
+  /** The time that was last noted; 0 before the first. */
+  public long reloadMicros() {
+    return reloadMicros;
   }
 
   /** Reads the files again, as {@link #reload(Map, Map)}, and has the server follow. */

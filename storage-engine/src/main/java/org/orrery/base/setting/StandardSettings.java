@@ -217,6 +217,11 @@ final class StandardSettings {
 
   /** Settings that PostgreSQL has and does not list. */
   private static void declareUnlisted(SettingsRegistry.Builder builder) {
+    // Dumps of releases before 12 switch it off.
+    builder.declare(
+        Setting.text("default_with_oids", SettingContext.USER, "off", CLIENT, "")
+            .withCheck(TextChecks::withoutOids)
+            .with(Flag.HIDDEN));
     builder.declare(
         Setting.bool("is_superuser", SettingContext.INTERNAL, true, CLIENT, "")
             .with(Flag.HIDDEN)

@@ -194,4 +194,15 @@ final class TextChecks {
     }
     return value;
   }
+
+  /** {@code default_with_oids} can only be switched off. */
+  static String withoutOids(String value, String current) {
+    Boolean isOn = ValueReader.parseBool(value);
+    if (isOn == null) {
+      throw ValueReader.invalid("default_with_oids", value);
+    } else if (isOn) {
+      throw OrreryException.notSupported("tables declared WITH OIDS are not supported");
+    }
+    return "off";
+  }
 }

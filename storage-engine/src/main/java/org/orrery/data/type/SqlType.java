@@ -257,7 +257,10 @@ public final class SqlType {
 
   /** Whether users made it. */
   public boolean isDefined() {
-    return !Oids.isBuiltIn(oid);
+    // The domains of information_schema are defined as users' domains are.
+    return !Oids.isBuiltIn(oid)
+        || variety == Variety.DOMAIN
+        || (element != null && element.variety == Variety.DOMAIN);
   }
 
   /**

@@ -24,6 +24,8 @@ import org.orrery.sql.parser.ast.DdlStatement.CreateTrigger;
 import org.orrery.sql.parser.ast.DdlStatement.Drop;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -65,6 +67,9 @@ public final class TriggerCommands {
         Objects.requireNonNull(session.catalog().routine(trigger.functionOid()));
     put(table, new CatalogChange(session.catalog()).dependOn(function).put(trigger));
     for (TableEntry partition : partitions(table, trigger)) {
+      session
+          .permissions()
+          .check(RequiredPrivileges.of(partition.oid(), Privilege.TRIGGER, List.of()));
       add(partition, copy(trigger, (TableEntry) table, partition), mayReplace);
     }
   }

@@ -207,7 +207,7 @@ final class IndexDefinition {
   }
 
   /** The column that an element is, also in parentheses; null for an expression. */
-  private static @Nullable String columnName(IndexElement element) {
+  static @Nullable String columnName(IndexElement element) {
     return element.expression() instanceof Expression.ColumnRef reference
             && !reference.star()
             && reference.names().size() == 1

@@ -1,5 +1,7 @@
 package org.orrery.sql.command.table;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
@@ -15,12 +17,15 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.StoredTexts;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.parser.NamesInQuery;
 import org.orrery.sql.parser.ast.AlterStatement;
+import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.session.NamedRelation;
@@ -70,11 +75,42 @@ public final class RelationRenaming {
       change.put(index.withPlace(index.schemaOid(), rename.newName()));
     } else {
       Names.requireNoType(session.catalog(), target.schemaOid(), rename.newName());
-      change.put(
-          placed(Objects.requireNonNull(target.relation()), target.schemaOid(), rename.newName()));
+      Relation relation = Objects.requireNonNull(target.relation());
+      CatalogEntry renamed = placed(relation, target.schemaOid(), rename.newName());
+      change.put(renamed);
+      if (relation instanceof TableEntry table) {
+        renameRows(table, renamed, change);
+      }
     }
     session.apply(change);
     return tag;
+  }
+
+  /** A table's own expressions name its whole row by the table's name. */
+  private void renameRows(TableEntry table, CatalogEntry renamed, CatalogChange change) {
+    CatalogValue catalog = session.catalog();
+    var names =
+        new NamesInQuery() {
+          @Override
+          public Expression.ColumnRef column(Expression.ColumnRef written) {
+            boolean isRow =
+                written.names().equals(List.of(table.name()))
+                    && (written.star() || table.column(table.name()) == null);
+            return isRow
+                ? new Expression.ColumnRef(List.of(renamed.name()), true, written.position())
+                : written;
+          }
+        };
+    var texts = new StoredTexts(catalog, _ -> names);
+    var entries = new ArrayList<CatalogEntry>(catalog.indexes(table.oid()));
+    entries.add(renamed);
+    Stream.ofNullable(catalog.storageSettings(table.oid())).forEach(entries::add);
+    for (CatalogEntry entry : entries) {
+      CatalogEntry edited = texts.edited(entry);
+      if (!edited.equals(entry)) {
+        change.put(edited);
+      }
+    }
   }
 
   /** Refuses a name for a relation or index that the role cannot give it. */

@@ -136,8 +136,9 @@ public final class StatisticsCommands {
     }
     for (IndexElement part : create.parts()) {
       Expression written = part.expression();
-      if (written == null) {
-        columns.add(column(table, Objects.requireNonNull(part.column())).number());
+      String name = IndexDefinition.columnName(part);
+      if (name != null || written == null) {
+        columns.add(column(table, Objects.requireNonNull(name)).number());
       } else {
         expressions.add(
             session.planner().indexExpression(table, written, false, session.planning()).sql());

@@ -79,6 +79,14 @@ final class SessionFunctions {
           return VOID;
         });
     to.count(
+        "pg_stat_reset_single_function_counters(oid)",
+        (context, a, row) -> {
+          context
+              .session(DatabaseCounters.class)
+              .resetRoutine((int) longAt(a, 0, row), context.clock().wallMicros());
+          return VOID;
+        });
+    to.count(
         "pg_stat_reset_single_table_counters(oid)",
         (context, a, row) -> {
           context
@@ -108,6 +116,12 @@ final class SessionFunctions {
     to.count(
         "pg_postmaster_start_time()",
         (context, _, _) -> context.session(ServerStatistics.class).startMicros());
+    to.count(
+        "pg_conf_load_time()",
+        (context, _, _) ->
+            Math.max(
+                context.session(ServerStatistics.class).startMicros(),
+                SessionInfo.of(context).settings().server().reloadMicros()));
     to.text("current_query()", (context, _, _) -> activity(context).query());
     to.scalar("inet_client_addr()", address(SessionActivity::clientAddress));
     to.count("inet_client_port()", (context, _, _) -> port(activity(context).clientPort()));

@@ -111,7 +111,7 @@ final class ColumnViews {
   private static void type(RowWriter row, String database, Catalog catalog, ColumnEntry column) {
     SqlType type = column.type();
     TypeEntry domain = column.domainOid() == 0 ? null : catalog.definedType(column.domainOid());
-    if (domain != null) {
+    if (domain != null && domain.oid() == column.domainOid()) {
       row.set("domain_catalog", database)
           .set("domain_schema", SqlNames.schema(catalog, domain.schemaOid()))
           .set("domain_name", domain.name());

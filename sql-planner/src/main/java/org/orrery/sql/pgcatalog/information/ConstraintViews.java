@@ -32,12 +32,14 @@ final class ConstraintViews {
 
   private final String database;
   private final Catalog catalog;
+  private final SearchPath path;
   private final Permissions permissions;
 
   private ConstraintViews(EvaluationContext context) {
     SessionInfo session = SessionInfo.of(context);
     this.database = session.databaseName();
     this.catalog = session.catalog();
+    this.path = session.searchPath();
     this.permissions = session.permissions();
   }
 
@@ -139,7 +141,7 @@ final class ConstraintViews {
                 check.name(),
                 Kind.CHECK,
                 ExpressionText.columns(sql, table),
-                "(" + StoredText.shown(catalog, new SearchPath(List.of()), sql) + ")"));
+                "(" + StoredText.shown(catalog, path, sql) + ")"));
       }
       for (ColumnEntry column : table.columns()) {
         if (column.isNotNull()) {
@@ -193,7 +195,7 @@ final class ConstraintViews {
       if (type.definition() instanceof TypeEntry.Domain domain
           && permissions.hasPrivilegesOf(type.ownerOid())) {
         for (TableEntry.CheckEntry check : domain.checks()) {
-          String sql = StoredText.shown(catalog, new SearchPath(List.of()), check.conditionSql());
+          String sql = StoredText.shown(catalog, path, check.conditionSql());
           rows.row()
               .set("constraint_catalog", database)
               .set("constraint_schema", SqlNames.schema(catalog, type.schemaOid()))

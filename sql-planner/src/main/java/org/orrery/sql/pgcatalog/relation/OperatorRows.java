@@ -3,6 +3,7 @@ package org.orrery.sql.pgcatalog.relation;
 import java.util.HashMap;
 import java.util.Map;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.function.CastDef;
@@ -30,6 +31,10 @@ final class OperatorRows {
 
   private void operators(Catalog catalog, RowWriter rows) {
     for (OperatorDef operator : catalog.functions().allOperators()) {
+      AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
+      if (!AvailableExtension.isCreated(catalog, extension)) {
+        continue;
+      }
       SqlType left = operator.left();
       OperatorDef.Made made = operator.made();
       SchemaEntry schema = catalog.schema(operator.schema());
@@ -63,6 +68,9 @@ final class OperatorRows {
 
   private static void casts(Catalog catalog, RowWriter rows) {
     for (CastDef cast : catalog.functions().allCasts()) {
+      if (!AvailableExtension.isCreated(catalog, AvailableExtension.ofBuiltIn(cast.oid()))) {
+        continue;
+      }
       FunctionDef function = cast.function();
       rows.row()
           .set("oid", cast.oid())

@@ -22,6 +22,9 @@ import org.orrery.sql.role.SecuredObject;
  */
 final class ProcedureRows {
 
+  /** The estimate that PostgreSQL gives a set-returning function without one. */
+  private static final String ROWS_OF_SETS = "1000";
+
   private static final int INTERNAL_LANGUAGE = 12;
   private static final int PG_CATALOG = 11;
 
@@ -60,6 +63,10 @@ final class ProcedureRows {
           .set("pronargdefaults", function.defaults().size())
           .set("prorettype", function.returnType().oid())
           .set("proargtypes", oids(function.argumentTypes()));
+      if (function.returnsSet()
+          && facts.getOrDefault(function.oid(), PLAIN).rows().equals(PLAIN.rows())) {
+        rows.set("prorows", ROWS_OF_SETS);
+      }
       SqlType variadic = function.variadicElement();
       rows.set("provariadic", variadic == null ? 0 : variadic.oid());
       if (!function.defaults().isEmpty()) {

@@ -12,6 +12,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemSchemas;
@@ -57,6 +58,7 @@ final class StatisticsRows {
       to.pg("pg_statio_" + whose + "_tables", StatisticsRows::tableBlocks);
       to.pg("pg_statio_" + whose + "_sequences", StatisticsRows::sequenceBlocks);
     }
+    to.session("pg_catalog.pg_stat_user_functions", StatisticsRows::routines);
     to.session("pg_catalog.pg_stats", StatisticsRows::columns);
     to.session("pg_catalog.pg_stat_all_tables", StatisticsRows::tables);
     to.session("pg_catalog.pg_stat_user_tables", StatisticsRows::tables);
@@ -97,6 +99,26 @@ final class StatisticsRows {
           .max()
           .ifPresent(last -> rows.set("checksum_last_failure", last));
     }
+  }
+
+  private static void routines(EvaluationContext context, RowWriter rows) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    context
+        .session(DatabaseCounters.class)
+        .routines()
+        .forEach(
+            (oid, counters) -> {
+              RoutineEntry routine = catalog.routine(oid);
+              if (routine != null) {
+                rows.row()
+                    .set("funcid", oid)
+                    .set("schemaname", SqlNames.schema(catalog, routine.schemaOid()))
+                    .set("funcname", routine.name())
+                    .set("calls", counters.calls())
+                    .set("total_time", counters.totalNanos() / 1e6)
+                    .set("self_time", counters.selfNanos() / 1e6);
+              }
+            });
   }
 
   /** There is no recovery that queries could be in the way of. */

@@ -28,7 +28,13 @@ final class ViewRows {
     to.described("pg_tables", ViewRows::tables, "tablename");
     to.session("pg_catalog.pg_views", ViewRows::views);
     to.session("pg_catalog.pg_matviews", ViewRows::materializedViews);
-    to.described("pg_indexes", ViewRows::indexes, "tablename", "indexname");
+    to.session(
+        "pg_catalog.pg_indexes",
+        (context, rows) ->
+            indexes(SessionInfo.of(context).catalog(), SessionInfo.of(context).searchPath(), rows));
+    var usual = new SearchPath(List.of(SystemSchemas.PG_CATALOG, SystemSchemas.PUBLIC));
+    to.describedChunks(
+        "pg_indexes", (chunks, rows) -> indexes(chunks, usual, rows), "tablename", "indexname");
     to.pg("pg_available_extensions", ViewRows::availableExtensions);
     to.pg("pg_available_extension_versions", ViewRows::extensionVersions);
   }
@@ -78,13 +84,13 @@ final class ViewRows {
     }
   }
 
-  private static void indexes(Catalog catalog, RowWriter rows) {
-    var path = new SearchPath(List.of(SystemSchemas.PG_CATALOG, SystemSchemas.PUBLIC));
+  private static void indexes(Catalog catalog, SearchPath path, RowWriter rows) {
     for (IndexEntry index : catalog.indexes()) {
       Relation table = catalog.relation(index.tableOid());
       if (table != null
           && table.schemaOid() != SystemSchemas.PG_TOAST
-          && rows.wants("tablename", table.name())) {
+          && rows.wants("tablename", table.name())
+          && rows.wants("indexname", index.name())) {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
             .set("tablename", table.name())
