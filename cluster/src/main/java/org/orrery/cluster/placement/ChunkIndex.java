@@ -65,13 +65,21 @@ public final class ChunkIndex {
     if (low > high) {
       return found;
     }
-    Long first = byStart.floorKey(low);
-    for (Column column : byStart.subMap(first == null ? low : first, true, high, true).values()) {
+    for (Column column : around(low, high).values()) {
       if (column.time().end() > low || column.time().contains(low)) {
         found.addAll(column.places());
       }
     }
     return found;
+  }
+
+  /** The ranges from the one around {@code low} up to the one around {@code high}. */
+  private Map<Long, Column> around(long low, long high) {
+    if (low == Long.MIN_VALUE && high == Long.MAX_VALUE) {
+      return byStart;
+    }
+    Long first = byStart.floorKey(low);
+    return byStart.subMap(first == null ? low : first, true, high, true);
   }
 
   /**

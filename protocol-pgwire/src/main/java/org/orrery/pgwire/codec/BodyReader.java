@@ -101,6 +101,9 @@ final class BodyReader {
   }
 
   private static String decodeUtf8(byte[] bytes, int offset, int length) {
+    if (length == 0) {
+      return "";
+    }
     String text =
         HeapGuard.allocate(
             2L * length, () -> new String(bytes, offset, length, StandardCharsets.UTF_8));

@@ -54,8 +54,8 @@ final class InboundBytes implements ByteSource {
   @GuardedBy("lock")
   private boolean isWoken;
 
-  @GuardedBy("lock")
-  private @Nullable OrreryException termination;
+  /** Set under the lock. */
+  private volatile @Nullable OrreryException termination;
 
   /** The socket of a session that reads by itself; null for others. */
   private volatile @Nullable OwnSocket own;
@@ -286,16 +286,7 @@ final class InboundBytes implements ByteSource {
 
   /** Why the session has to end, or null. Any thread. */
   @Nullable OrreryException termination() {
-    lock.lock();
-    try {
-      return termination;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean isTerminated() {
-    return termination() != null;
+    return termination;
   }
 
   /** Changes how much may wait. */
@@ -339,7 +330,7 @@ final class InboundBytes implements ByteSource {
       if (!socket.hasBytes()) {
         receive(socket, false);
       }
-      if (socket.hasBytes() && !isTerminated()) {
+      if (socket.hasBytes() && termination == null) {
         return socket.take(target, offset, length);
       }
     }

@@ -39,7 +39,8 @@ final class SessionFormats {
       knownVersion = version;
       knownServerVersion = serverVersion;
     }
-    return known.at(transactionMicros);
+    known = known.at(transactionMicros);
+    return known;
   }
 
   private FormatSettings read() {

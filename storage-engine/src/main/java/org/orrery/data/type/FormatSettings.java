@@ -82,6 +82,9 @@ public record FormatSettings(
 
   /** The same in a transaction that began at another time. */
   public FormatSettings at(long micros) {
+    if (micros == currentMicros) {
+      return this;
+    }
     return new FormatSettings(
         timeZone,
         zoneAbbreviations,

@@ -56,12 +56,12 @@ public final class HotIndexes {
 
   /** Bytes of heap held. */
   long bytes() {
-    if (byColumns.isEmpty() && byTerms.isEmpty() && firstRows.isEmpty()) {
-      return 0;
-    }
     long bytes = 0;
     for (HotIndex index : byColumns.values()) {
       bytes += index.bytes();
+    }
+    if (byTerms.isEmpty() && firstRows.isEmpty()) {
+      return bytes;
     }
     for (HotTerms index : byTerms.values()) {
       bytes += index.bytes();

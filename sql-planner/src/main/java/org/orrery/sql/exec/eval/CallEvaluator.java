@@ -46,12 +46,13 @@ final class CallEvaluator implements Evaluator {
     this.kernel = kernel;
     this.isStrict = function.isStrict();
     this.type = type;
-    this.arguments = arguments.toArray(Evaluator[]::new);
+    this.arguments = new Evaluator[arguments.size()];
     this.values = new Vector[this.arguments.length];
     this.scratch = new Scratch(type.kind());
     boolean isPure = function.volatility() != Volatility.VOLATILE && !function.runsStatements();
     int found = isPure ? NONE : SEVERAL;
     for (int i = 0; i < values.length; i++) {
+      this.arguments[i] = arguments.get(i);
       if (!this.arguments[i].isUniform()) {
         found = found == NONE ? i : SEVERAL;
       }

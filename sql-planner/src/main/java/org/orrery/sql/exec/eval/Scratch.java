@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -16,16 +17,15 @@ final class Scratch {
   private static final int ROWS_SMALL_MAX = 64;
 
   private final PhysicalKind kind;
-  private Vector vector;
+  private @Nullable Vector vector;
 
   Scratch(PhysicalKind kind) {
     this.kind = kind;
-    this.vector = Vector.allocate(kind, 0);
   }
 
   /** The vector without NULLs, with room for the selected rows. */
   Vector cleared(int extent) {
-    if (vector.capacity() < extent) {
+    if (vector == null || vector.capacity() < extent) {
       vector = Vector.allocate(kind, capacity(extent));
     } else {
       vector.clear();
@@ -41,7 +41,7 @@ final class Scratch {
   /** Room to make when {@code extent} rows are needed. */
   static int capacity(int extent) {
     if (extent <= ROWS_MIN) {
-      return ROWS_MIN;
+      return extent <= 1 ? 1 : ROWS_MIN;
     }
     return extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Math.max(extent, Batch.ROWS_MAX);
   }

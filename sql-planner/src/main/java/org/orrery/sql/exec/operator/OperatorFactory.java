@@ -69,7 +69,7 @@ public final class OperatorFactory implements Operators {
   private final IdentityHashMap<PhysicalPlan.Sort, TopOfParts> tops = new IdentityHashMap<>(1);
 
   /** The same, with what they have read for all rows around. */
-  private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>();
+  private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
   /** Recursive queries that several places read, by the numbers of their spools. */
   private final Map<Integer, SharedRecursion> recursions = new HashMap<>();

@@ -20,8 +20,6 @@ public final class RowStore implements AutoCloseable {
 
   private static final int ROWS = Batch.ROWS_MAX;
 
-  private static final int FIRST_ROWS = 8;
-
   private static final int GROWTH = 4;
 
   /** What is kept of a page in the file. */
@@ -127,7 +125,7 @@ public final class RowStore implements AutoCloseable {
   private Vector[] pageForAppend(int wanted) {
     int used = rowCount % ROWS;
     if (used == 0 && rowCount / ROWS == pages.size()) {
-      capacity = pages.isEmpty() ? Math.min(ROWS, Math.max(FIRST_ROWS, wanted)) : ROWS;
+      capacity = pages.isEmpty() ? Math.min(ROWS, wanted) : ROWS;
       if (!pages.isEmpty()) {
         HeapGuard.require(8L * ROWS * types.size());
       }

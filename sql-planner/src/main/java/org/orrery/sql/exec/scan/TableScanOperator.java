@@ -248,7 +248,7 @@ public final class TableScanOperator implements Operator {
     }
     if (filter != null && !passes) {
       if (selection.length < batch.rowCount()) {
-        selection = new int[batch.rowCount() <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX];
+        selection = new int[batch.rowCount() <= SMALL_ROWS ? batch.rowCount() : Batch.ROWS_MAX];
       }
       int kept =
           filter.filter(block, batch, column -> load(block, columns, column, null), selection);

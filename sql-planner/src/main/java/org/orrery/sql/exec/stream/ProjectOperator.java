@@ -21,7 +21,10 @@ public final class ProjectOperator implements Operator {
 
   public ProjectOperator(Operator input, List<Expr> expressions, ExpressionCompiler compiler) {
     this.input = input;
-    this.evaluators = compiler.compileAll(expressions).toArray(Evaluator[]::new);
+    this.evaluators = new Evaluator[expressions.size()];
+    for (int i = 0; i < evaluators.length; i++) {
+      evaluators[i] = compiler.compile(expressions.get(i));
+    }
     this.late = new LateError(expressions);
     this.ordered = InRowOrder.of(expressions, compiler);
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.orrery.base.seam.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,10 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   /** So many statements at once are each computed by as many threads as there are processors. */
   private static final int HELPED_STATEMENTS = 4;
 
+  /** When the empty timer of {@link #keepTimersAsleep} is due. */
+  private static final long AHEAD_NANOS = 100_000_000;
+
+  private final AtomicBoolean hasTimerAhead = new AtomicBoolean();
   private final int computeThreads = Runtime.getRuntime().availableProcessors();
   private final ThreadPoolExecutor compute = compute(HELPED_STATEMENTS * computeThreads);
 
@@ -65,9 +70,21 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
 
   @Override
   public Task after(long delayNanos, String name, Runnable body) {
+    keepTimersAsleep(delayNanos);
     var alarm = new Alarm(body);
     Future<?> timer = timers.schedule(() -> begin(name, alarm), delayNanos, TimeUnit.NANOSECONDS);
     return new AlarmTask(alarm, timer);
+  }
+
+  /**
+   * A timer that becomes the earliest wakes the timers' thread. Most timers are limits of waits and
+   * are cancelled at once, so an empty timer stays ahead of them.
+   */
+  private void keepTimersAsleep(long delayNanos) {
+    if (delayNanos > AHEAD_NANOS && hasTimerAhead.compareAndSet(false, true)) {
+      Future<?> _ =
+          timers.schedule(() -> hasTimerAhead.set(false), AHEAD_NANOS, TimeUnit.NANOSECONDS);
+    }
   }
 
   private static void begin(String name, Alarm alarm) {
