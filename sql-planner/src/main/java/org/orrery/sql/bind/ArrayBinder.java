@@ -103,7 +103,8 @@ final class ArrayBinder {
   }
 
   Bound subscript(Expression.Subscript subscript) {
-    Bound.Value array = analysis.coercion.value(binder.bind(subscript.operand()));
+    Bound operand = binder.bind(subscript.operand());
+    Bound.Value array = analysis.coercion.value(operand);
     SqlType element = array.type().element();
     if (element == null) {
       if (array.type() == BuiltinTypes.JSONB) {
@@ -131,7 +132,7 @@ final class ArrayBinder {
       throw OrreryException.of(
               SqlState.DATATYPE_MISMATCH,
               "cannot subscript type %s because it does not support subscripting",
-              TypeNames.format(array.type(), -1))
+              TypeNames.format(operand.type(), -1))
           .at(array.position());
     }
     checkCount(subscript.indexes());

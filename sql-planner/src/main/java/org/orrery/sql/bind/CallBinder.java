@@ -414,7 +414,7 @@ final class CallBinder {
     }
     return new Resolved(
         function,
-        operands,
+        JsonCasts.arguments(analysis, function, operands),
         result,
         outputs,
         DomainRules.ofResult(analysis, function, match.types(), arguments));

@@ -3,6 +3,7 @@ package org.orrery.sql.bind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -22,8 +23,25 @@ final class Candidates {
     this.coercion = coercion;
   }
 
-  /** The best candidate, or null when several are equally good. */
-  <T> @Nullable T select(List<SqlType> arguments, List<T> all, Function<T, List<SqlType>> typesOf) {
+  /**
+   * The best candidate, or null when several are equally good. Candidates of extensions that were
+   * not created make no call ambiguous.
+   */
+  <T> @Nullable T select(
+      List<SqlType> arguments,
+      List<T> all,
+      Function<T, List<SqlType>> typesOf,
+      Predicate<T> isCreated) {
+    T best = select(arguments, all, typesOf);
+    if (best != null) {
+      return best;
+    }
+    List<T> created = all.stream().filter(isCreated).toList();
+    return created.isEmpty() ? null : select(arguments, created, typesOf);
+  }
+
+  private <T> @Nullable T select(
+      List<SqlType> arguments, List<T> all, Function<T, List<SqlType>> typesOf) {
     List<T> candidates = best(all, candidate -> exactMatches(arguments, typesOf.apply(candidate)));
     if (candidates.size() == 1) {
       return candidates.getFirst();

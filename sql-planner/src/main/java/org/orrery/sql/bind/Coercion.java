@@ -422,7 +422,7 @@ final class Coercion {
               "argument of %s must be type %s, not type %s",
               construct,
               TypeNames.format(type, -1),
-              TypeNames.format(value.type(), -1))
+              analysis.typeName(value.declared()))
           .at(value.position());
     }
     return converted.rex();

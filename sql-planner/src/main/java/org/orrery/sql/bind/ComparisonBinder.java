@@ -1,6 +1,7 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -280,7 +281,13 @@ final class ComparisonBinder {
         known.add(value.type());
       }
     }
-    return known.isEmpty() ? BuiltinTypes.TEXT : UnionTypes.commonOrNull(analysis.coercion, known);
+    SqlType common =
+        known.isEmpty() ? BuiltinTypes.TEXT : UnionTypes.commonOrNull(analysis.coercion, known);
+    return common != null
+            && analysis.coercion.isPossible(
+                known, Collections.nCopies(known.size(), common), CastDef.Context.IMPLICIT)
+        ? common
+        : null;
   }
 
   static boolean isConstant(RexNode rex) {

@@ -79,11 +79,16 @@ final class ExpressionBinder {
     return new ExpressionBinder(scope, clause, null, null);
   }
 
-  /** Binds several expressions. */
+  /** Binds several expressions; {@code table.*} is one of them, the whole row. */
   List<Bound> bindAll(List<Expression> expressions) {
     var bound = new ArrayList<Bound>();
-    VariableBinder.expanded(scope, expressions).forEach(each -> bound.add(bind(each)));
+    expressions.forEach(each -> bound.add(bind(each)));
     return bound;
+  }
+
+  /** Binds the fields of a row; {@code table.*} stands for the table's columns. */
+  List<Bound> bindFields(List<Expression> fields) {
+    return bindAll(VariableBinder.expanded(scope, fields));
   }
 
   /** Binds a condition of {@code construct}. */
@@ -170,7 +175,7 @@ final class ExpressionBinder {
       case Expression.Subscript subscript -> arrays.subscript(subscript);
       case Expression.FieldSelection selection -> fieldSelection(selection);
       case Expression.Row(var fields, boolean _, int position) ->
-          new Bound.Row(bindAll(fields), position);
+          new Bound.Row(bindFields(fields), position);
       case Expression.Case branches -> conditionals.branches(branches);
       case Expression.Coalesce coalesce -> conditionals.coalesce(coalesce);
       case Expression.Xml xml -> new XmlBinder(this).bind(xml);
@@ -332,6 +337,9 @@ final class ExpressionBinder {
         cast.operand() instanceof Expression.ArrayConstructor array && target.type().isArray()
             ? arrays.constructor(array, target.type().base())
             : bind(cast.operand());
+    if (operand instanceof Bound.Literal && target.type() == BuiltinTypes.UNKNOWN) {
+      return operand;
+    }
     if (operand instanceof Bound.Row
         && target.type() != BuiltinTypes.RECORD
         && target.type().variety() != SqlType.Variety.COMPOSITE) {

@@ -104,7 +104,10 @@ final class FromBinder {
   private Source bound(TableRef item, Scope outer) {
     return switch (item) {
       case TableRef.Relation relation -> relations.bind(relation, scope);
-      case TableRef.Subquery subquery -> subquery(subquery, outer);
+      case TableRef.Subquery subquery ->
+          subquery.lateral()
+              ? subquery(subquery, outer)
+              : outer.withoutItemsBeside(() -> subquery(subquery, outer));
       case TableRef.Function function -> {
         refuseLocks(function);
         TableRef.Relation view = ViewFunctions.view(function);

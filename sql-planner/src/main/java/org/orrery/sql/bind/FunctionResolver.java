@@ -130,7 +130,11 @@ final class FunctionResolver {
         distinct.size() == 1
             ? distinct.getFirst()
             : new Candidates(analysis.coercion)
-                .select(call.types(), distinct, match -> match.givenTypes(count));
+                .select(
+                    call.types(),
+                    distinct,
+                    match -> match.givenTypes(count),
+                    match -> AvailableExtension.isCreated(analysis.catalog, match.function()));
     if (best == null) {
       throw ambiguous(call, position);
     }

@@ -303,13 +303,14 @@ final class JoinBinder {
       analysis.accesses.needs(b.tableOid(), b.number(), Privilege.SELECT);
       analysis.collations.column(a.rex(), a.collation(), OrreryException.NO_POSITION);
       analysis.collations.column(b.rex(), b.collation(), OrreryException.NO_POSITION);
-      Bound leftValue = new Bound.Value(a.rex(), a.type(), a.typmod(), join.position());
-      Bound rightValue = new Bound.Value(b.rex(), b.type(), b.typmod(), join.position());
+      Bound leftValue = new Bound.Value(a.rex(), a.type(), a.typmod(), OrreryException.NO_POSITION);
+      Bound rightValue =
+          new Bound.Value(b.rex(), b.type(), b.typmod(), OrreryException.NO_POSITION);
+      merged.add(merged(name, a, b, type, List.of(leftValue, rightValue)));
       conditions.add(
           analysis.coercion.condition(
               operators.call(OperatorName.of("="), leftValue, rightValue, join.position()),
               "JOIN/USING"));
-      merged.add(merged(name, a, b, type, List.of(leftValue, rightValue)));
     }
     RexNode condition =
         conditions.size() == 1

@@ -160,7 +160,7 @@ final class OperatorResolver {
         possible.size() == 1
             ? possible.getFirst()
             : new Candidates(analysis.coercion)
-                .select(arguments, possible, OperatorResolver::types);
+                .select(arguments, possible, OperatorResolver::types, this::isCreated);
     if (best == null) {
       throw OrreryException.of(
               SqlState.AMBIGUOUS_FUNCTION,
@@ -172,6 +172,11 @@ final class OperatorResolver {
           .at(position);
     }
     return best;
+  }
+
+  private boolean isCreated(OperatorDef operator) {
+    return AvailableExtension.isCreated(
+        analysis.catalog, AvailableExtension.ofBuiltIn(operator.oid()));
   }
 
   /** Whether an operator is in a schema, or of an extension that was created there. */
@@ -229,9 +234,17 @@ final class OperatorResolver {
         ((leftDomain != null && leftDomain.isConstrained()) || right.declared().isConstrained())
             && analysis.functions.usersOperators(name.symbol()).stream()
                 .anyMatch(each -> each.left() == leftDomain && each.right() == right.declared());
-    return isOwn
-        ? resolve(name, leftDomain, right.declared(), position)
-        : resolve(name, left == null ? null : left.type(), right.type(), position);
+    if (isOwn) {
+      return resolve(name, leftDomain, right.declared(), position);
+    }
+    try {
+      return resolve(name, left == null ? null : left.type(), right.type(), position);
+    } catch (OrreryException e) {
+      // The message names the domains.
+      throw e.state() == SqlState.UNDEFINED_FUNCTION
+          ? undefined(name, leftDomain, right.declared(), position)
+          : e;
+    }
   }
 
   /** Calls the operator that the operands' types select. */
@@ -296,7 +309,7 @@ final class OperatorResolver {
       return null;
     }
     OperatorDef indirect = null;
-    for (OperatorDef operator : builtIn(symbol)) {
+    for (OperatorDef operator : builtIn(OperatorDef.comparing(symbol, type))) {
       if (operator.left() == type && operator.right() == type) {
         return operator;
       }
@@ -334,7 +347,7 @@ final class OperatorResolver {
 
   /** Requires that values of a type can be grouped. */
   void requireEquality(SqlType type, int position) {
-    if (onType("=", type) == null) {
+    if (type != BuiltinTypes.UNKNOWN && onType("=", type) == null) {
       throw OrreryException.of(
               SqlState.UNDEFINED_FUNCTION,
               "could not identify an equality operator for type %s",

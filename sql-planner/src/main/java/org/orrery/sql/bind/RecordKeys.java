@@ -37,18 +37,24 @@ final class RecordKeys {
       keys.add(key);
     }
     return hasKeys
-        ? analysis.rex.makeCall(
-            analysis.relType(BuiltinTypes.RECORD),
-            SqlStdOperatorTable.CASE,
-            List.of(
-                analysis.rex.makeCall(SqlStdOperatorTable.IS_NOT_NULL, value),
-                analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys),
-                analysis.constant(BuiltinTypes.RECORD, null)))
+        ? unlessNull(
+            analysis, value, analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys))
         : value;
   }
 
+  /** A record that is made of the fields of another, and is NULL when the other is. */
+  static RexNode unlessNull(Analysis analysis, RexNode original, RexNode made) {
+    return analysis.rex.makeCall(
+        analysis.relType(BuiltinTypes.RECORD),
+        SqlStdOperatorTable.CASE,
+        List.of(
+            analysis.rex.makeCall(SqlStdOperatorTable.IS_NOT_NULL, original),
+            made,
+            analysis.constant(BuiltinTypes.RECORD, null)));
+  }
+
   /** None for what is no record, or one that nothing is known of. */
-  private static List<RexNode> fields(Analysis analysis, RexNode record) {
+  static List<RexNode> fields(Analysis analysis, RexNode record) {
     if (!(record.getType() instanceof PgRelType type)) {
       return List.of();
     }

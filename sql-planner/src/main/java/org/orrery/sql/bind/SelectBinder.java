@@ -52,7 +52,7 @@ final class SelectBinder {
     this.orderBy = orderBy;
     this.aggregates = new AggregateCalls(analysis);
     this.windows = new WindowCalls(analysis);
-    this.windowBinder = new WindowBinder(scope, aggregates, windows);
+    this.windowBinder = new WindowBinder(scope, aggregates, sets, windows);
   }
 
   private ExpressionBinder output(Clause clause) {
@@ -441,7 +441,7 @@ final class SelectBinder {
     if (windows.isEmpty()) {
       return input;
     }
-    RelNode rel = windows.build(input, correlations);
+    RelNode rel = windows.build(withSetsOfWindows(input, correlations), correlations);
     var shuttle =
         new RexShuttle() {
           @Override
@@ -452,6 +452,21 @@ final class SelectBinder {
           }
         };
     replaceValues(value -> value.rex().accept(shuttle));
+    return rel;
+  }
+
+  /**
+   * Adds the set-returning calls of window definitions, which make rows before windows see them.
+   */
+  private RelNode withSetsOfWindows(RelNode input, Set<CorrelationId> correlations) {
+    List<Integer> needed = sets.neededBy(windows.inputs());
+    if (needed.isEmpty()) {
+      return input;
+    }
+    var expansion = new SetExpansion(analysis, sets, correlations);
+    RelNode rel = expansion.expand(input, needed);
+    replaceValues(value -> expansion.resolved(value.rex()));
+    sets.retain(sets.numbers().stream().filter(each -> !needed.contains(each)).toList());
     return rel;
   }
 

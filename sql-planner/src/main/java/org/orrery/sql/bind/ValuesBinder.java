@@ -56,7 +56,7 @@ final class ValuesBinder {
   /** VALUES with columns of common types. */
   QueryDraft bind() {
     if (rows.size() == 1) {
-      return oneRow(binder.bindAll(rows.getFirst()));
+      return oneRow(binder.bindFields(rows.getFirst()));
     }
     int width = VariableBinder.expanded(scope, rows.getFirst()).size();
     var types = new ArrayList<UnionTypes>();

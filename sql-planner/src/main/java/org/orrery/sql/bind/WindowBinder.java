@@ -20,10 +20,12 @@ final class WindowBinder {
   private final Scope scope;
   private final Analysis analysis;
   private final WindowCalls calls;
+  private final SetCalls sets;
   private final @Nullable AggregateCalls aggregates;
   private final Map<String, Window> named = new HashMap<>();
 
-  WindowBinder(Scope scope, @Nullable AggregateCalls aggregates, WindowCalls calls) {
+  WindowBinder(Scope scope, @Nullable AggregateCalls aggregates, SetCalls sets, WindowCalls calls) {
+    this.sets = sets;
     this.scope = scope;
     this.analysis = scope.analysis;
     this.aggregates = aggregates;
@@ -135,7 +137,7 @@ final class WindowBinder {
   }
 
   private Bound.Value key(Expression expression) {
-    var binder = new ExpressionBinder(scope, Clause.WINDOW, aggregates, null);
+    var binder = new ExpressionBinder(scope, Clause.WINDOW, aggregates, sets);
     return analysis.coercion.value(binder.bind(expression));
   }
 

@@ -27,8 +27,10 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Hstore;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.data.type.Typmods;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -108,6 +110,17 @@ final class HstoreFunctions {
     json(list, "hstore_to_jsonb_loose", JSONB, true);
     constructors(list);
     parts(list);
+    order(list);
+  }
+
+  private static void order(FunctionList list) {
+    test(list, "hstore_lt", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) < 0);
+    test(list, "hstore_le", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) <= 0);
+    test(list, "hstore_gt", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) > 0);
+    test(list, "hstore_ge", HSTORE, (value, a) -> value.compareTo(hstore(a, 1)) >= 0);
+    ScalarKernel order =
+        Kernels.toLong((_, a, row) -> TypeOrder.compare(HSTORE, a[0], row, a[1], row));
+    list.pure("hstore_cmp", BuiltinTypes.INT4, order, HSTORE, HSTORE);
   }
 
   private static void constructors(FunctionList list) {

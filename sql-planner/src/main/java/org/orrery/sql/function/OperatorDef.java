@@ -1,6 +1,7 @@
 package org.orrery.sql.function;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -39,5 +40,14 @@ public record OperatorDef(
   /** Whether a user made it. */
   public boolean isUsers() {
     return made != null;
+  }
+
+  /**
+   * The symbol under which a type has a comparison: {@code hstore} writes {@code #<#} for {@code
+   * <}.
+   */
+  public static String comparing(String symbol, SqlType type) {
+    boolean isEquality = symbol.equals("=") || symbol.equals("<>");
+    return type == BuiltinTypes.HSTORE && !isEquality ? "#" + symbol + "#" : symbol;
   }
 }

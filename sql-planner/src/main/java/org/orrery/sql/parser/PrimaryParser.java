@@ -318,8 +318,10 @@ final class PrimaryParser {
   // ---- parentheses
 
   private Expression parenthesisedOperand() {
+    int position = cursor.position();
     Expression inner = parenthesisedOrRow();
-    return inner instanceof Row row && !row.explicit() ? inner : indirection(inner);
+    // A row's own parentheses take no field or subscript; a further pair does.
+    return inner instanceof Row row && row.position() == position ? inner : indirection(inner);
   }
 
   private Expression parenthesisedOrRow() {

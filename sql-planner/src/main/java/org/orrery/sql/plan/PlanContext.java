@@ -86,7 +86,7 @@ final class PlanContext {
 
   /** The function of a comparison operator by its symbol. */
   FunctionDef comparison(String symbol, SqlType left, SqlType right) {
-    FunctionDef exact = find(symbol, left, right);
+    FunctionDef exact = find(OperatorDef.comparing(symbol, left), left, right);
     if (exact != null) {
       return exact;
     }

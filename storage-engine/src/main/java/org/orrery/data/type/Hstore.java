@@ -5,8 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -21,7 +24,7 @@ import org.orrery.data.json.JsonWriter;
  * @param pairs in that order
  * @see <a href="https://www.postgresql.org/docs/15/hstore.html">PostgreSQL, F.18</a>
  */
-public record Hstore(TreeMap<String, @Nullable String> pairs) {
+public record Hstore(TreeMap<String, @Nullable String> pairs) implements Comparable<Hstore> {
 
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
@@ -38,6 +41,33 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) {
   /** Without pairs. */
   public Hstore() {
     this(new TreeMap<>(ORDER));
+  }
+
+  /**
+   * PostgreSQL's order, which has no meaning: by all keys and values written in a row, then by the
+   * number of pairs, then by the lengths of the texts.
+   */
+  @Override
+  public int compareTo(Hstore other) {
+    int order = Arrays.compareUnsigned(joined(), other.joined());
+    order = order == 0 ? Integer.compare(pairs.size(), other.pairs.size()) : order;
+    return Integer.signum(order == 0 ? Arrays.compare(lengths(), other.lengths()) : order);
+  }
+
+  private Stream<@Nullable String> texts() {
+    return pairs.entrySet().stream().flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()));
+  }
+
+  private byte[] joined() {
+    return texts()
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining())
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** NULL comes between the empty text and all others. */
+  private int[] lengths() {
+    return texts().mapToInt(text -> text == null ? 1 : 2 * text.length()).toArray();
   }
 
   /** Takes the bytes of a value apart. */

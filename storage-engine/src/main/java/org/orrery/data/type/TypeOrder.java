@@ -11,6 +11,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.json.JsonOrder;
 
 /**
  * PostgreSQL's order of values that are part of others: elements of arrays, fields of rows, bounds
@@ -52,6 +53,12 @@ public final class TypeOrder {
     if (type == BuiltinTypes.CITEXT) {
       return FoldedText.compare(left, rowA, right, rowB);
     }
+    if (type == BuiltinTypes.JSONB) {
+      return JsonOrder.compare(left, rowA, right, rowB);
+    }
+    if (type == BuiltinTypes.HSTORE) {
+      return hstore(left, rowA).compareTo(hstore(right, rowB));
+    }
     if (type == BuiltinTypes.TIMETZ) {
       return compareZoned(left, rowA, right, rowB);
     }
@@ -65,6 +72,10 @@ public final class TypeOrder {
       case DOMAIN -> compare(type.base(), a, rowA, b, rowB);
       case BASE, ENUM -> comparePlain(a, rowA, b, rowB);
     };
+  }
+
+  private static Hstore hstore(BytesVector values, int row) {
+    return Hstore.read(values.data(), values.offsets()[row], values.lengths()[row]);
   }
 
   /** An array says itself of which built-in type its elements are. */

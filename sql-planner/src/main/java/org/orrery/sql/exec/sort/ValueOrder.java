@@ -26,7 +26,7 @@ public interface ValueOrder {
 
   /** The order of a type, by its physical kind where that decides, else by its {@code <}. */
   static ValueOrder of(SqlType type, FunctionDef lessThan) {
-    if (TypeOrder.isUnsigned(type)) {
+    if (TypeOrder.isUnsigned(type) || type == BuiltinTypes.JSONB) {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     return switch (type.kind()) {

@@ -1,20 +1,9 @@
 package org.orrery.sql.function.json;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.data.json.JsonValue;
-import org.orrery.data.json.JsonValue.JsonArray;
-import org.orrery.data.json.JsonValue.JsonBoolean;
-import org.orrery.data.json.JsonValue.JsonNull;
-import org.orrery.data.json.JsonValue.JsonNumber;
-import org.orrery.data.json.JsonValue.JsonObject;
-import org.orrery.data.json.JsonValue.JsonString;
+import org.orrery.data.json.JsonOrder;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -51,127 +40,11 @@ final class JsonbComparisons {
         "jsonb_" + suffix + "(jsonb,jsonb)");
   }
 
-  /** Equal values have one canonical text, but for the zeros behind a decimal point. */
-  private static boolean isEqual(Vector[] arguments, int row) {
-    var a = (BytesVector) arguments[0];
-    var b = (BytesVector) arguments[1];
-    return BytesVector.compare(a, row, b, row) == 0
-        || ((has(a, row, '.') || has(b, row, '.')) && compare(arguments, row) == 0);
+  private static boolean isEqual(Vector[] a, int row) {
+    return JsonOrder.isEqual((BytesVector) a[0], (BytesVector) a[1], row);
   }
 
-  /** Whole numbers, and strings without escapes, are compared as they are written. */
-  private static int compare(Vector[] arguments, int row) {
-    var a = (BytesVector) arguments[0];
-    var b = (BytesVector) arguments[1];
-    int fromA = a.offsets()[row];
-    int fromB = b.offsets()[row];
-    if (isDigit(a.data()[fromA])
-        && isDigit(b.data()[fromB])
-        && !has(a, row, '.')
-        && !has(b, row, '.')) {
-      int longer = Integer.compare(a.lengths()[row], b.lengths()[row]);
-      return longer != 0 ? longer : Integer.signum(BytesVector.compare(a, row, b, row));
-    }
-    if (a.data()[fromA] == '"'
-        && b.data()[fromB] == '"'
-        && !has(a, row, '\\')
-        && !has(b, row, '\\')) {
-      return Integer.signum(
-          Arrays.compareUnsigned(
-              a.data(),
-              fromA,
-              fromA + a.lengths()[row] - 1,
-              b.data(),
-              fromB,
-              fromB + b.lengths()[row] - 1));
-    }
-    return compareRoots(Jsons.at(arguments, 0, row), Jsons.at(arguments, 1, row));
-  }
-
-  private static boolean isDigit(byte character) {
-    return character >= '0' && character <= '9';
-  }
-
-  private static boolean has(BytesVector texts, int row, char character) {
-    byte[] data = texts.data();
-    int from = texts.offsets()[row];
-    for (int at = from + texts.lengths()[row] - 1; at >= from; at--) {
-      if (data[at] == character) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * PostgreSQL's order of whole values. A scalar counts as an array of one element there, so an
-   * empty array comes before it.
-   */
-  private static int compareRoots(JsonValue a, JsonValue b) {
-    if (a instanceof JsonArray(var elements) && isScalar(b)) {
-      return elements.isEmpty() ? -1 : 1;
-    }
-    if (isScalar(a) && b instanceof JsonArray(var elements)) {
-      return elements.isEmpty() ? 1 : -1;
-    }
-    return compare(a, b);
-  }
-
-  /** Object &gt; array &gt; boolean &gt; number &gt; string &gt; null. */
-  private static int rank(JsonValue value) {
-    return switch (value) {
-      case JsonNull _ -> 0;
-      case JsonString _ -> 1;
-      case JsonNumber _ -> 2;
-      case JsonBoolean _ -> 3;
-      case JsonArray _ -> 4;
-      case JsonObject _ -> 5;
-    };
-  }
-
-  private static boolean isScalar(JsonValue value) {
-    return !(value instanceof JsonArray) && !(value instanceof JsonObject);
-  }
-
-  private static int compare(JsonValue a, JsonValue b) {
-    int ranks = Integer.signum(rank(a) - rank(b));
-    if (ranks != 0) {
-      return ranks;
-    }
-    return switch (a) {
-      case JsonNull _ -> 0;
-      case JsonString(var text) -> compareTexts(text, ((JsonString) b).value());
-      case JsonNumber(var number) -> number.compareTo(((JsonNumber) b).value());
-      case JsonBoolean(var isTrue) -> Boolean.compare(isTrue, ((JsonBoolean) b).value());
-      case JsonArray(var elements) -> compareArrays(elements, ((JsonArray) b).elements());
-      case JsonObject(var members) -> compareObjects(members, ((JsonObject) b).members());
-    };
-  }
-
-  private static int compareTexts(String a, String b) {
-    return Integer.signum(
-        Arrays.compareUnsigned(
-            a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static int compareArrays(List<JsonValue> a, List<JsonValue> b) {
-    int order = Integer.compare(a.size(), b.size());
-    for (int i = 0; i < a.size() && order == 0; i++) {
-      order = compare(a.get(i), b.get(i));
-    }
-    return order;
-  }
-
-  private static int compareObjects(Map<String, JsonValue> a, Map<String, JsonValue> b) {
-    int order = Integer.compare(a.size(), b.size());
-    Iterator<Map.Entry<String, JsonValue>> others = b.entrySet().iterator();
-    Iterator<Map.Entry<String, JsonValue>> members = a.entrySet().iterator();
-    while (order == 0 && members.hasNext()) {
-      Map.Entry<String, JsonValue> member = members.next();
-      Map.Entry<String, JsonValue> other = others.next();
-      order = compareTexts(member.getKey(), other.getKey());
-      order = order == 0 ? compare(member.getValue(), other.getValue()) : order;
-    }
-    return order;
+  private static int compare(Vector[] a, int row) {
+    return JsonOrder.compare((BytesVector) a[0], row, (BytesVector) a[1], row);
   }
 }

@@ -1,0 +1,140 @@
+package org.orrery.data.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.orrery.data.BytesVector;
+import org.orrery.data.json.JsonValue.JsonArray;
+import org.orrery.data.json.JsonValue.JsonBoolean;
+import org.orrery.data.json.JsonValue.JsonNull;
+import org.orrery.data.json.JsonValue.JsonNumber;
+import org.orrery.data.json.JsonValue.JsonObject;
+import org.orrery.data.json.JsonValue.JsonString;
+
+/** The order and equality of jsonb values, which are kept as canonical text. */
+public final class JsonOrder {
+
+  private JsonOrder() {}
+
+  /** Equal values have one canonical text, but for the zeros behind a decimal point. */
+  public static boolean isEqual(BytesVector a, BytesVector b, int row) {
+    return BytesVector.compare(a, row, b, row) == 0
+        || ((has(a, row, '.') || has(b, row, '.')) && compare(a, row, b, row) == 0);
+  }
+
+  /** Whole numbers, and strings without escapes, are compared as they are written. */
+  public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
+    int fromA = a.offsets()[rowA];
+    int fromB = b.offsets()[rowB];
+    if (isDigit(a.data()[fromA])
+        && isDigit(b.data()[fromB])
+        && !has(a, rowA, '.')
+        && !has(b, rowB, '.')) {
+      int longer = Integer.compare(a.lengths()[rowA], b.lengths()[rowB]);
+      return longer != 0 ? longer : Integer.signum(BytesVector.compare(a, rowA, b, rowB));
+    }
+    if (a.data()[fromA] == '"'
+        && b.data()[fromB] == '"'
+        && !has(a, rowA, '\\')
+        && !has(b, rowB, '\\')) {
+      return Integer.signum(
+          Arrays.compareUnsigned(
+              a.data(),
+              fromA,
+              fromA + a.lengths()[rowA] - 1,
+              b.data(),
+              fromB,
+              fromB + b.lengths()[rowB] - 1));
+    }
+    return compareRoots(JsonParser.parse(a.getString(rowA)), JsonParser.parse(b.getString(rowB)));
+  }
+
+  private static boolean isDigit(byte character) {
+    return character >= '0' && character <= '9';
+  }
+
+  private static boolean has(BytesVector texts, int row, char character) {
+    byte[] data = texts.data();
+    int from = texts.offsets()[row];
+    for (int at = from + texts.lengths()[row] - 1; at >= from; at--) {
+      if (data[at] == character) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * PostgreSQL's order of whole values. A scalar counts as an array of one element there, so an
+   * empty array comes before it.
+   */
+  private static int compareRoots(JsonValue a, JsonValue b) {
+    if (a instanceof JsonArray(var elements) && isScalar(b)) {
+      return elements.isEmpty() ? -1 : 1;
+    }
+    if (isScalar(a) && b instanceof JsonArray(var elements)) {
+      return elements.isEmpty() ? 1 : -1;
+    }
+    return compare(a, b);
+  }
+
+  /** Object &gt; array &gt; boolean &gt; number &gt; string &gt; null. */
+  private static int rank(JsonValue value) {
+    return switch (value) {
+      case JsonNull _ -> 0;
+      case JsonString _ -> 1;
+      case JsonNumber _ -> 2;
+      case JsonBoolean _ -> 3;
+      case JsonArray _ -> 4;
+      case JsonObject _ -> 5;
+    };
+  }
+
+  private static boolean isScalar(JsonValue value) {
+    return !(value instanceof JsonArray) && !(value instanceof JsonObject);
+  }
+
+  private static int compare(JsonValue a, JsonValue b) {
+    int ranks = Integer.signum(rank(a) - rank(b));
+    if (ranks != 0) {
+      return ranks;
+    }
+    return switch (a) {
+      case JsonNull _ -> 0;
+      case JsonString(var text) -> compareTexts(text, ((JsonString) b).value());
+      case JsonNumber(var number) -> number.compareTo(((JsonNumber) b).value());
+      case JsonBoolean(var isTrue) -> Boolean.compare(isTrue, ((JsonBoolean) b).value());
+      case JsonArray(var elements) -> compareArrays(elements, ((JsonArray) b).elements());
+      case JsonObject(var members) -> compareObjects(members, ((JsonObject) b).members());
+    };
+  }
+
+  private static int compareTexts(String a, String b) {
+    return Integer.signum(
+        Arrays.compareUnsigned(
+            a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static int compareArrays(List<JsonValue> a, List<JsonValue> b) {
+    int order = Integer.compare(a.size(), b.size());
+    for (int i = 0; i < a.size() && order == 0; i++) {
+      order = compare(a.get(i), b.get(i));
+    }
+    return order;
+  }
+
+  private static int compareObjects(Map<String, JsonValue> a, Map<String, JsonValue> b) {
+    int order = Integer.compare(a.size(), b.size());
+    Iterator<Map.Entry<String, JsonValue>> others = b.entrySet().iterator();
+    Iterator<Map.Entry<String, JsonValue>> members = a.entrySet().iterator();
+    while (order == 0 && members.hasNext()) {
+      Map.Entry<String, JsonValue> member = members.next();
+      Map.Entry<String, JsonValue> other = others.next();
+      order = compareTexts(member.getKey(), other.getKey());
+      order = order == 0 ? compare(member.getValue(), other.getValue()) : order;
+    }
+    return order;
+  }
+}
