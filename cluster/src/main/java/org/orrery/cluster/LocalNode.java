@@ -124,7 +124,7 @@ public final class LocalNode implements AutoCloseable {
     return open(files, scheduler, clock, options, Workshops.NONE, fatal);
   }
 
-  /** The same for a node that others may seal and merge for. */
+  /** Opens a node for which other nodes may seal and merge. */
   public static LocalNode open(
       FileStore files,
       Scheduler scheduler,

@@ -3,10 +3,10 @@ package org.orrery.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Floating-point numbers: see {@link PhysicalKind#DOUBLE}. As read from a segment they may still be
- * decimals, of which sums and extremes are found without making doubles of them; whoever asks for
- * {@link #values} makes them doubles for good. They may also be read only when somebody needs them,
- * which sums of rows that were summed before do not: see {@link Late}.
+ * Floating-point numbers: see {@link PhysicalKind#DOUBLE}. Values from a segment may still be
+ * decimals, whose sums and extremes need no conversion; {@link #values} converts them for good.
+ * Values may also stay undecoded until they are needed, which a sum that is known already avoids:
+ * see {@link Late}.
  */
 public final class DoubleVector extends Vector {
 

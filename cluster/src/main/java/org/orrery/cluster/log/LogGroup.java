@@ -205,7 +205,7 @@ final class LogGroup {
     }
   }
 
-  /** Tells who waits for an applied proposal. */
+  /** Completes the waiters of an applied proposal. */
   private void complete(Proposal proposal) {
     credits.release(proposal.credit());
     OrreryException error = broken;

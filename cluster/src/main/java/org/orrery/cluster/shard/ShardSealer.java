@@ -268,7 +268,7 @@ public final class ShardSealer {
     return true;
   }
 
-  /** Removes the former names of rows that nobody knows any more, and what was undone. */
+  /** Removes old row ids that nothing uses any more, and the files of undone transactions. */
   public void retireNames() {
     List<ShardChunk> changed = attention.changed();
     List<ShardChunk> retired =

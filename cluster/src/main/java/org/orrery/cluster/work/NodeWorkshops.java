@@ -46,7 +46,7 @@ public final class NodeWorkshops implements Workshops {
   /** A node that runs so many orders gets no more. */
   private static final int RUNNING_MAX = 6;
 
-  /** The same for the heap that they take: two full hot tables. */
+  /** The most heap that running jobs take: two full hot tables. */
   private static final long RUNNING_BYTES_MAX = 128L << 20;
 
   /** A merge holds a few blocks and pieces in the heap, however large its segments are. */

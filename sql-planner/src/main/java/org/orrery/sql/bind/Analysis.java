@@ -45,7 +45,10 @@ import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.Variables;
 import org.orrery.storage.api.LockMode;
 
-/** What the binding of one statement shares: the cluster, the parameters, Rex building. */
+/**
+ * The state that all binders of one statement share: Calcite's cluster, the parameters, and the
+ * building of Rex nodes.
+ */
 final class Analysis {
 
   /**

@@ -290,7 +290,7 @@ final class ShownSources {
         .toList();
   }
 
-  /** The present columns of a join: those of USING, then the others of each side. */
+  /** The present columns of a join: the USING columns, then the other columns of each side. */
   private List<Present> joined(TableRef.Join join, List<String> using) {
     var all = new ArrayList<Present>();
     using.forEach(name -> all.add(new Present(name, name)));

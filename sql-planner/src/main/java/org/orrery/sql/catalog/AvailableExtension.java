@@ -15,7 +15,10 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.storage.api.CatalogStore;
 
-/** An extension that CREATE EXTENSION knows. What is in it is built in and exists regardless. */
+/**
+ * An extension that CREATE EXTENSION knows. Its objects are built in, whether or not it was
+ * created.
+ */
 public enum AvailableExtension {
   /** The last release line for PostgreSQL 15. */
   TIMESCALEDB(

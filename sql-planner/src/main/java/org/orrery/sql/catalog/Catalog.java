@@ -51,7 +51,7 @@ public interface Catalog {
     return entries().in(sort, namespace);
   }
 
-  /** What needs what. */
+  /** The graph of dependencies between objects. */
   default Dependencies dependencies() {
     return Dependencies.NONE;
   }
@@ -66,7 +66,10 @@ public interface Catalog {
     return find(SchemaEntry.class, oid);
   }
 
-  /** All schemas, by OID; the extension's once it was created, though they can be named before. */
+  /**
+   * All schemas, by OID. TimescaleDB's schemas are listed once the extension was created, though
+   * they can be named before.
+   */
   Collection<SchemaEntry> schemas();
 
   /** A table, chunk, view or built-in relation by schema and name, or null. */
@@ -76,8 +79,8 @@ public interface Catalog {
   @Nullable Relation relation(int oid);
 
   /**
-   * All tables, views and built-in relations, by OID, the extension's once it was created; not the
-   * chunks, which may be many.
+   * All tables, views and built-in relations, by OID; an extension's relations once it was created.
+   * Chunks are left out, as they may be many.
    */
   Collection<Relation> relations();
 
@@ -247,12 +250,12 @@ public interface Catalog {
     return all(CompressedChunkEntry.class);
   }
 
-  /** What is known of a chunk in the columnstore by its OID; null when it is not in it. */
+  /** The columnstore's entry of a chunk by its OID; null when the chunk is not converted. */
   default @Nullable CompressedChunkEntry compressedChunk(int oid) {
     return find(CompressedChunkEntry.class, oid);
   }
 
-  /** What makes a table a materialized view; null when it is none. */
+  /** The entry that makes a table a materialized view; null for other tables. */
   default @Nullable MaterializedViewEntry materializedView(int tableOid) {
     return find(MaterializedViewEntry.class, tableOid);
   }
@@ -268,7 +271,7 @@ public interface Catalog {
     return inheritance == null ? null : inheritance.key();
   }
 
-  /** The policies for the rows of a table; null when nothing was ever said of them. */
+  /** The row policies of a table; null when it never had any and row security was never set. */
   default @Nullable RowSecurityEntry rowSecurity(int tableOid) {
     return find(RowSecurityEntry.class, tableOid);
   }
@@ -278,12 +281,12 @@ public interface Catalog {
     return all(RowSecurityEntry.class);
   }
 
-  /** What storage was told of a table; null when nothing was. */
+  /** A table's storage parameters; null when it has none. */
   default @Nullable StorageSettingsEntry storageSettings(int tableOid) {
     return find(StorageSettingsEntry.class, tableOid);
   }
 
-  /** What inherits from a table, index or foreign key directly, by OID. */
+  /** The direct children of a table, index or foreign key, by OID. */
   default List<InheritanceEntry> children(int oid) {
     return List.of();
   }
@@ -293,7 +296,7 @@ public interface Catalog {
     return all(ContinuousAggregateEntry.class);
   }
 
-  /** What makes a view a continuous aggregate; null when it is none. */
+  /** The entry that makes a view a continuous aggregate; null for other views. */
   default @Nullable ContinuousAggregateEntry continuousAggregate(int viewOid) {
     return find(ContinuousAggregateEntry.class, viewOid);
   }
@@ -330,7 +333,7 @@ public interface Catalog {
   /** The chunk that has this OID, or that has an index with it; else null. */
   @Nullable ChunkRelation chunkOf(int oid);
 
-  /** The chunk of which a constraint is, by its OID; else null. */
+  /** The chunk that has the constraint with an OID, or null. */
   @Nullable ChunkRelation chunkOfConstraint(int oid);
 
   /** The chunks that have this name, or that may have an index of this name. */
@@ -339,7 +342,7 @@ public interface Catalog {
   /** A table as storage knows it: columns, enforced keys, partitioning, sort order. */
   TableSchema storageSchema(TableEntry table);
 
-  /** A chunk's table as storage knows it, under the chunk's name: to read, and to tell people. */
+  /** A chunk's table as storage knows it, under the chunk's name, for reading and for messages. */
   default TableSchema storageSchema(ChunkRelation chunk) {
     TableSchema table = storageSchema(chunk.table());
     return new TableSchema(

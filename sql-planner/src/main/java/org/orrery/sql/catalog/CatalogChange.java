@@ -13,8 +13,8 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 
 /**
- * What one DDL statement does to the catalog. Collects writes, then gives the edit for the
- * transaction and the transaction's next value. Thread: the session's.
+ * The changes that one DDL statement makes to the catalog. It collects writes, then gives the edit
+ * for the transaction and the transaction's next value. Thread: the session's.
  */
 public final class CatalogChange {
 

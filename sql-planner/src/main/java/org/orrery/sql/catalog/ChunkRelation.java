@@ -10,7 +10,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.Slice;
 
 /**
- * A chunk as a relation. No entry of the catalog: chunks come and go with rows, and so does this.
+ * A chunk as a relation. It is no entry of the catalog, because chunks come and go with their rows.
  *
  * @param table its hypertable
  * @param info which chunk

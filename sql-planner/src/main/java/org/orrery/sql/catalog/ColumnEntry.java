@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 
 /**
- * A column. One of a domain has the type that the domain is over, and the domain's rules.
+ * A column. A column of a domain has the domain's base type, and the domain's rules.
  *
  * @param number {@code attnum}, from 1, never reused
  * @param name its name

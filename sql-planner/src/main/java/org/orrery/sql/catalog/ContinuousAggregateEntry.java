@@ -6,7 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
 /**
- * Records that a view is a continuous aggregate: a hypertable keeps what its query gives for each
+ * Records that a view is a continuous aggregate: a hypertable keeps the query's result for each
  * bucket.
  *
  * @param oid the view's OID

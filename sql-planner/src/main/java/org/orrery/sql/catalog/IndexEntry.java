@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 
 /**
- * An index. The first usable one says what sealed rows are sorted by; for the others storage keeps
- * files beside the sealed rows that name rows by the indexed columns.
+ * An index. A table's first usable index gives the order of sealed rows. For each other index,
+ * storage keeps a file beside each segment.
  *
  * @param tableOid the table it is on
  * @param method its access method as it was asked for; storage has one structure for all

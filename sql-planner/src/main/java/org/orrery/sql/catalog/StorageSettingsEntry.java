@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What PostgreSQL's storage would be told of a table. This one needs none of it; tools that dump,
- * copy and replicate tables ask for it.
+ * A table's storage parameters and statistics. Orrery's storage needs none of them; tools that
+ * dump, copy and replicate tables ask for them.
  *
  * @param oid the table's OID
  * @param parameters {@code name=value}, as {@code pg_class.reloptions} shows them

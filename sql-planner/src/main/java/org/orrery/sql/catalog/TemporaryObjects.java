@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 import org.orrery.data.type.Oids;
 
 /**
- * Temporary tables, views, sequences and functions: ordinary entries in a schema that a session has
- * for itself and that goes when it ends. What a crash leaves behind goes at the next start.
+ * Temporary tables, views, sequences and functions: ordinary entries in a session's own schema,
+ * which goes when the session ends. The next start removes any that a crash has left.
  */
 public final class TemporaryObjects {
 

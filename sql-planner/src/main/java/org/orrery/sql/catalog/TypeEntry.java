@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.EnumLabels;
 
 /**
- * A type that a user defined. It names other types by OID; what values of it look like follows in
- * {@link CatalogTypes}.
+ * A type that a user defined. It names other types by OID; {@link CatalogTypes} derives the form of
+ * its values.
  *
  * @param arrayOid OID of its array type
  * @param arrayName name of its array type

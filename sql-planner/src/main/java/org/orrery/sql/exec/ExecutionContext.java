@@ -91,17 +91,17 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return again;
   }
 
-  /** Has the operators measured that start from now on. */
+  /** Measures the operators that start from now on. */
   public void measure(PlanMeasures by) {
     measures = by;
   }
 
-  /** What measures the operators; null when nobody wants to know. */
+  /** The measures of the operators; null when they are not measured. */
   public @Nullable PlanMeasures measures() {
     return measures;
   }
 
-  /** Rows kept under a number, and what says so to the memory. */
+  /** Rows kept under a number, and their share of the query's memory. */
   private record Stored(RowStore rows, QueryMemory.@Nullable Share memory) {
     void close() {
       rows.close();
@@ -124,15 +124,15 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return Objects.requireNonNull(transaction);
   }
 
-  /** What this statement sees. */
+  /** The statement's snapshot. */
   public Snapshot snapshot() {
     return snapshot;
   }
 
   /**
-   * From now on the statement writes by several parts, which do not see what the others do: its
-   * snapshot is without what the transaction writes from a savepoint on, and changed keys are
-   * looked at once all is written, by {@link #endWrites}.
+   * Begins a statement that writes by several parts, which do not see each other's writes. Its
+   * snapshot hides the transaction's writes from a savepoint on. Changed keys are checked once all
+   * parts have written, by {@link #endWrites}.
    */
   public void beginWrites(int savepoint) {
     hideWrites(savepoint);
@@ -152,7 +152,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
             .toArray());
   }
 
-  /** From now on the snapshot is without what the transaction writes from a savepoint on. */
+  /** Hides the transaction's writes from a savepoint on from the statement's snapshot. */
   public void hideWrites(int savepoint) {
     snapshot = snapshot.before(Math.min(savepoint, snapshot.firstUnseen()));
   }
@@ -171,7 +171,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     }
   }
 
-  /** Tells of keys that a write has changed. */
+  /** Notes keys that a write has changed. */
   public void changed(List<KeyChanges> changes) {
     if (heldChanges != null) {
       heldChanges.addAll(changes);
@@ -185,7 +185,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return scheduler;
   }
 
-  /** What operators hold, and may. Any thread. */
+  /** The memory that operators hold, and its limit. Any thread. */
   public QueryMemory memory() {
     return memory;
   }
@@ -216,8 +216,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   }
 
   /**
-   * Keeps rows under a number in the place of those before, until they are forgotten or the
-   * execution ends.
+   * Keeps rows under a number in place of earlier rows, until they are forgotten or the execution
+   * ends.
    *
    * @param share what counts them; null when the caller does
    */
@@ -232,8 +232,8 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   }
 
   /**
-   * Says how a chunk's rows are called by a scan that gives their names: others of the statement
-   * may be compared with them. Any thread.
+   * Notes which row ids of a chunk a scan has given, since the statement may compare them with ids
+   * from other scans. Any thread.
    *
    * @throws OrreryException {@code 40001}, after which the statement can be run again, when an
    *     earlier scan knew them by other names
@@ -324,7 +324,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return type == ExecutionContext.class ? type.cast(this) : session.session(type);
   }
 
-  /** Says what to do when the execution ends. */
+  /** Registers an action for the end of the execution. */
   public void whenClosed(Runnable action) {
     closings.add(action);
   }

@@ -10,20 +10,20 @@ public interface Operator extends AutoCloseable {
   @Nullable Batch next();
 
   /**
-   * Tells that the reader is done with each batch when it asks for the next one or closes: columns
-   * may be read only when they are needed.
+   * Promises that the reader is done with each batch when it asks for the next one or closes.
+   * Columns may then be decoded only when they are needed.
    */
   default void readLate() {}
 
   /**
-   * Begins again, over what is bound now, wherever it has got to; false when it cannot, and another
+   * Starts over with the outer rows that are bound now. False when the operator cannot, and a new
    * one must be made. Only for plans without subqueries in expressions, which keep their rows.
    */
   default boolean rewind() {
     return false;
   }
 
-  /** Frees what is held, inputs included. Idempotent. */
+  /** Frees the operator's memory and closes its inputs. Idempotent. */
   @Override
   void close();
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 
-/** What makes the rows of each relation, by {@code schema.name}, while they are collected. */
+/** Collects the code that makes each system relation's rows, by {@code schema.name}. */
 public final class Fillers {
 
   private final Map<String, DatabaseFiller> ofCatalog = new HashMap<>();

@@ -15,7 +15,7 @@ import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 
 /**
- * What catalogs and their functions show of the session. A session answers it to {@link
+ * The facts about a session that catalogs and their functions show. Functions get them by {@link
  * EvaluationContext#session}.
  */
 public interface SessionInfo {

@@ -73,7 +73,7 @@ public interface SessionAccess extends SessionInfo {
   SessionSettings settings();
 
   /**
-   * Does work in the name of a role: its rights count, and nothing within can become another one.
+   * Does work in the name of a role: its rights count, and the work cannot switch to another role.
    * Settings that change during maintenance are set back.
    */
   <T> T actingAs(int roleOid, Acting.Reason reason, Supplier<T> work);
@@ -100,11 +100,11 @@ public interface SessionAccess extends SessionInfo {
   /** The planner. */
   StatementPlanner planner();
 
-  /** What a plan made now may look at. */
+  /** The context for a plan that is made now. */
   PlanningContext planning();
 
   /**
-   * What a plan that is kept depends on beside the catalog: the settings, and the role whose rows
+   * The state beside the catalog that a kept plan depends on: the settings, and the role whose rows
    * and names count. Plans made under equal values mean the same.
    */
   Object planBasis();
@@ -135,8 +135,8 @@ public interface SessionAccess extends SessionInfo {
   void refuseBlock(String command);
 
   /**
-   * Refuses the same where an open PL/pgSQL block with handlers is all that forbids a commit: a
-   * transaction block as a whole may be in order.
+   * Refuses a command that commits on its way inside a PL/pgSQL block with handlers. A transaction
+   * block is allowed.
    */
   void refuseHandlers(String command);
 
@@ -147,8 +147,8 @@ public interface SessionAccess extends SessionInfo {
   boolean mayCommit();
 
   /**
-   * Logs what the transaction has changed so far of hypertables that continuous aggregates read, as
-   * its end does.
+   * Logs the transaction's changes so far to hypertables that continuous aggregates read, as its
+   * commit would.
    */
   void logChanges();
 
@@ -177,7 +177,7 @@ public interface SessionAccess extends SessionInfo {
    */
   boolean settle(Relation relation);
 
-  /** Tells the client something that is no error. */
+  /** Sends a notice to the client. */
   default void notice(Notice notice) {
     planning().evaluation().notice(notice);
   }
@@ -190,7 +190,8 @@ public interface SessionAccess extends SessionInfo {
   void checkWritable(String command);
 
   /**
-   * Locks a relation until the transaction ends. The catalog may be another one then.
+   * Locks a relation until the transaction ends. The catalog may have changed when the call
+   * returns.
    *
    * @throws org.orrery.base.error.OrreryException {@code 40P01}, {@code 55P03}, {@code 57014}
    */
@@ -198,14 +199,14 @@ public interface SessionAccess extends SessionInfo {
     locks().acquire(lockTag(relation.oid()), mode, Scope.TRANSACTION, true);
   }
 
-  /** What stands for a relation of the database where it is locked. */
+  /** The tag under which a relation of the database is locked. */
   default LockTag lockTag(int relationOid) {
     return new LockTag.Relation(catalog().database().oid(), relationOid);
   }
 
   /**
-   * Locks a chunk that is to be dropped until the transaction ends, against those who have named it
-   * as a relation and those who write to its rows; throws as {@link #lock}.
+   * Locks a chunk that is to be dropped until the transaction ends. Waits for sessions that have
+   * named the chunk or write to its rows; throws as {@link #lock}.
    */
   default void lockChunk(long chunkId) {
     LockTag relation = lockTag(ChunkNames.oid(chunkId));

@@ -86,7 +86,7 @@ public final class TypeFinder {
     return type;
   }
 
-  /** The same for a type that the current role may change. */
+  /** Finds a type that the current role may change. */
   public static TypeEntry owned(SessionAccess session, QualifiedName name, LockMode mode) {
     TypeEntry type = defined(session, name, mode);
     requireOwner(session, type);

@@ -80,7 +80,7 @@ public record FormatSettings(
           0,
           ObjectNames.NONE);
 
-  /** The same in a transaction that began at another time. */
+  /** These settings in a transaction that began at another time. */
   public FormatSettings at(long micros) {
     if (micros == currentMicros) {
       return this;

@@ -55,30 +55,30 @@ public interface ScanCursor extends AutoCloseable {
   @Nullable BlockStatistics statistics(int index);
 
   /**
-   * Row names of the block, one for each position, for {@link Transaction#delete}. Stable while a
+   * Row ids of the block, one for each position, for {@link Transaction#delete}. Stable while a
    * snapshot that sees the row is open.
    */
   long[] rowIds();
 
   /**
-   * Another object whenever rows of the chunk may have got other names. Row ids from two cursors
-   * can be compared only if both give the same object.
+   * A token that changes whenever the chunk's rows may have got other ids. Row ids from two cursors
+   * can be compared only if both give the same token.
    */
   default Object naming() {
     return ScanCursor.class;
   }
 
   /**
-   * Opens one more cursor that shares what this one has yet to read: each block goes to one of
-   * them. Any thread may ask while the request's snapshot is in use; null when nothing is left.
+   * Opens one more cursor that shares this cursor's unread blocks: each block goes to one of the
+   * two. Any thread may ask while the request's snapshot is in use; null when nothing is left.
    */
   default @Nullable ScanCursor join() {
     return null;
   }
 
   /**
-   * Takes the sealed blocks that nobody has begun away from this cursor and those that have joined
-   * it. Any thread; null when the cursor keeps all.
+   * Takes the sealed blocks that no reader has begun away from this cursor and the cursors that
+   * have joined it. Any thread; null when the cursor keeps all blocks.
    */
   default @Nullable HeldScan handOver() {
     return null;

@@ -33,7 +33,7 @@ public record ScanRequest(
     terms = List.copyOf(terms);
   }
 
-  /** What to read without conditions on terms. */
+  /** A request without conditions on terms. */
   public ScanRequest(
       TableSchema schema,
       int[] columns,
@@ -43,7 +43,7 @@ public record ScanRequest(
     this(schema, columns, snapshot, ranges, chunkIds, List.of());
   }
 
-  /** What to read whole. */
+  /** A request for all rows, not only the first of each key. */
   public ScanRequest(
       TableSchema schema,
       int[] columns,

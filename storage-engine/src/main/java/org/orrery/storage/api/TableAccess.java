@@ -30,8 +30,8 @@ public interface TableAccess extends ChunkLookup {
   }
 
   /**
-   * The chunks of a storage that hold rows visible to {@code snapshot} or did before they were
-   * deleted, by range. Uses an interval index: cost grows with the answer.
+   * The chunks of a storage, by range, that hold rows which {@code snapshot} sees, or saw before
+   * they were deleted. Uses an interval index: the cost grows with the answer.
    */
   List<ChunkInfo> chunks(long storageId, Snapshot snapshot);
 
@@ -59,15 +59,15 @@ public interface TableAccess extends ChunkLookup {
   }
 
   /**
-   * Builds the indexes of a table's schema, which no transaction may have committed yet, for the
-   * rows that are sealed. Others follow when they are sealed, or in the background.
+   * Builds the indexes of a table's schema for the sealed rows. The schema may be uncommitted.
+   * Other rows are indexed when they are sealed, or in the background.
    */
   void buildIndexes(TableSchema schema);
 
   /**
    * Opens a split to be read in the order of an index. All rows that the cursor gives are visible,
-   * and none has statistics; they are looked up one by one, so that a few cost little, and all of a
-   * table more than a scan and a sort.
+   * and none has statistics. Rows are looked up one by one: a few cost little, but a whole table
+   * costs more than a scan and a sort.
    *
    * @return null when the order is not at hand
    */
@@ -79,8 +79,8 @@ public interface TableAccess extends ChunkLookup {
   void dropIndex(long storageId, List<Integer> columnIds);
 
   /**
-   * Moves all committed rows into sealed files and makes the newest state the one that the next
-   * start begins from. Blocks until done.
+   * Moves all committed rows into sealed files, so that the next start begins from the newest
+   * state. Blocks until done.
    */
   void checkpoint();
 
@@ -96,7 +96,7 @@ public interface TableAccess extends ChunkLookup {
    */
   boolean compact(TableSchema schema, long chunkId, BooleanSupplier isStopped);
 
-  /** Bytes that are durable, of all that the log ever held. */
+  /** The position up to which the log is durable, in bytes since its first entry. */
   default long durableLsn() {
     return 0;
   }

@@ -47,8 +47,8 @@ public interface Transaction extends AutoCloseable {
   long id();
 
   /**
-   * What users know the transaction by, given when first asked for. It is greater than those given
-   * before, over restarts too.
+   * The number that users see, given when it is first asked for. Numbers ascend, also over
+   * restarts.
    */
   long number();
 
@@ -72,8 +72,8 @@ public interface Transaction extends AutoCloseable {
   void append(TableSchema schema, Batch rows);
 
   /**
-   * As {@link #append}, of rows each of which has all unique keys of a row that this transaction
-   * has deleted: nobody else can have them, so that they are not looked for.
+   * Like {@link #append}, for rows that each have all unique keys of a row that this transaction
+   * has deleted. No other transaction can hold these keys, so they are not checked.
    */
   default void appendSuccessors(TableSchema schema, Batch rows) {
     append(schema, rows);
@@ -101,8 +101,8 @@ public interface Transaction extends AutoCloseable {
   long[] chunkIds(TableSchema schema, Batch rows);
 
   /**
-   * Rows of a chunk by their names, of which the first {@code count} are used, in their order. The
-   * rows must not have gone for good: a snapshot older than their deletion is open.
+   * Reads rows of a chunk by the first {@code count} ids, in the ids' order. A snapshot older than
+   * the rows' deletion must be open.
    *
    * @param columns which columns of the schema, by position; the batch has these, in this order
    * @throws org.orrery.base.error.OrreryException {@code 40001} when the chunk was dropped
@@ -110,8 +110,8 @@ public interface Transaction extends AutoCloseable {
   Batch read(TableSchema schema, long chunkId, int[] columns, long[] rowIds, int count);
 
   /**
-   * The names of the rows that this transaction has appended last to a chunk, at most a batch of
-   * them, in the order in which they came. Waits until they are staged.
+   * The ids of the rows that this transaction has appended last to a chunk, at most a batch of
+   * them, in their order. Waits until they are staged.
    */
   long[] lastStaged(long chunkId, int count);
 
@@ -127,8 +127,8 @@ public interface Transaction extends AutoCloseable {
   int delete(TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, int count);
 
   /**
-   * As {@link #delete}, of rows in whose place others with the same keys of columns follow: who
-   * locks them FOR KEY SHARE neither waits nor is waited for.
+   * Like {@link #delete}, for rows that are replaced by rows with the same keys. This neither
+   * blocks nor waits for a lock FOR KEY SHARE.
    */
   default int replace(
       TableSchema schema, Snapshot snapshot, long chunkId, long[] rowIds, int count) {
@@ -155,11 +155,10 @@ public interface Transaction extends AutoCloseable {
       RowWait wait);
 
   /**
-   * Looks up keys among the newest rows, committed or this transaction's own, and locks those found
-   * FOR KEY SHARE until the transaction ends or is rolled back to before. What another transaction
-   * is about to delete or holds is waited for; what another has not committed is not there. At
-   * {@link Isolation#REPEATABLE_READ} and above, rows newer than the transaction's snapshot are not
-   * there either.
+   * Looks up keys among the newest rows, committed or this transaction's own. Locks the rows found
+   * FOR KEY SHARE until the transaction ends or is rolled back to before. Waits for a transaction
+   * that holds a row or is about to delete it. Other transactions' uncommitted rows are not found.
+   * From {@link Isolation#REPEATABLE_READ} on, neither are rows newer than the snapshot.
    *
    * @param key one of the table's keys; of a hypertable it has all partitioning columns
    * @param keys the key's columns, in its order; a key with NULL is never there
@@ -180,7 +179,7 @@ public interface Transaction extends AutoCloseable {
   long share();
 
   /**
-   * Makes a shared snapshot the one of this transaction, which has none yet and is {@link
+   * Adopts a shared snapshot. The transaction must have no snapshot yet and be {@link
    * Isolation#isRepeatable}.
    *
    * @return false when no open transaction has it
@@ -238,9 +237,9 @@ public interface Transaction extends AutoCloseable {
   void rollbackTo(int savepoint);
 
   /**
-   * Promises that nobody will roll back to {@code savepoint} or to one since then. What came after
-   * it belongs to the sub-transaction around it from now on, which keeps transactions with many
-   * savepoints fast.
+   * Promises that there will be no rollback to {@code savepoint} or to a later one. The work since
+   * then belongs to the enclosing sub-transaction, which keeps transactions with many savepoints
+   * fast.
    */
   default void release(int savepoint) {}
 
@@ -275,9 +274,8 @@ public interface Transaction extends AutoCloseable {
   void commit(boolean isDurable);
 
   /**
-   * Makes everything durable, but visible only once {@link PreparedTransactions#end} says so, which
-   * nothing but a failure of the node can keep from succeeding. The session has no transaction any
-   * more; its locks are held on.
+   * Makes everything durable, but visible only after {@link PreparedTransactions#end}, which fails
+   * only if the node fails. The session has no transaction any more; the locks stay held.
    *
    * @param label says what the transaction is called from now on; it has {@link #number}
    * @param countMax how many prepared transactions there may be
@@ -299,6 +297,9 @@ public interface Transaction extends AutoCloseable {
   /** Called with the commit timestamp once {@link #commit} has succeeded. */
   void onCommit(LongConsumer action);
 
-  /** Called once when what was done until now is undone, by any of the ways there are. */
+  /**
+   * Registers an action that runs once when the work done until now is undone, by any kind of
+   * rollback.
+   */
   void onRollback(Runnable action);
 }

@@ -54,7 +54,7 @@ public final class Chunk implements AutoCloseable {
   private volatile long hotBytes;
   private final IndexNeeds indexes = new IndexNeeds();
 
-  /** Whether the manifest has maps of names from before the last restart. */
+  /** Whether the manifest has maps of row ids from before the last restart. */
   private volatile boolean hasRecoveredMaps;
 
   private long coveredIndex;
@@ -120,7 +120,10 @@ public final class Chunk implements AutoCloseable {
 
   // ---------------------------------------------------------------- apply: rows
 
-  /** Whether segments hold an entry's rows: those a transaction staged; with 0, committed ones. */
+  /**
+   * Whether segments hold the rows of a log entry: a transaction's staged rows, or committed rows
+   * for transaction 0.
+   */
   public boolean isSealed(long index, long transactionId) {
     return index
         <= (transactionId == 0 ? coveredIndex : version.begunBy(transactionId).sealedIndex());
@@ -152,7 +155,7 @@ public final class Chunk implements AutoCloseable {
     hotBytes = active.rows().bytes();
   }
 
-  /** Deletes rows that are committed; their names may be old ones. */
+  /** Deletes rows that are committed; their ids may be old ids. */
   public void applyDelete(long index, long csn, long[] rowIds) {
     if (index <= coveredIndex) {
       return;
@@ -170,7 +173,7 @@ public final class Chunk implements AutoCloseable {
   }
 
   /**
-   * Present names of rows, without those whose deletion the recovered state holds already.
+   * The present ids of rows, without the rows whose deletion the recovered state holds already.
    *
    * @param sealedRows how many of the transaction's staged rows are in pending segments
    */
@@ -207,7 +210,7 @@ public final class Chunk implements AutoCloseable {
     }
   }
 
-  /** Stages deletions; names of rows the transaction itself staged are fine too. */
+  /** Stages deletions, also of rows that the transaction itself has staged. */
   public void applyStageDelete(long index, long transactionId, int sub, long[] rowIds) {
     StagedRows staged = version.begunBy(transactionId);
     long[] names = presentNames(index, rowIds, staged.sealedRows());
@@ -274,7 +277,7 @@ public final class Chunk implements AutoCloseable {
   // ---------------------------------------------------------------- indexes
 
   /**
-   * Makes the indexes durable that the segments should have by {@code schema} and have not.
+   * Builds the indexes of {@code schema} that the segments lack, and makes them durable.
    *
    * @throws OrreryException {@code 53100}, {@code 58030}; {@code XX001} when a segment is damaged
    */
@@ -375,8 +378,8 @@ public final class Chunk implements AutoCloseable {
    * Puts a segment in the place of the hot table it was made from. The manifest must hold {@link
    * #prepareSeal}'s state durably.
    *
-   * @param latest the newest timestamp that any snapshot may have; the former names of the rows are
-   *     known until the horizon has passed what it says once they have new ones
+   * @param latest the newest timestamp that any snapshot may have; it is asked once the rows have
+   *     their new ids, and the old ids are kept until the horizon has passed it
    */
   public void publishSegment(SealedHot sealed, LongSupplier latest) {
     FrozenHot source = requireOldest(sealed);
@@ -416,7 +419,7 @@ public final class Chunk implements AutoCloseable {
         hasHotRows ? minReplayIndex : replayFrom(of, index));
   }
 
-  /** Told once {@link #checkpoint}'s state is durable. */
+  /** Called once {@link #checkpoint}'s state is durable. */
   public void checkpointed(ChunkState state) {
     hasRecoveredMaps = false;
     coveredIndex = Math.max(coveredIndex, state.coveredIndex());
@@ -424,7 +427,7 @@ public final class Chunk implements AutoCloseable {
     pending.forget(minReplayIndex);
   }
 
-  /** Whether a {@link #checkpoint} would rid the manifest of names or files nobody needs. */
+  /** Whether a {@link #checkpoint} would rid the manifest of unused row ids or files. */
   public boolean hasRetiredNames() {
     Translation[] known = version.translations();
     return hasRecoveredMaps
@@ -432,12 +435,12 @@ public final class Chunk implements AutoCloseable {
         || Sealing.live(known, horizon.timestamp()).length < known.length;
   }
 
-  /** Whether there are former names of rows, or files of undone transactions, to get rid of. */
+  /** Whether there are old row ids, or files of undone transactions, to get rid of. */
   public boolean hasFormerNames() {
     return hasRecoveredMaps || version.translations().length > 0 || pending.hasDropped();
   }
 
-  /** Told once the log was replayed: names from before the restart are not used any more. */
+  /** Called once the log was replayed: row ids from before the restart are not used any more. */
   public void finishReplay() {
     if (version.translations().length > 0) {
       version = version.withTranslations(new Translation[0]);
@@ -455,7 +458,7 @@ public final class Chunk implements AutoCloseable {
     version = PendingRows.freeze(version, index, toSeal);
   }
 
-  /** The staged rows to seal. Those of one transaction are published in this order. */
+  /** The staged rows to seal. One transaction's rows are published in this order. */
   public List<FrozenStaged> frozenStaged() {
     return pending.frozen(version, info.chunkId(), this::takeContainer);
   }
@@ -466,7 +469,7 @@ public final class Chunk implements AutoCloseable {
 
   /**
    * The chunk's state with staged rows in a pending segment, to be written to the manifest before
-   * {@link #publishStaged}. Nothing may be applied between the two: a commit gives the rows names
+   * {@link #publishStaged}. Nothing may be applied between the two: a commit gives the rows ids
    * that depend on where they are.
    *
    * @param index the log index applied last
@@ -554,7 +557,7 @@ public final class Chunk implements AutoCloseable {
   }
 
   /**
-   * Puts a segment in the place of those it was made from, whose files may be discarded then. The
+   * Puts a merged segment in the place of its sources, whose files may be discarded then. The
    * manifest must hold {@code state}, of {@link #prepareMerge}, durably.
    *
    * @param latest as for {@link #publishSegment}
@@ -588,7 +591,7 @@ public final class Chunk implements AutoCloseable {
   }
 
   /**
-   * The version now, for who met a segment in {@code seen} that was let go.
+   * The current version, for a reader that met a released segment in {@code seen}.
    *
    * @throws OrreryException {@code 55000} when there is no newer one
    */
@@ -606,19 +609,19 @@ public final class Chunk implements AutoCloseable {
     return version.checkDelete(rowId, snapshot);
   }
 
-  /** The present name of a row, -1 when it is gone. */
+  /** The present id of a row, -1 when it is gone. */
   public long translate(long rowId) {
     return version.translate(rowId);
   }
 
-  /** Another object whenever rows may have got other names. */
+  /** A token that changes whenever rows may have got other ids. */
   public Object naming() {
     return version.translations();
   }
 
   /**
-   * Rows by their names, whatever a snapshot sees; in the names' order, of which the first {@code
-   * count} are used. None may have gone for good.
+   * Reads rows by the first {@code count} ids, in the ids' order, whatever a snapshot sees. None of
+   * the rows may have gone for good.
    *
    * @param transactionId whose staged rows may be among them, 0 for none
    */

@@ -45,7 +45,7 @@ record ChunkVersion(
         NO_NAMES);
   }
 
-  /** Without what only snapshots before {@code timestamp} need. */
+  /** A version without the data that only snapshots before {@code timestamp} need. */
   @SuppressWarnings("ReferenceEquality") // a view that has nothing to fold gives itself
   ChunkVersion fold(long timestamp) {
     SegmentView[] folded = segments;
@@ -67,7 +67,7 @@ record ChunkVersion(
     return new ChunkVersion(schema, folded, tables, staged, pending, translations);
   }
 
-  /** Makes the indexes that {@code schema} has and the rows have not. */
+  /** Builds the indexes of {@code schema} that the rows lack. */
   void buildIndexes(TableSchema schema) {
     SegmentIndexes.build(segments, schema);
     HotIndexes.build(hot, schema);
@@ -200,7 +200,7 @@ record ChunkVersion(
     return csn == DeleteSet.NOT_DELETED ? DeleteConflict.NONE : new DeleteConflict.Deleted(csn);
   }
 
-  /** Takes batches of another schema from now on, also those that transactions stage. */
+  /** A version that takes batches of another schema, also for staging. */
   ChunkVersion withSchema(TableSchema newSchema) {
     StagedRows[] next = staged.clone();
     Arrays.setAll(next, i -> staged[i].withSchema(newSchema));
@@ -226,7 +226,7 @@ record ChunkVersion(
     return new ChunkVersion(schema, segments, hot, newStaged, pending, translations);
   }
 
-  /** With a transaction's intents, which replace those it had. */
+  /** A version with a transaction's intents in place of its earlier intents. */
   ChunkVersion with(StagedRows intents) {
     StagedRows[] next = staged.clone();
     int at = 0;

@@ -115,7 +115,7 @@ public final class ColumnDecoder {
   }
 
   private void openBlock(PhysicalKind kind) {
-    Corruption.check(cursor.getByte() == ColumnEncoder.kindCode(kind), "kind of values");
+    Corruption.check(cursor.getByte() == kind.code(), "kind of values");
     rows = cursor.getCount(BlockLimits.BLOCK_ROWS_MAX);
     Corruption.check(rows > 0, "no rows");
     nullMode = cursor.getByte();

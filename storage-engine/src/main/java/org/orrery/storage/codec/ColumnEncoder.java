@@ -9,7 +9,6 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 
 /**
@@ -72,17 +71,6 @@ public final class ColumnEncoder {
   private int decimalExponent = Decimalizer.NOT_DECIMAL;
   private boolean hasMantissas;
 
-  /** The byte that stands for a kind on disk. */
-  static int kindCode(PhysicalKind kind) {
-    return switch (kind) {
-      case LONG -> 1;
-      case DOUBLE -> 2;
-      case BYTES -> 3;
-      case NUMERIC -> 4;
-      case INTERVAL -> 5;
-    };
-  }
-
   /**
    * Appends rows {@code [from, from + rows)} of a vector to {@code target}.
    *
@@ -95,7 +83,7 @@ public final class ColumnEncoder {
         "rows of a block");
     decimalExponent = Decimalizer.NOT_DECIMAL;
     hasMantissas = false;
-    target.putByte(kindCode(vector.kind()));
+    target.putByte(vector.kind().code());
     target.putVarint(rows);
     long[] nulls = vector.nulls();
     int mode = NullMask.ALL_VALID;

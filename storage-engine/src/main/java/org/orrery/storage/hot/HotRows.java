@@ -142,7 +142,7 @@ public final class HotRows {
     rowCount += count;
   }
 
-  /** Keeps the body of rows that were appended after those of all earlier bodies. */
+  /** Keeps the body of rows that were appended after the rows of all earlier bodies. */
   public synchronized void keep(Body body) {
     if (bodies.isEmpty()) {
       bodies = new ArrayList<>();

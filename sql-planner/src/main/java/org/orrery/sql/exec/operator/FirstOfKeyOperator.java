@@ -14,13 +14,13 @@ import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.spool.StoredRowsOperator;
-import org.orrery.sql.exec.top.FirstRows;
+import org.orrery.sql.exec.top.FirstRowByKey;
 
 /**
  * DISTINCT ON over a sort: the first row of each key, in order. Keeps one row a key instead of
  * sorting all rows; a large table scan is read in parts.
  */
-final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
+final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
 
   private final PhysicalPlan.DistinctOn distinct;
   private final PhysicalPlan.Sort sort;
@@ -38,14 +38,14 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
   @Override
   public @Nullable Batch next() {
     if (sorted == null) {
-      FirstRows all = readAll();
+      FirstRowByKey all = readAll();
       sorted = SortedRows.sort(all.rows(), new RowOrder(sort.keys(), sort.types()));
     }
     return sorted.next();
   }
 
   @Override
-  public FirstRows readAll() {
+  public FirstRowByKey readAll() {
     try (var input = new SharedInput(sort.input(), factory, List.of(), null)) {
       return ParallelParts.read(input, this);
     }
@@ -57,27 +57,27 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRows> {
   }
 
   @Override
-  public FirstRows merge(List<FirstRows> parts) {
-    FirstRows all = parts.getFirst();
+  public FirstRowByKey merge(List<FirstRowByKey> parts) {
+    FirstRowByKey all = parts.getFirst();
     parts.subList(1, parts.size()).forEach(all::merge);
     return all;
   }
 
   @Override
-  public void write(FirstRows result, PortableWriter target) {
+  public void write(FirstRowByKey result, PortableWriter target) {
     BatchBytes.writeAll(result.rows(), target.sink());
   }
 
   @Override
-  public FirstRows decode(PortableReader source) {
+  public FirstRowByKey decode(PortableReader source) {
     return read(new StoredRowsOperator(BatchBytes.readAll(sort.types(), source.source())));
   }
 
   @Override
-  public FirstRows read(Operator input) {
+  public FirstRowByKey read(Operator input) {
     QueryMemory.Share memory = factory.context().memory().share("A sort");
     memories.add(memory);
-    var first = new FirstRows(distinct.keys(), sort.keys(), sort.types());
+    var first = new FirstRowByKey(distinct.keys(), sort.keys(), sort.types());
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();

@@ -65,10 +65,10 @@ public final class OperatorFactory implements Operators {
   /** By the node itself: one plan may have two equal ones. */
   private final IdentityHashMap<PhysicalPlan, RepeatedOrder> orders = new IdentityHashMap<>(1);
 
-  /** The same, so that a subquery that is run again finds its parts again. */
+  /** By the node itself, so that a subquery that is run again finds its parts again. */
   private final IdentityHashMap<PhysicalPlan.Sort, TopOfParts> tops = new IdentityHashMap<>(1);
 
-  /** The same, with what they have read for all rows around. */
+  /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
   /** Recursive queries that several places read, by the numbers of their spools. */

@@ -6,10 +6,9 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 
 /**
- * Bytes of heap that the operators of one execution hold rows in. From half of a limit on they
- * should put rows into files; over a limit the execution fails. Sizes are those that vectors and
- * hash tables state of themselves, so limits are roughly kept, by up to one batch for each
- * operator. Thread-safe.
+ * Counts the heap in which the operators of one execution hold rows. From half of a limit on they
+ * should put rows into files; over a limit the execution fails. Vectors and hash tables report
+ * their own sizes, so each operator may pass a limit by one batch. Thread-safe.
  */
 public final class QueryMemory {
 

@@ -51,13 +51,13 @@ public final class TableScanOperator implements Operator {
   private boolean hasBegun;
   private boolean isLate;
 
-  /** Of the cursor: those an index has found, else all that were looked at. */
+  /** The cursor's rows: the rows that an index has found, else all rows that were looked at. */
   private long rowsRead;
 
   /** Whether the block's visible rows are moved together. */
   private boolean isMoved;
 
-  /** Whether strings are read, of which those of unwanted rows need not be decoded. */
+  /** Whether strings are read, which need not be decoded for unwanted rows. */
   private final boolean hasText;
 
   public TableScanOperator(PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits) {

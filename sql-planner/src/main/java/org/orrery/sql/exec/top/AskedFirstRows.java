@@ -34,7 +34,7 @@ public final class AskedFirstRows {
   /** The kept columns that are all NULL, in their places. */
   private final Vector[] nulls;
 
-  private @Nullable FirstRows first;
+  private @Nullable FirstRowByKey first;
   private boolean hasNewRows;
 
   /**
@@ -73,7 +73,7 @@ public final class AskedFirstRows {
       int column = keep(key.column(), types);
       keptOrder.add(new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
     }
-    this.first = new FirstRows(keptKeys, keptOrder, types);
+    this.first = new FirstRowByKey(keptKeys, keptOrder, types);
     this.nulls = new Vector[types.size()];
     for (int i = 0; i < nulls.length; i++) {
       if (sources.get(i) < 0) {
@@ -102,7 +102,7 @@ public final class AskedFirstRows {
 
   /** The first rows of the keys in some columns of a batch; null when they do not fit in memory. */
   public @Nullable Found find(Batch asking, List<Integer> keyColumns) {
-    FirstRows known = first;
+    FirstRowByKey known = first;
     if (known == null) {
       return null;
     }
@@ -123,7 +123,7 @@ public final class AskedFirstRows {
   }
 
   /** Reads until the splits pause or end; false when memory is tight. */
-  private boolean read(FirstRows target) {
+  private boolean read(FirstRowByKey target) {
     try (var input = new TableScanOperator(scan, factory, splits)) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         Vector[] columns = nulls.clone();
@@ -154,13 +154,13 @@ public final class AskedFirstRows {
 
   /** The rows of a batch whose keys have no row yet. No row equals a key with a NULL. */
   private final class Missing {
-    private final FirstRows known;
+    private final FirstRowByKey known;
     private final Vector[] keys;
     private final int[] positions;
     private final int[] found;
     private int count;
 
-    Missing(FirstRows known, Vector[] keys, Batch asking) {
+    Missing(FirstRowByKey known, Vector[] keys, Batch asking) {
       this.known = known;
       this.keys = keys;
       this.positions = new int[asking.size()];

@@ -139,7 +139,9 @@ final class Upsert implements AutoCloseable {
     return true;
   }
 
-  /** Whether a column gets its own value, or that of {@code excluded} where the two are equal. */
+  /**
+   * Whether a column gets its own value, or the value of {@code excluded} where the two are equal.
+   */
   private boolean keeps(int columnId) {
     int column = target.schema().indexOf(columnId);
     if (target.isComputed(column)) {

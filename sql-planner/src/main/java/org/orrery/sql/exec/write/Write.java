@@ -539,7 +539,7 @@ public final class Write implements AutoCloseable {
     insert(rows, Kind.UPDATE);
   }
 
-  /** Transition tables show a row that moves as updated; those of MERGE show both of its steps. */
+  /** Transition tables show a row that moves as updated; for MERGE they show both of its steps. */
   Kind movedAs(Kind step) {
     return plan.kind() == Kind.MERGE ? step : Kind.UPDATE;
   }

@@ -9,7 +9,7 @@ import org.orrery.data.time.Dates;
 /**
  * Arithmetic on dates (days since 1970-01-01) and timestamps (µs since 1970-01-01) with
  * PostgreSQL's limits and infinities. The upper limit of timestamps is the last µs that a long
- * holds (year 294246), a few weeks short of PostgreSQL's.
+ * holds, in the year 294247; PostgreSQL's is in 294276.
  */
 public final class Timestamps {
 

@@ -11,7 +11,10 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.kernel.Kernels;
 
-/** Collects implementations of {@code pg_proc} rows; each says one row's value or null. */
+/**
+ * Collects implementations of {@code pg_proc} rows. Each implementation computes one row's value,
+ * or null.
+ */
 final class Contributions {
 
   private final List<FunctionContribution> list = new ArrayList<>();

@@ -13,7 +13,7 @@ import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
 
 /** The first row of each key under an order. Of equal rows the one that came first stays. */
-public final class FirstRows {
+public final class FirstRowByKey {
 
   private static final int ABSENT = -1;
 
@@ -41,7 +41,7 @@ public final class FirstRows {
    * @param keys columns
    * @param sortKeys the order, in which the keys may have a place too
    */
-  public FirstRows(List<Integer> keys, List<SortKey> sortKeys, List<SqlType> types) {
+  public FirstRowByKey(List<Integer> keys, List<SortKey> sortKeys, List<SqlType> types) {
     this.keys = keys;
     this.table = new KeyTable(keys.stream().map(types::get).toList());
     List<SortKey> others = sortKeys.stream().filter(key -> !keys.contains(key.column())).toList();
@@ -121,7 +121,7 @@ public final class FirstRows {
   }
 
   /** Adds the rows of another part, which is not used afterwards. */
-  public void merge(FirstRows other) {
+  public void merge(FirstRowByKey other) {
     RowStore.Reader reader = other.rows().reader();
     for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
       add(batch);
