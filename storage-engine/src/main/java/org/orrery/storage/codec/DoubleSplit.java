@@ -46,16 +46,18 @@ final class DoubleSplit {
     int best = BITS_MAX;
     int bestBytes = Integer.MAX_VALUE;
     for (int lower = BITS_MAX; lower >= BITS_MIN; lower -= STEP) {
-      int bytes = upperBytes(bits, count, lower) + PackWindow.packedBytes(count, lower);
+      int lowerBytes = PackWindow.packedBytes(count, lower);
+      int bytes = upperBytes(bits, count, lower, bestBytes - lowerBytes) + lowerBytes;
       if (bytes < bestBytes) {
         best = lower;
         bestBytes = bytes;
       }
     }
-    return zeros > 0 && upperBytes(bits, count, zeros) < bestBytes ? zeros : best;
+    return zeros > 0 && upperBytes(bits, count, zeros, bestBytes) < bestBytes ? zeros : best;
   }
 
-  private int upperBytes(long[] bits, int count, int lower) {
+  /** Exact up to {@code bytesMax}. */
+  private int upperBytes(long[] bits, int count, int lower, int bytesMax) {
     long min = Long.MAX_VALUE;
     long max = Long.MIN_VALUE;
     for (int i = 0; i < count; i++) {
@@ -63,7 +65,7 @@ final class DoubleSplit {
       min = Math.min(min, part[i]);
       max = Math.max(max, part[i]);
     }
-    window.choose(part, 0, count, new Extent(min, max), Integer.MAX_VALUE);
+    window.choose(part, 0, count, new Extent(min, max), bytesMax);
     return window.bytes();
   }
 

@@ -15,9 +15,6 @@ final class PackWindow {
 
   private static final int SAMPLES = 9;
 
-  /** An exception's position, and one byte of its distance. */
-  private static final int EXCEPTION_BYTES_MIN = Short.BYTES + 1;
-
   private final long[] samples = new long[SAMPLES];
 
   private long base;
@@ -73,6 +70,8 @@ final class PackWindow {
       long low = lowEnd(median, guess, true);
       cost(count, low, guess, outside(values, from, count, low, guess), extent);
     }
+    // A position, and a distance: one end of the extent is half the range away from any base.
+    int exceptionBytesMin = Short.BYTES + Math.max(1, Math.ceilDiv(rangeWidth - 1, Byte.SIZE));
     int kinds = min < 0 && extent.max() > 0 ? 3 : 2;
     // A loop instead of three calls, into each of which the JVM would compile all that they call.
     for (int kind = 0; kind < kinds; kind++) {
@@ -81,7 +80,7 @@ final class PackWindow {
       int widerBytes = Integer.MAX_VALUE;
       for (int bits = rangeWidth - 1; bits >= 0; bits--) {
         int packed = packedBytes(count, bits);
-        int least = packed + exceptions * EXCEPTION_BYTES_MIN;
+        int least = packed + exceptions * exceptionBytesMin;
         if (packed < widerBytes && least < bytes && least <= bytesMax) {
           long low = lowEnd(anchor, bits, kind == 1);
           exceptions = outside(values, from, count, low, bits);
