@@ -170,6 +170,7 @@ class JobsIT extends HypertableSession {
       strings = {
         "TRUNCATE readings",
         "ALTER TABLE readings ADD COLUMN note text",
+        "ALTER TABLE readings RENAME time TO at",
         "SELECT drop_chunks('readings', interval '5 days')",
         "LOCK readings"
       })

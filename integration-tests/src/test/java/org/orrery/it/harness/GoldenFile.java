@@ -128,6 +128,7 @@ public final class GoldenFile {
                         "(_hyper|_materialized_hypertable|_partial_view|_direct_view|constraint)_\\d+",
                         "$1_N")
                     .replaceAll("\"\\d+_(\\w+_(key|pkey|fkey|idx))\"", "\"N_$1\"")
+                    .replaceAll("(exclusion constraint \")\\d+_", "$1N_")
                     .replaceAll("job \\d+ depends", "job N depends")
                     .replaceAll("(Size \\w+ compression:) \\d+", "$1 N")
                     .stripTrailing())

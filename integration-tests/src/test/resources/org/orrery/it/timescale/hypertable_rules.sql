@@ -238,14 +238,14 @@ ALTER TABLE booked ADD CONSTRAINT once EXCLUDE USING gist (time WITH =, room WIT
 INSERT INTO booked VALUES ('2026-01-01', 1, '[1,5)'), ('2026-01-01', 1, '[5,8)'), ('2026-01-02', 1, '[1,5)');
 --> 3 rows
 INSERT INTO booked VALUES ('2026-01-01', 1, '[6,7)');
---> ERROR | 23P01 | conflicting key value violates exclusion constraint "once"
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "N_once"
 --> detail: Key ("time", room, during)=(2026-01-01 00:00:00+00, 1, [6,7)) conflicts with existing key ("time", room, during)=(2026-01-01 00:00:00+00, 1, [5,8)).
 CREATE TABLE taken (time timestamptz NOT NULL, room int, EXCLUDE USING btree (time WITH =, room WITH =));
 SELECT created FROM create_hypertable('taken', 'time');
 --> (created bool)
 --> t
 INSERT INTO taken VALUES ('2026-01-01', 1), ('2026-01-01', 1);
---> ERROR | 23P01 | conflicting key value violates exclusion constraint "taken_time_room_excl"
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "N_taken_time_room_excl"
 --> detail: Key ("time", room)=(2026-01-01 00:00:00+00, 1) conflicts with existing key ("time", room)=(2026-01-01 00:00:00+00, 1).
 SELECT created FROM create_hypertable('taken_time_room_excl', 'time');
 --> ERROR | 42809 | invalid relation type

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -31,6 +32,7 @@ import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -181,7 +183,11 @@ final class WriteTarget {
       throw OrreryException.notSupported(
           "relation \"%s\" cannot be the target of a modifying statement", name.name());
     }
-    Relation relation = new RelationBinder(analysis).find(name);
+    Relation found = new RelationBinder(analysis).find(name);
+    Relation relation =
+        found.oid() == JobTables.FORMER_JOB
+            ? Objects.requireNonNull(analysis.catalog.relation(JobTables.JOB))
+            : found;
     if (privilege != null) {
       analysis.accesses.needs(relation, privilege);
     }

@@ -37,7 +37,7 @@ public final class AggregateAdoption {
       int id, ViewEntry view, ViewEntry partial, ViewEntry direct, boolean isMaterializedOnly) {
     CatalogValue catalog = session.catalog();
     TableEntry table = hypertable(catalog, id);
-    var query = AggregateQuery.ofStored(session, direct.sql());
+    var query = AggregateQuery.ofStored(session, session.catalog(), direct.sql());
     ColumnEntry bucket = Tracking.timeColumn(table);
     List<String> names = view.columns().stream().map(ColumnEntry::name).toList();
     UnaryOperator<String> stored =

@@ -56,7 +56,8 @@ public final class AggregateColumns {
               + " supported");
     }
     var query =
-        new AggregateQuery(session, before.query().with(value(definition), definition.name()));
+        new AggregateQuery(
+            session, session.catalog(), before.query().with(value(definition), definition.name()));
     apply(before, query, column(before.table(), definition, query));
   }
 

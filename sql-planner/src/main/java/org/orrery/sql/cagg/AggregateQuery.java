@@ -39,18 +39,19 @@ final class AggregateQuery {
   /**
    * Takes a query apart.
    *
+   * @param catalog the version whose names the query has
    * @throws OrreryException {@code 0A000} when it is none that can be kept up to date
    */
-  AggregateQuery(SessionAccess session, SelectStatement query) {
+  AggregateQuery(SessionAccess session, Catalog catalog, SelectStatement query) {
     this.session = session;
     this.body = withDefaults(checked(query));
-    this.sources = new AggregateSources(session, body.from());
+    this.sources = new AggregateSources(session, catalog, body.from());
     this.query = withoutOrder(query, body);
     List<Expression> groups = groups();
     Expression.FunctionCall found = null;
     for (Expression group : groups) {
       if (isBucket(group) && group instanceof Expression.FunctionCall call) {
-        if (found != null) {
+        if (found != null && !Deparser.expression(found).equals(Deparser.expression(call))) {
           throw OrreryException.notSupported(
               "continuous aggregate view cannot contain multiple time bucket functions");
         }
@@ -71,7 +72,9 @@ final class AggregateQuery {
    */
   static AggregateQuery ofWritten(SessionAccess session, SelectStatement query) {
     QueryBody.Select written = checked(query);
-    var resolved = ofStored(session, session.planner().storedQuery(query, session.planning()));
+    var resolved =
+        ofStored(
+            session, session.catalog(), session.planner().storedQuery(query, session.planning()));
     Stream<Expression> keys =
         Objects.requireNonNull(written.groupBy()).elements().stream()
             .map(each -> ((GroupingElement.GroupingExpression) each).expression());
@@ -96,14 +99,15 @@ final class AggregateQuery {
   }
 
   /** A query that the catalog keeps, with the names that its relations have now. */
-  static AggregateQuery ofStored(SessionAccess session, String stored) {
-    return ofStored(session, session.searchPath(), stored);
+  static AggregateQuery ofStored(SessionAccess session, Catalog catalog, String stored) {
+    return ofStored(session, catalog, session.searchPath(), stored);
   }
 
   /** The same with the names that a search path needs. */
-  static AggregateQuery ofStored(SessionAccess session, SearchPath path, String stored) {
+  static AggregateQuery ofStored(
+      SessionAccess session, Catalog catalog, SearchPath path, String stored) {
     return new AggregateQuery(
-        session, ViewText.parse(ViewText.shown(session.catalog(), path, stored)));
+        session, catalog, ViewText.parse(ViewText.shown(catalog, path, stored)));
   }
 
   /** {@code 0A000}: a query does not group by {@code time_bucket}. */
@@ -235,6 +239,11 @@ final class AggregateQuery {
     return !body.windows().isEmpty()
         || body.targets().stream()
             .anyMatch(target -> ExpressionSearch.hasWindow(target.expression()));
+  }
+
+  /** The relations in FROM. */
+  List<Relation> relations() {
+    return sources.relations();
   }
 
   /** {@code 0A000}: no such query can be kept up to date. */

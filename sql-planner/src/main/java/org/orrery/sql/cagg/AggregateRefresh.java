@@ -61,7 +61,7 @@ public final class AggregateRefresh {
    */
   public void run(Window asked, RefreshOptions options, boolean isFirst) {
     session.refuseHandlers("refresh_continuous_aggregate()");
-    ContinuousAggregate first = ContinuousAggregate.of(session, viewOid);
+    ContinuousAggregate first = ContinuousAggregate.of(session, viewOid).withSourcesLocked(session);
     session.maintain(first.view(), () -> checkPrivileges(first));
     ContinuousAggregate aggregate = first;
     Window window = aligned(aggregate, asked);
@@ -73,7 +73,7 @@ public final class AggregateRefresh {
     var batches = new RefreshBatches(writable, options);
     if (!writable.isEmpty() && options.bucketsPerBatch() > 0) {
       // It may be another one by now.
-      aggregate = ContinuousAggregate.of(session, viewOid);
+      aggregate = ContinuousAggregate.of(session, viewOid).withSourcesLocked(session);
       batches.split(aggregate, invalid(aggregate, writable, options.isForced()), filled(aggregate));
     }
     boolean isAny = false;
@@ -83,6 +83,8 @@ public final class AggregateRefresh {
       }
       aggregate = ContinuousAggregate.of(session, viewOid);
       session.lock(aggregate.view(), LockMode.SHARE_UPDATE_EXCLUSIVE);
+      session.lock(aggregate.table(), LockMode.ROW_EXCLUSIVE);
+      aggregate = aggregate.withSourcesLocked(session);
       List<Window> ranges = take(aggregate, batch, options.isForced());
       if (!ranges.isEmpty() && !isAny) {
         isAny = true;
@@ -212,7 +214,7 @@ public final class AggregateRefresh {
 
   /** What of a window is to be computed anew, by time, which it then is not any more. */
   private List<Window> take(ContinuousAggregate aggregate, Window window, boolean isForced) {
-    // Locks the sources before the snapshot is taken, so that it is of the storage that is read.
+    // Locks all tables before the snapshot is taken, so that it is of the storage that is read.
     session.maintain(aggregate.view(), () -> plans(aggregate, window));
     SqlType time = aggregate.time();
     StateTable log = StateTable.invalidations(session);

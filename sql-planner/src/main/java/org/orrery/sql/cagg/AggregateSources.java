@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
@@ -38,17 +39,19 @@ final class AggregateSources {
   }
 
   private final SessionAccess session;
+  private final Catalog catalog;
   private final List<TableRef> from;
   private final List<Item> items = new ArrayList<>();
   private final Item main;
 
   /**
-   * Looks up what FROM names.
+   * Looks up what FROM names, in one version of the catalog.
    *
    * @throws OrreryException {@code 0A000} unless it is one hypertable with inner or left joins
    */
-  AggregateSources(SessionAccess session, List<TableRef> from) {
+  AggregateSources(SessionAccess session, Catalog catalog, List<TableRef> from) {
     this.session = session;
+    this.catalog = catalog;
     this.from = from;
     from.forEach(this::collect);
     List<Item> hypertables = items.stream().filter(this::isHypertable).toList();
@@ -98,15 +101,25 @@ final class AggregateSources {
   /** The right to use a schema counts when the query is written, not when it is read again. */
   private Relation find(TableRef.Relation reference) {
     String written = reference.name().schema();
-    SchemaEntry schema = written == null ? null : session.catalog().schema(written);
-    Relation found =
-        schema == null ? null : session.catalog().relation(schema.oid(), reference.name().name());
+    String name = reference.name().name();
+    Relation found;
+    if (written == null) {
+      found = session.searchPath().relation(catalog, name);
+    } else {
+      SchemaEntry schema = catalog.schema(written);
+      found = schema == null ? null : catalog.relation(schema.oid(), name);
+    }
     return found == null ? Names.relation(session, reference.name()) : found;
   }
 
   private boolean isHypertable(Item item) {
     return (item.relation() instanceof TableEntry table && table.hypertable() != null)
-        || session.catalog().continuousAggregate(item.relation().oid()) != null;
+        || catalog.continuousAggregate(item.relation().oid()) != null;
+  }
+
+  /** All relations in FROM. */
+  List<Relation> relations() {
+    return items.stream().map(Item::relation).toList();
   }
 
   /** The relation that FROM names. */
@@ -116,14 +129,13 @@ final class AggregateSources {
 
   /** The aggregate that the query reads, or null. */
   @Nullable ContinuousAggregateEntry parent() {
-    return session.catalog().continuousAggregate(main.relation().oid());
+    return catalog.continuousAggregate(main.relation().oid());
   }
 
   /** The source hypertable; for an aggregate, the hypertable that keeps its rows. */
   TableEntry hypertable() {
     ContinuousAggregateEntry parent = parent();
-    Relation relation =
-        parent == null ? main.relation() : session.catalog().relation(parent.tableOid());
+    Relation relation = parent == null ? main.relation() : catalog.relation(parent.tableOid());
     if (relation instanceof TableEntry table) {
       return table;
     }
@@ -195,7 +207,7 @@ final class AggregateSources {
   }
 
   private String schemaOf(Relation relation) {
-    var schema = session.catalog().schema(relation.schemaOid());
+    var schema = catalog.schema(relation.schemaOid());
     if (schema == null) {
       throw Invariant.broken("relation without schema: " + relation.name());
     }

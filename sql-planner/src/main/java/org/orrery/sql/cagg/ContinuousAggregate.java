@@ -14,6 +14,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.LockMode;
 
 /**
  * A continuous aggregate with all that belongs to it, as the session's catalog has it.
@@ -49,9 +50,20 @@ record ContinuousAggregate(
         && catalog.relation(entry.tableOid()) instanceof TableEntry table
         && catalog.relation(entry.directViewOid()) instanceof ViewEntry direct) {
       return new ContinuousAggregate(
-          entry, view, table, AggregateQuery.ofStored(session, direct.sql()));
+          entry, view, table, AggregateQuery.ofStored(session, catalog, direct.sql()));
     }
     throw Invariant.broken("a continuous aggregate in pieces: " + viewOid);
+  }
+
+  /**
+   * Locks what the query reads, so that its names hold until the transaction ends.
+   *
+   * @return the aggregate with these names, which may have changed during the wait
+   */
+  ContinuousAggregate withSourcesLocked(SessionAccess session) {
+    query.relations().forEach(each -> session.lock(each, LockMode.ACCESS_SHARE));
+    session.lock(query.source(), LockMode.ACCESS_SHARE);
+    return of(session, view.oid());
   }
 
   /** The number of the hypertable that keeps its rows. */
@@ -83,6 +95,6 @@ record ContinuousAggregate(
     var direct =
         (ViewEntry) Objects.requireNonNull(session.catalog().relation(entry.directViewOid()));
     var path = new SearchPath(List.of(SystemSchemas.PG_CATALOG));
-    return AggregateQuery.ofStored(session, path, direct.sql());
+    return AggregateQuery.ofStored(session, session.catalog(), path, direct.sql());
   }
 }

@@ -36,6 +36,9 @@ public final class JobTables {
   /** Numbers of runs. */
   public static final int HISTORY_IDS = 14_151;
 
+  /** {@code _timescaledb_config.bgw_job}, the jobs under their former name. */
+  public static final int FORMER_JOB = 14_121;
+
   /** Jobs below come with the server. */
   public static final int FIRST_ID = 1_000;
 
@@ -68,7 +71,7 @@ public final class JobTables {
               .required(INT4, "consecutive_failures", "consecutive_crashes", "flags")
               .table(STATISTICS, SystemSchemas.TIMESCALEDB_INTERNAL, "bgw_job_stat"),
           new Columns()
-              .required(INT8, "id")
+              .withDefault(INT8, "id", "nextval('" + HISTORY_IDS + "'::regclass)")
               .required(INT4, "job_id")
               .optional(INT4, "pid")
               .required(TIMESTAMPTZ, "execution_start")

@@ -70,12 +70,22 @@ record RoundedTime(Expr time, Expr.@Nullable Constant width) {
     if (!(arguments.getFirst() instanceof Expr.Constant(Object width, SqlType type))) {
       return new RoundedTime(time, null);
     }
+    if (arguments.size() > 2 && mayHaveMonths(arguments.getLast())) {
+      // A month back and forth moves the last days of a month to an earlier one.
+      return new RoundedTime(time, null);
+    }
     boolean isLocal = arguments.size() > 2 && arguments.get(2).type() == BuiltinTypes.TEXT;
     return new RoundedTime(
         time,
         width instanceof Interval interval
             ? new Expr.Constant(isLocal ? longer(interval) : exact(interval), type)
             : new Expr.Constant(width, type));
+  }
+
+  private static boolean mayHaveMonths(Expr offset) {
+    return offset instanceof Expr.Constant(var value, var _)
+        ? value instanceof Interval interval && interval.months() != 0
+        : offset.type() == BuiltinTypes.INTERVAL;
   }
 
   /** Days are of 24 hours, whatever the session's zone. */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
@@ -33,6 +35,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.pgcatalog.ExpressionText;
 import org.orrery.sql.pgcatalog.IndexText;
+import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.LockMode;
 import org.orrery.storage.api.LockTag;
@@ -167,17 +170,18 @@ final class ExcludingRows {
       throw e.at(OrreryException.NO_POSITION);
     }
     if (pair != null) {
+      ErrorSubject subject = subject(constraint, pair.laterId);
       throw OrreryException.of(
               SqlState.EXCLUSION_VIOLATION,
               "could not create exclusion constraint \"%s\"",
-              index.name())
+              nameIn(subject))
           .withDetail(
               "Key "
                   + shown(constraint, pair.earlier)
                   + " conflicts with key "
                   + shown(constraint, pair.later)
                   + ".")
-          .about(subject(constraint));
+          .about(subject);
     }
   }
 
@@ -417,14 +421,35 @@ final class ExcludingRows {
         + ")";
   }
 
-  private static ErrorSubject subject(Constraint constraint) {
+  /** The constraint as errors name it: for a hypertable, on the chunk that holds a row. */
+  private ErrorSubject subject(Constraint constraint, long id) {
+    @Nullable ChunkRelation[] holder = {null};
+    if (constraint.table.hypertable() != null) {
+      statements.run(
+          "SELECT tableoid FROM " + constraint.ownRows() + " WHERE ctid = $1",
+          new ArrayList<>(List.of(BuiltinTypes.TID)),
+          new ArrayList<>(List.of(id)),
+          session.transaction().newest(),
+          batch -> {
+            if (batch.size() > 0 && batch.column(0).get(batch.position(0)) instanceof Long oid) {
+              holder[0] = constraint.catalog.chunkOf(oid.intValue());
+            }
+          });
+    }
+    ChunkRelation chunk = holder[0];
+    Relation table = chunk == null ? constraint.table : chunk;
     return ErrorSubject.constraint(
-        constraint.catalog.storageSchema(constraint.table).schemaName(),
-        constraint.table.name(),
-        constraint.index.name());
+        SqlNames.schema(constraint.catalog, table.schemaOid()),
+        table.name(),
+        chunk == null ? constraint.index.name() : ChunkNames.index(chunk, constraint.index));
+  }
+
+  private static String nameIn(ErrorSubject subject) {
+    return Objects.requireNonNull(subject.constraint());
   }
 
   private OrreryException violation(Constraint constraint, Pair pair) {
+    ErrorSubject subject = subject(constraint, pair.laterId);
     boolean isReadable =
         session
             .execution()
@@ -435,20 +460,20 @@ final class ExcludingRows {
             ? OrreryException.of(
                     SqlState.UNIQUE_VIOLATION,
                     "duplicate key value violates unique constraint \"%s\"",
-                    constraint.index.name())
+                    nameIn(subject))
                 .withDetail(
                     isReadable ? "Key " + shown(constraint, pair.later) + " already exists." : null)
             : OrreryException.of(
                     SqlState.EXCLUSION_VIOLATION,
                     "conflicting key value violates exclusion constraint \"%s\"",
-                    constraint.index.name())
+                    nameIn(subject))
                 .withDetail(
                     isReadable
                         ? "Key %s conflicts with existing key %s."
                             .formatted(
                                 shown(constraint, pair.later), shown(constraint, pair.earlier))
                         : "Key conflicts with existing key.");
-    return error.about(subject(constraint));
+    return error.about(subject);
   }
 
   // ---- locks

@@ -133,7 +133,8 @@ final class ColumnstoreDefaults {
     vector.set(0, array);
     ArrayValue names = ArrayValue.read(TEXT, (BytesVector) vector, 0);
     return IntStream.range(0, names.count())
-        .mapToObj(i -> new String((byte[]) Objects.requireNonNull(names.elements().get(i)), UTF_8))
+        .filter(i -> !names.elements().isNull(i))
+        .mapToObj(((BytesVector) names.elements())::getString)
         .toList();
   }
 
