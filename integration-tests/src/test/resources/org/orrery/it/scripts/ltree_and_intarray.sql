@@ -187,3 +187,14 @@ select array[1] + 1;
 --> ERROR | 42883 | operator does not exist: integer[] + integer
 --> position: 17
 --> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+
+-- An index finds a path with its descendants, and not the paths that only begin alike.
+create table wide(p ltree primary key);
+insert into wide select ('a' || i % 100 || repeat('.b' || i, least(i / 100, 1)))::ltree from generate_series(0, 2999) i;
+--> 3000 rows
+select count(*), min(p::text) from wide where p <@ 'a7';
+--> (count int8, min text)
+--> 30 | a7
+select count(*) from wide where p <@ '';
+--> (count int8)
+--> 3000

@@ -48,7 +48,11 @@ public final class RuleText {
     text.append(rule.isInstead() ? " DO INSTEAD " : " DO ");
     List<String> actions =
         rule.parsedActions(catalog).stream()
-            .map(each -> shown.rule(relation, rule.event()).shown(each, names, layout))
+            .map(
+                each ->
+                    ViewText.boundOrKept(
+                        () -> shown.rule(relation, rule.event()).shown(each, names, layout),
+                        () -> Deparser.statement(each, names, layout)))
             .toList();
     text.append(
         actions.isEmpty()

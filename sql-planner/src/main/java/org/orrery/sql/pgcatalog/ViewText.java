@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -38,8 +40,8 @@ import org.orrery.sql.parser.ast.TypeName;
 /** The queries of views under the names that their relations have now. */
 public final class ViewText implements NamesInQuery {
 
-  /** The classes of errors that say that a query's names or constants are not valid. */
-  private static final Set<String> INVALID_QUERY = Set.of("0A", "22", "42");
+  /** The classes of errors that say that a query's names, constants or targets are not valid. */
+  private static final Set<String> INVALID_QUERY = Set.of("0A", "22", "42", "55");
 
   private final Catalog catalog;
   private final SearchPath path;
@@ -64,15 +66,26 @@ public final class ViewText implements NamesInQuery {
     }
     List<String> columns = relation.columns().stream().map(ColumnEntry::name).toList();
     var names = new ViewText(session.catalog(), session.searchPath());
+    return names.withTypes(
+            boundOrKept(
+                () -> session.shownQueries().query(parse(sql), columns, names, layout),
+                () -> Deparser.query(parse(sql), names, layout)))
+        + ";";
+  }
+
+  /**
+   * A text with its conversions written out, or else as it is kept. An object that can no longer be
+   * used must not keep the others from being listed or dumped.
+   */
+  static String boundOrKept(Supplier<String> bound, Supplier<String> kept) {
     try {
-      return names.withTypes(session.shownQueries().query(parse(sql), columns, names, layout))
-          + ";";
+      return bound.get();
     } catch (OrreryException e) {
-      if (!INVALID_QUERY.contains(e.code().substring(0, 2))) {
+      if (e.state() == SqlState.LOCK_NOT_AVAILABLE
+          || !INVALID_QUERY.contains(e.code().substring(0, 2))) {
         throw e;
       }
-      // A view that can no longer be read must not keep the others from being listed or dumped.
-      return names.withTypes(Deparser.query(parse(sql), names, layout)) + ";";
+      return kept.get();
     }
   }
 
@@ -108,15 +121,8 @@ public final class ViewText implements NamesInQuery {
   /** The body of a routine in SQL's own syntax; one with MERGE is shown as it is kept. */
   public static String body(EvaluationContext context, RoutineEntry routine) {
     String stored = Objects.requireNonNull(routine.body(SessionInfo.of(context).catalog()));
-    try {
-      return body(context, routine, stored);
-    } catch (OrreryException e) {
-      if (!INVALID_QUERY.contains(e.code().substring(0, 2))) {
-        throw e;
-      }
-      // A routine that can no longer run must not keep the others from being listed or dumped.
-      return StoredText.shown(context, stored);
-    }
+    return boundOrKept(
+        () -> body(context, routine, stored), () -> StoredText.shown(context, stored));
   }
 
   private static String body(EvaluationContext context, RoutineEntry routine, String stored) {

@@ -365,6 +365,20 @@ final class ScanLowering {
         addBound(columns, expressions, operands.getFirst(), Comparison.EQUAL, value, bounds);
       }
     }
+    if (function.name().equals("ltree_risparent")
+        && type == BuiltinTypes.LTREE
+        && bytes.length > 0) {
+      // A path's descendants follow it with a dot, and the slash follows the dot.
+      Expr above = new Expr.Constant((pattern + "/").getBytes(StandardCharsets.UTF_8), type);
+      addBound(
+          columns,
+          expressions,
+          operands.getFirst(),
+          Comparison.GREATER_OR_EQUAL,
+          operands.get(1),
+          bounds);
+      addBound(columns, expressions, operands.getFirst(), Comparison.LESS, above, bounds);
+    }
     LikePrefix prefix = function.name().equals("textlike") ? LikePrefix.of(pattern) : null;
     if (prefix != null) {
       Expr low = new Expr.Constant(prefix.low(), type);

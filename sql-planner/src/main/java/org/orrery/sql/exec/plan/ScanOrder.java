@@ -22,6 +22,7 @@ public final class ScanOrder {
         || isFloat(type)
         || type == BuiltinTypes.NUMERIC
         || type == BuiltinTypes.UUID
+        || type == BuiltinTypes.LTREE
         || type == BuiltinTypes.BYTEA;
   }
 
