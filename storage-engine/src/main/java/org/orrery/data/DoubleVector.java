@@ -256,4 +256,15 @@ public final class DoubleVector extends Vector {
   public long retainedBytes() {
     return 8L * values.length + 4L * mantissas.length;
   }
+
+  /** Compares doubles: NaN is equal to itself and greatest, -0 equals 0. */
+  public static int compare(double a, double b) {
+    if (a < b) {
+      return -1;
+    }
+    if (a > b) {
+      return 1;
+    }
+    return a == b ? 0 : Boolean.compare(Double.isNaN(a), Double.isNaN(b));
+  }
 }

@@ -47,6 +47,15 @@ class SourceStyleTest {
   }
 
   @Test
+  void classesOfTheProductHaveDifferentNames() {
+    assertThat(SourceTree.javaFiles("main"))
+        .filteredOn(file -> !SourceTree.name(file).startsWith("benchmarks"))
+        .map(file -> file.getFileName().toString())
+        .filteredOn(name -> !name.equals("package-info.java"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void methodsAreShort() throws IOException {
     List<String> tooLong = new ArrayList<>();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

@@ -16,7 +16,7 @@ import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.ArraySlices;
 import org.orrery.sql.function.geometry.ShapeSubscripts;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.function.text.NameBytes;
 import org.orrery.sql.parser.ast.Expression;
 
@@ -113,7 +113,7 @@ final class ArrayBinder {
       if (array.type() == BuiltinTypes.HSTORE) {
         List<RexNode> operands = List.of(array.rex(), hstoreKey(subscript.indexes()));
         return new Bound.Value(
-            analysis.call(HstoreParts.GET, BuiltinTypes.TEXT, operands),
+            analysis.call(HstoreSubscripts.GET, BuiltinTypes.TEXT, operands),
             BuiltinTypes.TEXT,
             -1,
             array.position());
@@ -227,7 +227,7 @@ final class ArrayBinder {
     Expression.Index first = indexes.getFirst();
     Expression key = first.upper();
     if (indexes.size() > 1 || first.slice() || key == null) {
-      throw HstoreParts.notOneSubscript();
+      throw HstoreSubscripts.notOneSubscript();
     }
     Bound bound = binder.bind(key);
     Bound.Value text =

@@ -110,7 +110,6 @@ public final class Binder {
         analysis.parameters.finish(),
         analysis.dependencies,
         analysis.accesses.finish(),
-        kind == PlannedStatement.Kind.SELECT && analysis.writes.isEmpty(),
         rowNames,
         analysis.namesPresent);
   }

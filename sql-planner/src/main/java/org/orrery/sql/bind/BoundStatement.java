@@ -21,7 +21,6 @@ import org.orrery.storage.api.LockMode;
  * @param parameterTypes types of {@code $1} on
  * @param dependencies OIDs of the relations it reads or writes, and how they are locked
  * @param privileges what one needs to run it
- * @param isReadOnly whether it writes no table
  * @param rowNames of a cursor's query: what names the rows of tables behind {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
  */
@@ -32,7 +31,6 @@ public record BoundStatement(
     List<SqlType> parameterTypes,
     Map<Integer, LockMode> dependencies,
     RequiredPrivileges privileges,
-    boolean isReadOnly,
     List<RowNameColumns> rowNames,
     boolean namesPresent) {
 

@@ -14,7 +14,7 @@ import org.orrery.sql.function.array.ArrayAssignment;
 import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeSubscripts;
 import org.orrery.sql.function.json.JsonbAssignment;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.AssignmentTarget.Indirection;
 import org.orrery.sql.parser.ast.Expression;
@@ -124,7 +124,7 @@ final class PartAssignment {
     if (whole.type() == BuiltinTypes.HSTORE && rest.isEmpty()) {
       operands.add(converted(value, BuiltinTypes.TEXT, -1, requires, whole.position()));
       operands.add(binder.arrays().hstoreKey(indexes));
-      return analysis.call(HstoreParts.PUT, BuiltinTypes.HSTORE, operands);
+      return analysis.call(HstoreSubscripts.PUT, BuiltinTypes.HSTORE, operands);
     }
     ShapeSubscripts parts = ShapeSubscripts.of(whole.type());
     if (parts != null && rest.isEmpty()) {

@@ -111,7 +111,7 @@ public final class ChunkSlices {
               : beside(chunk, Integer.toUnsignedLong(dimension.oid()));
       long id = info.number() + slices.size() * ID_STEP;
       ColumnEntry values = table.valuesOf(dimension);
-      long max = dimension.isSpace() ? Long.MAX_VALUE : greatest(values.type());
+      long max = dimension.isSpace() ? Long.MAX_VALUE : values.type().integerMax();
       // A slice that reaches beyond the values of its type is open on that side.
       slices.add(
           new Named(
@@ -122,12 +122,6 @@ public final class ChunkSlices {
               slice.end() > max ? Long.MAX_VALUE : slice.end()));
     }
     return slices;
-  }
-
-  private static long greatest(SqlType type) {
-    return type == BuiltinTypes.INT2
-        ? Short.MAX_VALUE
-        : type == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
   }
 
   /** A chunk's range of time, as storage has it. */

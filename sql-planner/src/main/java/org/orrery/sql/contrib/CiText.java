@@ -26,6 +26,7 @@ import org.orrery.sql.function.aggregate.Aggregates;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.text.RegexFunctions;
 import org.orrery.sql.function.text.RegexKernel;
+import org.orrery.sql.function.text.TextFunctions;
 
 /**
  * {@code citext}: texts that compare, and are searched, whatever their case. The functions of its
@@ -118,23 +119,7 @@ final class CiText {
   }
 
   private static String translated(String text, String from, String to) {
-    int[] sources = FoldedText.of(from).codePoints().toArray();
-    int[] targets = to.codePoints().toArray();
-    var result = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            c -> {
-              int at = 0;
-              while (at < sources.length && sources[at] != Character.toLowerCase(c)) {
-                at++;
-              }
-              if (at == sources.length) {
-                result.appendCodePoint(c);
-              } else if (at < targets.length) {
-                result.appendCodePoint(targets[at]);
-              }
-            });
-    return result.toString();
+    return TextFunctions.translate(text, FoldedText.of(from), to, Character::toLowerCase);
   }
 
   private static Pattern literal(Vector[] a, int row) {

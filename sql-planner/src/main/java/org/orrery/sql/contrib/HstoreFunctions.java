@@ -38,7 +38,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.pgcatalog.RowsOf;
 
 /**
@@ -64,7 +64,10 @@ final class HstoreFunctions {
         Kernels.rows(
             (_, a, row, result) -> {
               Hstore value = at(a, row);
-              store(texts(a, 1, row).stream().map(key -> get(value, key)).toList(), result, row);
+              store(
+                  TextArrays.texts(a, 1, row).stream().map(key -> get(value, key)).toList(),
+                  result,
+                  row);
             }),
         HSTORE,
         TEXT_ARRAY);
@@ -104,7 +107,8 @@ final class HstoreFunctions {
     list.pure(
         "hstore",
         HSTORE,
-        Kernels.rows((_, a, row, to) -> HstoreParts.store(ofPairs(texts(a, 0, row)), to, row)),
+        Kernels.rows(
+            (_, a, row, to) -> Hstore.store(ofPairs(TextArrays.texts(a, 0, row)), to, row)),
         TEXT_ARRAY);
     json(list, "hstore_to_json_loose", JSON, true);
     json(list, "hstore_to_jsonb_loose", JSONB, true);
@@ -136,7 +140,7 @@ final class HstoreFunctions {
               } else {
                 var value = new Hstore();
                 value.pairs().put(textAt(a, 0, row), a[1].isNull(row) ? null : textAt(a, 1, row));
-                HstoreParts.store(value, to, row);
+                Hstore.store(value, to, row);
               }
             }));
     list.pure(
@@ -144,7 +148,8 @@ final class HstoreFunctions {
         HSTORE,
         Kernels.rows(
             (_, a, row, to) ->
-                HstoreParts.store(zipped(texts(a, 0, row), texts(a, 1, row)), to, row)),
+                Hstore.store(
+                    zipped(TextArrays.texts(a, 0, row), TextArrays.texts(a, 1, row)), to, row)),
         TEXT_ARRAY,
         TEXT_ARRAY);
     list.strict(
@@ -210,7 +215,7 @@ final class HstoreFunctions {
             (_, a, row, to) -> {
               Hstore value = at(a, row);
               change.accept(value, new Arguments(a, row));
-              HstoreParts.store(value, to, row);
+              Hstore.store(value, to, row);
             }),
         HSTORE,
         second);
@@ -330,7 +335,7 @@ final class HstoreFunctions {
   }
 
   private static Hstore hstore(Arguments a, int index) {
-    return HstoreParts.read((BytesVector) a.vectors[index], a.row);
+    return HstoreSubscripts.read((BytesVector) a.vectors[index], a.row);
   }
 
   private static Collection<Map.Entry<String, @Nullable String>> entries(Arguments a) {
@@ -338,18 +343,9 @@ final class HstoreFunctions {
   }
 
   private static Stream<String> keys(Arguments a) {
-    return texts(a.vectors, 1, a.row).stream()
+    return TextArrays.texts(a.vectors, 1, a.row).stream()
         .filter(Objects::nonNull)
         .map(Objects::requireNonNull);
-  }
-
-  private static List<@Nullable String> texts(Vector[] a, int index, int row) {
-    ArrayValue array = ArrayValue.read(TEXT, (BytesVector) a[index], row);
-    var texts = new ArrayList<@Nullable String>();
-    for (int i = 0; i < array.count(); i++) {
-      texts.add(array.elements().isNull(i) ? null : ((BytesVector) array.elements()).getString(i));
-    }
-    return texts;
   }
 
   private static void store(List<? extends @Nullable String> texts, Vector to, int row) {

@@ -13,7 +13,7 @@ import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 
 /** Rows as {@code hstore} and back. */
 final class HstoreRecords {
@@ -33,7 +33,7 @@ final class HstoreRecords {
         List<String> names = record.names();
         value.pairs().put(names.isEmpty() ? "f" + (field + 1) : names.get(field), text);
       }
-      HstoreParts.store(value, result, row);
+      Hstore.store(value, result, row);
     }
   }
 
@@ -52,7 +52,7 @@ final class HstoreRecords {
       }
       RecordValue base =
           arguments[0].isNull(row) ? null : RecordValue.read((BytesVector) arguments[0], row);
-      Hstore texts = HstoreParts.read((BytesVector) arguments[1], row);
+      Hstore texts = HstoreSubscripts.read((BytesVector) arguments[1], row);
       var values = new ArrayList<Vector>();
       for (int at = 0; at < columns.size(); at++) {
         values.add(field(context, columns.get(at), at, texts, base));

@@ -113,11 +113,11 @@ public record CopyOptions(
     private void read(Option option) {
       switch (option.name()) {
         case "format" -> format = format(option);
-        case "delimiter" -> delimiter = text(option);
-        case "null" -> nullText = text(option);
+        case "delimiter" -> delimiter = option.requiredText();
+        case "null" -> nullText = option.requiredText();
         case "header" -> header = header(option);
-        case "quote" -> quote = text(option);
-        case "escape" -> escape = text(option);
+        case "quote" -> quote = option.requiredText();
+        case "escape" -> escape = option.requiredText();
         case "freeze" -> isOn(option);
         case "encoding" -> encoding = encoding(option);
         case "force_quote" ->
@@ -132,7 +132,7 @@ public record CopyOptions(
     }
 
     private static Format format(Option option) {
-      String text = text(option);
+      String text = option.requiredText();
       return switch (text) {
         case "text" -> Format.TEXT;
         case "csv" -> Format.CSV;
@@ -175,8 +175,8 @@ public record CopyOptions(
 
     /** Null for UTF-8, and for SQL_ASCII, which means no conversion. */
     private static @Nullable ClientEncoding encoding(Option option) {
-      ClientEncoding encoding = ClientEncoding.of(text(option));
-      String name = text(option).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+      ClientEncoding encoding = ClientEncoding.of(option.requiredText());
+      String name = option.requiredText().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
       if (encoding == null && !Set.of("utf8", "unicode", "sqlascii").contains(name)) {
         throw OrreryException.of(
                 SqlState.INVALID_PARAMETER_VALUE,
@@ -184,14 +184,6 @@ public record CopyOptions(
             .at(option.position());
       }
       return encoding;
-    }
-
-    private static String text(Option option) {
-      String text = option.text();
-      if (text == null) {
-        throw OrreryException.of(SqlState.SYNTAX_ERROR, "%s requires a parameter", option.name());
-      }
-      return text;
     }
 
     private static Set<String> names(Option option) {

@@ -120,7 +120,8 @@ public record SecuredObject(
     };
   }
 
-  private static int owner(Relation relation) {
+  /** The role that owns a relation. */
+  public static int owner(Relation relation) {
     return switch (relation) {
       case TableEntry table -> table.ownerOid();
       case ChunkRelation chunk -> chunk.table().ownerOid();

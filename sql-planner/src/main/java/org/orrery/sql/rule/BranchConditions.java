@@ -5,7 +5,6 @@ import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
@@ -75,20 +74,13 @@ final class BranchConditions {
     RelNode newRight = filtered(join.getRight(), right);
     boolean isSame = newLeft.equals(join.getLeft()) && newRight.equals(join.getRight());
     RelNode joined = isSame ? join : join.copy(join.getTraitSet(), List.of(newLeft, newRight));
-    return over(joined, above);
+    return KnownValues.filtered(joined, above);
   }
 
   private static RelNode filtered(RelNode input, List<RexNode> conditions) {
     return input instanceof LogicalJoin join
         ? join(join, conditions)
-        : over(spread(input), conditions);
-  }
-
-  private static RelNode over(RelNode input, List<RexNode> conditions) {
-    return conditions.isEmpty()
-        ? input
-        : LogicalFilter.create(
-            input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions));
+        : KnownValues.filtered(spread(input), conditions);
   }
 
   /** Adds what follows from an OR for certain columns: nothing when a branch has no such part. */

@@ -156,7 +156,7 @@ final class KnownValues {
     };
   }
 
-  private static RelNode filtered(RelNode input, List<RexNode> conditions) {
+  static RelNode filtered(RelNode input, List<RexNode> conditions) {
     return conditions.isEmpty()
         ? input
         : LogicalFilter.create(

@@ -146,7 +146,6 @@ class BinderTest {
   void updatesKeepTheRowsNamesBehindTheNewRow() {
     BoundStatement bound = bind("UPDATE u SET f = 1 FROM t WHERE t.a = u.a RETURNING v, b");
 
-    assertThat(bound.isReadOnly()).isFalse();
     assertThat(RelOptUtil.toString(bound.rel()))
         .startsWith("Modify(kind=[UPDATE], table=[public.u], returning=[[$1, $6]])")
         .contains("a=[$0], v=[$1], f=[1.0()], $chunk=[$3], $row=[$4]");

@@ -11,7 +11,4 @@ public interface Rng {
 
   /** Fills {@code target} with bytes fit for keys, salts and nonces (seeded in simulation). */
   void secretBytes(byte[] target);
-
-  /** An independent stream; the same name always gives the same stream of a seeded parent. */
-  Rng split(String name);
 }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.json.JsonWriter;
 
 /**
@@ -256,5 +258,13 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
     }
     sink.writeByte('}');
     return sink.toString();
+  }
+
+  /** Stores a value in a row, which becomes not NULL. */
+  public static void store(Hstore value, Vector target, int row) {
+    var sink = new ByteSink(64);
+    value.write(sink);
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, sink.array(), 0, sink.length());
   }
 }

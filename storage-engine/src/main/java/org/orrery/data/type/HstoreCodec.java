@@ -16,14 +16,7 @@ final class HstoreCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    store(Hstore.parse(TypeErrors.string(text, offset, length)), target, row);
-  }
-
-  private static void store(Hstore value, Vector target, int row) {
-    var sink = new ByteSink(64);
-    value.write(sink);
-    target.setNotNull(row);
-    ((BytesVector) target).setBytes(row, sink.array(), 0, sink.length());
+    Hstore.store(Hstore.parse(TypeErrors.string(text, offset, length)), target, row);
   }
 
   @Override
@@ -36,7 +29,7 @@ final class HstoreCodec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-    store(Hstore.read(bytes, offset, length), target, row);
+    Hstore.store(Hstore.read(bytes, offset, length), target, row);
   }
 
   @Override

@@ -35,15 +35,7 @@ final class Macaddr8Codec implements TypeCodec {
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    long value = ((LongVector) source).getLong(row);
-    for (int i = BYTES - 1; i >= 0; i--) {
-      int octet = (int) (value >> (8 * i)) & 0xff;
-      sink.writeByte(Character.forDigit(octet >> 4, 16));
-      sink.writeByte(Character.forDigit(octet & 15, 16));
-      if (i > 0) {
-        sink.writeByte(':');
-      }
-    }
+    MacaddrCodec.format(((LongVector) source).getLong(row), BYTES, sink);
   }
 
   @Override

@@ -52,8 +52,12 @@ final class MacaddrCodec implements TypeCodec {
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    long value = ((LongVector) source).getLong(row);
-    for (int i = BYTES - 1; i >= 0; i--) {
+    format(((LongVector) source).getLong(row), BYTES, sink);
+  }
+
+  /** Writes the lowest bytes of a value in hex, with colons between them. */
+  static void format(long value, int bytes, ByteSink sink) {
+    for (int i = bytes - 1; i >= 0; i--) {
       int octet = (int) (value >> (8 * i)) & 0xff;
       sink.writeByte(Character.forDigit(octet >> 4, 16));
       sink.writeByte(Character.forDigit(octet & 15, 16));

@@ -302,4 +302,12 @@ public final class SqlType {
   public String toString() {
     return name;
   }
+
+  /** The greatest value of {@code int2} and {@code int4}; for other types the greatest long. */
+  public long integerMax() {
+    if (this == BuiltinTypes.INT2) {
+      return Short.MAX_VALUE;
+    }
+    return this == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
+  }
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
-import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -70,18 +69,6 @@ public final class SegmentWriter implements AutoCloseable {
     SegmentCodec.encodeHeader(meta, header);
     header.putInt(Crc.of(header.array(), 0, SegmentFormat.HEADER_CRC_AT));
     write(header);
-  }
-
-  /** Appends the selected rows of a batch, all begun by one commit. */
-  public void append(Batch batch, long beginCsn) {
-    if (batch.selection() == null) {
-      append(batch.columns(), 0, batch.rowCount(), beginCsn);
-      return;
-    }
-    versions.add(beginCsn, batch.size());
-    for (int i = 0; i < batch.size(); i++) {
-      copyRow(batch.columns(), batch.position(i));
-    }
   }
 
   /** Appends rows [from, from + rowCount) of vectors, all begun by one commit. */
@@ -157,13 +144,6 @@ public final class SegmentWriter implements AutoCloseable {
       at += count;
       addPending(count);
     }
-  }
-
-  private void copyRow(Vector[] vectors, int row) {
-    for (int c = 0; c < pending.length; c++) {
-      pending[c].copyFrom(vectors[c], row, pendingRows);
-    }
-    addPending(1);
   }
 
   private void addPending(int count) {

@@ -16,23 +16,13 @@ public final class StoredOrder {
   static int compare(Vector a, int rowA, Vector b, int rowB) {
     return switch (a) {
       case LongVector v -> Long.compare(v.getLong(rowA), ((LongVector) b).getLong(rowB));
-      case DoubleVector v -> compare(v.getDouble(rowA), ((DoubleVector) b).getDouble(rowB));
+      case DoubleVector v ->
+          DoubleVector.compare(v.getDouble(rowA), ((DoubleVector) b).getDouble(rowB));
       case BytesVector v -> BytesVector.compare(v, rowA, (BytesVector) b, rowB);
       case NumericVector v -> compare(v, rowA, (NumericVector) b, rowB);
       case IntervalVector v ->
           v.getInterval(rowA).compareTo(((IntervalVector) b).getInterval(rowB));
     };
-  }
-
-  /** Compares doubles: NaN is equal to itself and greatest, -0 equals 0. */
-  static int compare(double a, double b) {
-    if (a < b) {
-      return -1;
-    }
-    if (a > b) {
-      return 1;
-    }
-    return a == b ? 0 : Boolean.compare(Double.isNaN(a), Double.isNaN(b));
   }
 
   private static int compare(NumericVector a, int rowA, NumericVector b, int rowB) {

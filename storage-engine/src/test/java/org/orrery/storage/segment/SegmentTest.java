@@ -26,7 +26,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
-import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
@@ -265,14 +264,13 @@ class SegmentTest {
   }
 
   @Test
-  void selectedRowsAndEarlyBlocksAreAppended() {
+  void singleRowsAndEarlyBlocksAreAppended() {
     Vector[] vectors = rows(600);
-    var batch = new Batch(vectors, 600);
-    batch.select(new int[] {0, 3, 599}, 3);
     try (var writer = new SegmentWriter(files, PATH, meta(5, 5), COLUMNS)) {
-      writer.append(batch, 5);
+      for (int row : new int[] {0, 3, 599}) {
+        writer.append(vectors, row, 1, 5);
+      }
       writer.endBlock();
-      batch.select(null, 0);
       writer.append(vectors, 599, 1, 5);
       writer.finish();
     }

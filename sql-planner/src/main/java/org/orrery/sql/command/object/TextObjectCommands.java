@@ -138,16 +138,8 @@ final class TextObjectCommands {
     }
   }
 
-  private static String text(Option option) {
-    String text = option.text();
-    if (text == null) {
-      throw OrreryException.of(SqlState.SYNTAX_ERROR, "%s requires a parameter", option.name());
-    }
-    return text;
-  }
-
   private static List<String> name(Option option) {
-    return List.of(text(option).split("\\.", -1));
+    return List.of(option.requiredText().split("\\.", -1));
   }
 
   private static OrreryException incomplete(String message) {
@@ -193,9 +185,9 @@ final class TextObjectCommands {
 
   private CollationEntry collation(Map<String, Option> options) {
     Option provider = options.get("provider");
-    boolean isIcu = provider != null && text(provider).equalsIgnoreCase("icu");
-    if (provider != null && !isIcu && !text(provider).equalsIgnoreCase("libc")) {
-      throw incomplete("unrecognized collation provider: " + text(provider));
+    boolean isIcu = provider != null && provider.requiredText().equalsIgnoreCase("icu");
+    if (provider != null && !isIcu && !provider.requiredText().equalsIgnoreCase("libc")) {
+      throw incomplete("unrecognized collation provider: " + provider.requiredText());
     }
     String collate = locale(options, isIcu ? "locale" : "lc_collate");
     String ctype = locale(options, isIcu ? "locale" : "lc_ctype");
@@ -230,7 +222,7 @@ final class TextObjectCommands {
             ctype,
             isDeterministic,
             isIcu,
-            version == null ? null : text(version));
+            version == null ? null : version.requiredText());
     // Asking for the version also checks the locale's keywords.
     CollationEntry refreshed = entry.refreshed(entry.oid());
     return version == null ? refreshed : entry;
@@ -241,7 +233,7 @@ final class TextObjectCommands {
     if (option == null) {
       throw incomplete("parameter \"" + name + "\" must be specified");
     }
-    return text(option);
+    return option.requiredText();
   }
 
   void refresh(ObjectStatement.RefreshCollation refresh) {
@@ -264,7 +256,7 @@ final class TextObjectCommands {
       if (option.name().equals("template")) {
         template = template(name(option));
       } else {
-        options.add(new SearchDictionaryEntry.Option(option.name(), text(option)));
+        options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
     }
     if (template == null) {
@@ -301,7 +293,7 @@ final class TextObjectCommands {
     for (Option option : alter.options()) {
       options.removeIf(each -> each.name().equals(option.name()));
       if (option.value() != null) {
-        options.add(new SearchDictionaryEntry.Option(option.name(), text(option)));
+        options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
     }
     named.put(
@@ -322,7 +314,7 @@ final class TextObjectCommands {
       switch (option.name()) {
         case "copy" -> source = existing(TextObjects.CONFIGURATIONS, name(option));
         case "parser" -> {
-          StandardSearch.requireParser(text(option));
+          StandardSearch.requireParser(option.requiredText());
           hasParser = true;
         }
         default ->

@@ -164,16 +164,16 @@ public final class SequenceCommands {
       throw invalid("INCREMENT must not be zero");
     }
     boolean isUp = increment > 0;
-    boolean wasTypeMax = old.max() == max(old.type());
-    boolean wasTypeMin = old.min() == -max(old.type()) - 1;
+    boolean wasTypeMax = old.max() == old.type().integerMax();
+    boolean wasTypeMin = old.min() == -old.type().integerMax() - 1;
     boolean setsType = type != old.type();
     long max =
         options.noMaxValue() || isNew || (setsType && wasTypeMax)
-            ? isUp ? max(type) : -1
+            ? isUp ? type.integerMax() : -1
             : old.max();
     long min =
         options.noMinValue() || isNew || (setsType && wasTypeMin)
-            ? isUp ? 1 : -max(type) - 1
+            ? isUp ? 1 : -type.integerMax() - 1
             : old.min();
     max = number(options.maxValue(), max);
     min = number(options.minValue(), min);
@@ -228,12 +228,6 @@ public final class SequenceCommands {
     return type;
   }
 
-  private static long max(SqlType type) {
-    return type == BuiltinTypes.INT2
-        ? Short.MAX_VALUE
-        : type == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
-  }
-
   private static long number(@Nullable String text, long otherwise) {
     if (text == null) {
       return otherwise;
@@ -261,10 +255,10 @@ public final class SequenceCommands {
 
   private static void checkRange(SqlType type, long min, long max) {
     String typeName = TypeNames.format(type, Typmods.NONE);
-    if (max > max(type) || max < -max(type) - 1) {
+    if (max > type.integerMax() || max < -type.integerMax() - 1) {
       throw invalid("MAXVALUE (" + max + ") is out of range for sequence data type " + typeName);
     }
-    if (min > max(type) || min < -max(type) - 1) {
+    if (min > type.integerMax() || min < -type.integerMax() - 1) {
       throw invalid("MINVALUE (" + min + ") is out of range for sequence data type " + typeName);
     }
     if (min >= max) {

@@ -22,15 +22,6 @@ final class ArrayEvaluators {
 
   private ArrayEvaluators() {}
 
-  private static Vector[] evaluateAll(
-      Evaluator[] evaluators, Batch input, int @Nullable [] selection, int count) {
-    var vectors = new Vector[evaluators.length];
-    for (int i = 0; i < vectors.length; i++) {
-      vectors[i] = evaluators[i].evaluate(input, selection, count);
-    }
-    return vectors;
-  }
-
   /** ARRAY[…]. */
   static final class Construct implements Evaluator {
     private final Evaluator[] elements;
@@ -48,7 +39,7 @@ final class ArrayEvaluators {
 
     @Override
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
-      Vector[] values = evaluateAll(elements, input, selection, count);
+      Vector[] values = Evaluator.evaluateAll(elements, input, selection, count);
       var result = (BytesVector) scratch.cleared(Selections.extent(selection, count));
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -132,7 +123,7 @@ final class ArrayEvaluators {
     @Override
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
       Vector arrays = array.evaluate(input, selection, count);
-      Vector[] positions = evaluateAll(indexes, input, selection, count);
+      Vector[] positions = Evaluator.evaluateAll(indexes, input, selection, count);
       Vector result = scratch.cleared(Selections.extent(selection, count));
       ArrayValue value = null;
       int valueRow = -1;
@@ -192,7 +183,7 @@ final class ArrayEvaluators {
 
     @Override
     public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
-      Vector[] values = evaluateAll(fields, input, selection, count);
+      Vector[] values = Evaluator.evaluateAll(fields, input, selection, count);
       var result = (BytesVector) scratch.cleared(Selections.extent(selection, count));
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];

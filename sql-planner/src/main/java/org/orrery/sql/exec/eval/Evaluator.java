@@ -31,4 +31,14 @@ public interface Evaluator {
   default boolean isUniform() {
     return false;
   }
+
+  /** Computes several expressions for the same rows. */
+  static Vector[] evaluateAll(
+      Evaluator[] evaluators, Batch input, int @Nullable [] selection, int count) {
+    var vectors = new Vector[evaluators.length];
+    for (int i = 0; i < vectors.length; i++) {
+      vectors[i] = evaluators[i].evaluate(input, selection, count);
+    }
+    return vectors;
+  }
 }

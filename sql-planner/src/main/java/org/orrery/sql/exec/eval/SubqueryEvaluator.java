@@ -82,7 +82,7 @@ final class SubqueryEvaluator implements Evaluator {
     if (isValue && subquery.correlation() < 0 && count > 0) {
       return value().evaluate(input, selection, count);
     }
-    Vector[] compared = evaluate(operands, input, selection, count);
+    Vector[] compared = Evaluator.evaluateAll(operands, input, selection, count);
     Vector result = scratch.cleared(Selections.extent(selection, count));
     if (subquery.isByKey() && subquery.correlation() < 0) {
       members(subquery.plan()).test(compared, selection, count, result);
@@ -99,7 +99,9 @@ final class SubqueryEvaluator implements Evaluator {
       return result;
     }
     var captured =
-        new Batch(evaluate(captures, input, selection, count), Selections.extent(selection, count));
+        new Batch(
+            Evaluator.evaluateAll(captures, input, selection, count),
+            Selections.extent(selection, count));
     if (byKey != null) {
       int[] keys = byKey.find(subquery.correlation(), captured, selection, count);
       if (keys != null) {
@@ -197,15 +199,6 @@ final class SubqueryEvaluator implements Evaluator {
     return OrreryException.of(
         SqlState.CARDINALITY_VIOLATION,
         "more than one row returned by a subquery used as an expression");
-  }
-
-  private static Vector[] evaluate(
-      Evaluator[] evaluators, Batch input, int @Nullable [] selection, int count) {
-    var values = new Vector[evaluators.length];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = evaluators[i].evaluate(input, selection, count);
-    }
-    return values;
   }
 
   private MemberRows members(PhysicalPlan plan) {

@@ -97,11 +97,7 @@ final class BucketSteps {
   }
 
   private long addMonths(long micros) {
-    long civil = Dates.civil(Dates.dayOf(micros));
-    long monthNumber = Dates.year(civil) * 12L + Dates.month(civil) - 1 + months;
-    long year = Math.floorDiv(monthNumber, 12L);
-    int month = (int) Math.floorMod(monthNumber, 12L) + 1;
-    int day = Math.min(Dates.day(civil), Dates.daysInMonth(year, month));
-    return Dates.daysFromCivil(year, month, day) * Dates.MICROS_PER_DAY + Dates.timeOf(micros);
+    long day = Timestamps.plusMonths(Dates.dayOf(micros), months);
+    return day * Dates.MICROS_PER_DAY + Dates.timeOf(micros);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 
@@ -72,5 +73,15 @@ public final class TextArrays {
       }
     }
     return elements;
+  }
+
+  /** The elements of an argument of the type {@code text[]}, null for NULL. */
+  public static List<@Nullable String> texts(Vector[] a, int index, int row) {
+    ArrayValue array = ArrayValue.read(BuiltinTypes.TEXT, (BytesVector) a[index], row);
+    var texts = new ArrayList<@Nullable String>();
+    for (int i = 0; i < array.count(); i++) {
+      texts.add(array.elements().isNull(i) ? null : ((BytesVector) array.elements()).getString(i));
+    }
+    return texts;
   }
 }

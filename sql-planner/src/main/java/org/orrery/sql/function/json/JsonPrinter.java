@@ -18,7 +18,7 @@ import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 
 /** Writes SQL values as JSON, as {@code to_json} does. */
 final class JsonPrinter {
@@ -69,7 +69,7 @@ final class JsonPrinter {
       type.codec().formatText(vector, row, settings, sink);
     } else if (type == BuiltinTypes.HSTORE) {
       // As its cast to json makes it.
-      sink.writeString(HstoreParts.read((BytesVector) vector, row).toJson(false));
+      sink.writeString(HstoreSubscripts.read((BytesVector) vector, row).toJson(false));
     } else if (isArray(type)) {
       SqlType element = Objects.requireNonNull(type.element());
       writeArray(ArrayValue.read(element, (BytesVector) vector, row), ",", sink);

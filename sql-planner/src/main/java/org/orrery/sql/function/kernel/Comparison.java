@@ -127,17 +127,6 @@ public enum Comparison {
     return (holds(-1) ? 1 : 0) | (holds(0) ? 2 : 0) | (holds(1) ? 4 : 0);
   }
 
-  /** PostgreSQL's order of floats; zeros of both signs are equal. */
-  public static int compare(double a, double b) {
-    if (a < b) {
-      return -1;
-    }
-    if (a > b) {
-      return 1;
-    }
-    return a == b ? 0 : Boolean.compare(Double.isNaN(a), Double.isNaN(b));
-  }
-
   private static boolean sameBytes(BytesVector a, BytesVector b, int row) {
     return a.lengths()[row] == b.lengths()[row] && BytesVector.compare(a, row, b, row) == 0;
   }

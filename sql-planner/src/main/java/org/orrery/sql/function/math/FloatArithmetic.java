@@ -3,7 +3,6 @@ package org.orrery.sql.function.math;
 import org.orrery.data.DoubleVector;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.Comparison;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -43,9 +42,10 @@ public final class FloatArithmetic {
       to.scalar(Kernels.identity(), type + "up" + one);
       to.scalar(Kernels.doubles(Math::abs), type + "abs" + one, "abs" + one);
       to.scalar(
-          Kernels.doubles((a, b) -> Comparison.compare(a, b) > 0 ? a : b), type + "larger" + two);
+          Kernels.doubles((a, b) -> DoubleVector.compare(a, b) > 0 ? a : b), type + "larger" + two);
       to.scalar(
-          Kernels.doubles((a, b) -> Comparison.compare(a, b) < 0 ? a : b), type + "smaller" + two);
+          Kernels.doubles((a, b) -> DoubleVector.compare(a, b) < 0 ? a : b),
+          type + "smaller" + two);
     }
   }
 

@@ -31,6 +31,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
+import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
@@ -81,7 +82,7 @@ final class ValueFunctions {
             (_, a, row, result) -> {
               int weight = weight(longAt(a, 1, row));
               Set<@Nullable String> chosen =
-                  a.length > 2 ? new HashSet<>(words(a, 2, row)) : Set.of();
+                  a.length > 2 ? new HashSet<>(TextArrays.texts(a, 2, row)) : Set.of();
               TsVector weighted =
                   mapped(
                       vectorAt(a, 0, row),
@@ -106,29 +107,17 @@ final class ValueFunctions {
     to.scalar(
         Kernels.rows(
             (_, a, row, result) ->
-                store(without(vectorAt(a, 0, row), new HashSet<>(words(a, 1, row))), result, row)),
+                store(
+                    without(vectorAt(a, 0, row), new HashSet<>(TextArrays.texts(a, 1, row))),
+                    result,
+                    row)),
         "ts_delete(tsvector,_text)");
     to.scalar(
         Kernels.rows((_, a, row, result) -> store(filtered(a, row), result, row)),
         "ts_filter(tsvector,_char)");
     to.scalar(
         Kernels.rows(
-            (_, a, row, result) -> {
-              var builder = new TsVector.Builder();
-              for (String word : words(a, 0, row)) {
-                if (word == null) {
-                  throw OrreryException.of(
-                      SqlState.NULL_VALUE_NOT_ALLOWED, "lexeme array may not contain nulls");
-                }
-                if (word.isEmpty()) {
-                  throw OrreryException.of(
-                      SqlState.ZERO_LENGTH_CHARACTER_STRING,
-                      "lexeme array may not contain empty strings");
-                }
-                builder.add(word, List.of());
-              }
-              store(builder.build(), result, row);
-            }),
+            (_, a, row, result) -> store(ofWords(TextArrays.texts(a, 0, row)), result, row)),
         "array_to_tsvector(_text)");
     to.scalar(
         Kernels.rows(
@@ -139,21 +128,28 @@ final class ValueFunctions {
     to.set(ValueFunctions::unnest, "unnest(tsvector)");
   }
 
+  private static TsVector ofWords(List<@Nullable String> words) {
+    var builder = new TsVector.Builder();
+    for (String word : words) {
+      if (word == null) {
+        throw OrreryException.of(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "lexeme array may not contain nulls");
+      }
+      if (word.isEmpty()) {
+        throw OrreryException.of(
+            SqlState.ZERO_LENGTH_CHARACTER_STRING, "lexeme array may not contain empty strings");
+      }
+      builder.add(word, List.of());
+    }
+    return builder.build();
+  }
+
   private static ArrayValue texts(List<String> texts) {
     var elements = new BytesVector(texts.size());
     for (int i = 0; i < texts.size(); i++) {
       elements.setString(i, texts.get(i));
     }
     return ArrayValue.of(BuiltinTypes.TEXT, elements, texts.size());
-  }
-
-  private static List<@Nullable String> words(Vector[] arguments, int index, int row) {
-    ArrayValue array = ArrayValue.read(BuiltinTypes.TEXT, (BytesVector) arguments[index], row);
-    var words = new ArrayList<@Nullable String>();
-    for (int i = 0; i < array.count(); i++) {
-      words.add(array.elements().isNull(i) ? null : ((BytesVector) array.elements()).getString(i));
-    }
-    return words;
   }
 
   private static int weight(long letter) {

@@ -5,6 +5,7 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -317,14 +318,20 @@ public final class TextFunctions {
   }
 
   static String translate(String text, String from, String target) {
+    return translate(text, from, target, IntUnaryOperator.identity());
+  }
+
+  /** {@code translate}, which folds each character of the text before it looks for it. */
+  public static String translate(String text, String from, String target, IntUnaryOperator fold) {
     int[] sources = from.codePoints().toArray();
     int[] targets = target.codePoints().toArray();
     var result = new StringBuilder(text.length());
     text.codePoints()
         .forEach(
             c -> {
+              int folded = fold.applyAsInt(c);
               int index = 0;
-              while (index < sources.length && sources[index] != c) {
+              while (index < sources.length && sources[index] != folded) {
                 index++;
               }
               if (index == sources.length) {

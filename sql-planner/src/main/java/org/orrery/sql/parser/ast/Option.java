@@ -44,4 +44,13 @@ public record Option(
   public static OrreryException conflict() {
     return OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options");
   }
+
+  /** The value as text; {@code 42601} when there is none. */
+  public String requiredText() {
+    String text = text();
+    if (text == null) {
+      throw OrreryException.of(SqlState.SYNTAX_ERROR, "%s requires a parameter", name);
+    }
+    return text;
+  }
 }

@@ -80,7 +80,7 @@ final class ClassRows {
           .set("reltype", RowTypes.oid(relation))
           .set("relfilenode", RelationStorageEntry.fileNode(catalog, relation))
           .set("reloftype", TypedTableEntry.typeOf(catalog, relation.oid()))
-          .set("relowner", owner(relation))
+          .set("relowner", SecuredObject.owner(relation))
           .set("relacl", AclColumns.of(catalog, SecuredObject.of(catalog, relation)))
           .set("relnatts", numbers(relation))
           .set("relpages", kind == 'S' ? 1 : analysis(catalog, relation.oid()).pages())
@@ -166,7 +166,7 @@ final class ClassRows {
 
   private static int owner(Catalog catalog, IndexEntry index) {
     Relation table = catalog.relation(index.tableOid());
-    return table == null ? SYSTEM_OWNER : owner(table);
+    return table == null ? SYSTEM_OWNER : SecuredObject.owner(table);
   }
 
   private static @Nullable List<String> options(Catalog catalog, Relation relation) {
@@ -208,17 +208,6 @@ final class ClassRows {
       case ViewEntry _ -> 'v';
       case SequenceEntry _ -> 'S';
       case SystemRelation system -> system.isView() ? 'v' : 'r';
-    };
-  }
-
-  /** OID of a relation's owner. */
-  static int owner(Relation relation) {
-    return switch (relation) {
-      case TableEntry table -> table.ownerOid();
-      case ChunkRelation chunk -> chunk.table().ownerOid();
-      case ViewEntry view -> view.ownerOid();
-      case SequenceEntry sequence -> sequence.ownerOid();
-      case SystemRelation _ -> SYSTEM_OWNER;
     };
   }
 

@@ -131,7 +131,7 @@ final class TypeRows {
       SqlType type = isWanted ? catalog.type(oid) : null;
       if (type != null) {
         int schema = relation.schemaOid();
-        int owner = ClassRows.owner(relation);
+        int owner = SecuredObject.owner(relation);
         row(rows, type, schema, owner).set("typrelid", relation.oid()).set("typtypmod", -1);
         int arrayOid = relation instanceof SystemRelation ? 0 : RowTypes.arrayOid(oid);
         if (arrayOid != 0) {

@@ -18,6 +18,7 @@ import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.SqlNames;
 import org.orrery.sql.pgcatalog.StoredText;
 import org.orrery.sql.pgcatalog.ViewText;
+import org.orrery.sql.role.SecuredObject;
 
 /** The views that show tables, indexes, views and extensions to people. */
 final class ViewRows {
@@ -46,7 +47,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("tablename", relation.name())
-            .set("tableowner", SqlNames.role(catalog, ClassRows.owner(relation)))
+            .set("tableowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("hasindexes", !catalog.indexes(relation.oid()).isEmpty())
             .set("hasrules", !catalog.all(RuleEntry.class, relation.oid()).isEmpty())
             .set("hastriggers", ClassRows.hasTriggers(catalog, relation))
@@ -62,7 +63,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("viewname", relation.name())
-            .set("viewowner", SqlNames.role(catalog, ClassRows.owner(relation)))
+            .set("viewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("definition", ViewText.definition(context, relation.oid()));
       }
     }
@@ -76,7 +77,7 @@ final class ViewRows {
         rows.row()
             .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
             .set("matviewname", relation.name())
-            .set("matviewowner", SqlNames.role(catalog, ClassRows.owner(relation)))
+            .set("matviewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("hasindexes", !catalog.indexes(relation.oid()).isEmpty())
             .set("ispopulated", view.isPopulated())
             .set("definition", ViewText.definition(context, relation.oid()));

@@ -17,7 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeSubscripts;
 import org.orrery.sql.function.json.JsonbAssignment;
-import org.orrery.sql.function.scalar.HstoreParts;
+import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscript;
 
 /**
@@ -36,9 +36,9 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     }
     if (type == BuiltinTypes.HSTORE) {
       if (subscripts.size() > 1 || subscripts.getFirst().isSlice()) {
-        throw HstoreParts.notOneSubscript();
+        throw HstoreSubscripts.notOneSubscript();
       }
-      return withOnePart(HstoreParts.PUT, subscripts.getFirst(), part, partType);
+      return withOnePart(HstoreSubscripts.PUT, subscripts.getFirst(), part, partType);
     }
     ShapeSubscripts parts = ShapeSubscripts.of(type);
     if (parts != null) {

@@ -58,18 +58,12 @@ public final class TimeDimension {
   /** Whether a time column of a type can have another with chunks of the same width. */
   public static boolean isConvertible(SqlType from, SqlType to, long interval) {
     return isInteger(from)
-        ? isInteger(to) && interval <= maxOf(to)
+        ? isInteger(to) && interval <= to.integerMax()
         : isTime(to) && (to != BuiltinTypes.DATE || interval % Dates.MICROS_PER_DAY == 0);
   }
 
   private static String name(SqlType type) {
     return TypeNames.format(type, Typmods.NONE);
-  }
-
-  private static long maxOf(SqlType type) {
-    return type == BuiltinTypes.INT2
-        ? Short.MAX_VALUE
-        : type == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
   }
 
   /**
@@ -105,11 +99,11 @@ public final class TimeDimension {
                   ? "Use an interval of type integer or interval."
                   : "Use an interval of type integer.");
     }
-    if (interval < 1 || interval > maxOf(type)) {
+    if (interval < 1 || interval > type.integerMax()) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE,
           "invalid interval: must be between 1 and %d",
-          maxOf(type));
+          type.integerMax());
     }
     if (type == BuiltinTypes.DATE) {
       // A date's chunks hold whole days.

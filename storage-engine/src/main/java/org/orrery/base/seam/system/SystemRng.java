@@ -23,9 +23,4 @@ public final class SystemRng implements Rng {
   public void secretBytes(byte[] target) {
     secrets.nextBytes(target);
   }
-
-  @Override
-  public Rng split(String name) {
-    return this;
-  }
 }

@@ -31,8 +31,8 @@ public final class SimRng implements Rng {
     random.nextBytes(target);
   }
 
-  @Override
-  public Rng split(String name) {
+  /** An independent source, which the same seed and name give again. */
+  public SimRng split(String name) {
     long mixed = seed * 0x9E3779B97F4A7C15L;
     for (int i = 0; i < name.length(); i++) {
       mixed = (mixed ^ name.charAt(i)) * 0x100000001B3L;

@@ -3,13 +3,12 @@ package org.orrery.base.seam.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.orrery.base.seam.Rng;
 
 class SimRngTest {
 
   @Test
   void aStreamDependsOnTheSeedAndItsNameOnly() {
-    Rng parent = new SimRng(7);
+    SimRng parent = new SimRng(7);
     long first = parent.split("disk").nextLong();
     parent.nextLong();
 

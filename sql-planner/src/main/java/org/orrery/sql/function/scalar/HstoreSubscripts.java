@@ -3,7 +3,6 @@ package org.orrery.sql.function.scalar;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -12,7 +11,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** {@code value['key']} of an {@code hstore}, read and assigned. */
-public final class HstoreParts {
+public final class HstoreSubscripts {
 
   /** The hstore and a key to the key's text. */
   public static final FunctionDef GET =
@@ -35,9 +34,9 @@ public final class HstoreParts {
           BuiltinTypes.HSTORE,
           false,
           FunctionDef.Volatility.IMMUTABLE,
-          Kernels.rows((_, a, row, result) -> store(put(a, row), result, row)));
+          Kernels.rows((_, a, row, result) -> Hstore.store(put(a, row), result, row)));
 
-  private HstoreParts() {}
+  private HstoreSubscripts() {}
 
   private static Hstore put(Vector[] a, int row) {
     if (a[2].isNull(row)) {
@@ -59,13 +58,5 @@ public final class HstoreParts {
   /** The value of a row, which is not NULL. */
   public static Hstore read(BytesVector vector, int row) {
     return Hstore.read(vector.data(), vector.offsets()[row], vector.lengths()[row]);
-  }
-
-  /** Stores a value in a row, which becomes not NULL. */
-  public static void store(Hstore value, Vector to, int row) {
-    var sink = new ByteSink(64);
-    value.write(sink);
-    to.setNotNull(row);
-    ((BytesVector) to).setBytes(row, sink.array(), 0, sink.length());
   }
 }
