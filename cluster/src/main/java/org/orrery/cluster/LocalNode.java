@@ -170,7 +170,8 @@ public final class LocalNode implements AutoCloseable {
       this.options = options;
       this.oracle = new TimestampOracle(clock, files::requireOwned);
       this.memory = new HotMemory(options.hotBytesMax(), clock);
-      this.openSegments = new OpenSegments(options.openSegmentsMax(), options.hotBytesMax() / 4);
+      this.openSegments =
+          new OpenSegments(options.openSegmentsMax(), options.openSegmentBytesMax());
       this.quarantine = new Quarantine(clock::wallMicros);
       this.failed =
           error -> {

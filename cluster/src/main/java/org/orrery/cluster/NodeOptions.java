@@ -42,6 +42,12 @@ public record NodeOptions(
   /** Heap for each of them, for what is known of their blocks. */
   private static final long OPEN_SEGMENT_BYTES = 64 << 10;
 
+  /**
+   * Several full hot tables. Writers that outrun sealing fill whatever they may, and a longer
+   * backlog is sealed no sooner.
+   */
+  private static final long BACKLOG_BYTES = 384L << 20;
+
   /** What a node uses. */
   public static final NodeOptions DEFAULT =
       new NodeOptions(
@@ -55,6 +61,11 @@ public record NodeOptions(
           0,
           0,
           KeyFormatter.NONE);
+
+  /** Heap for what is known and kept of open segments. */
+  long openSegmentBytesMax() {
+    return writeBytesMax / 2;
+  }
 
   /** The same with a formatter of keys. */
   public NodeOptions withKeyFormatter(KeyFormatter formatter) {
@@ -72,15 +83,15 @@ public record NodeOptions(
   }
 
   /**
-   * The same for a heap of {@code bytes}: a quarter for rows that wait to be sealed, an eighth for
-   * those under way, and what works on them no larger than a small heap can bear.
+   * The same for a heap of {@code bytes}: up to a quarter for rows that wait to be sealed, an
+   * eighth for those under way, and what works on them no larger than a small heap can bear.
    */
   public NodeOptions withHeap(long bytes) {
     return new NodeOptions(
         log.withPendingBytesMax(Math.min(log.pendingBytesMax(), bytes / 16)),
         limits.withHotBytesMax(Math.min(limits.hotBytesMax(), bytes / 16)),
         compaction.withHeap(bytes),
-        bytes / 4,
+        Math.min(bytes / 4, Math.max(BACKLOG_BYTES, bytes / 32)),
         bytes / 8,
         (int) Math.min(openSegmentsMax, bytes / OPEN_SEGMENT_BYTES),
         maintenanceNanos,
