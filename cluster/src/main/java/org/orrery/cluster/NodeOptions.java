@@ -100,7 +100,7 @@ public record NodeOptions(
         keyFormatter);
   }
 
-  /** The same for a process that may have {@code count} files open: a quarter for segments. */
+  /** These options for a process that may have {@code count} files open: a quarter for segments. */
   public NodeOptions withFileHandles(int count) {
     return new NodeOptions(
         log,
@@ -115,7 +115,9 @@ public record NodeOptions(
         keyFormatter);
   }
 
-  /** The same that leaves the processors to the first queries for a while. */
+  /**
+   * These options with a rest after the start, which leaves the processors to the first queries.
+   */
   public NodeOptions withRestNanos(long nanos) {
     return new NodeOptions(
         log,
@@ -130,7 +132,7 @@ public record NodeOptions(
         keyFormatter);
   }
 
-  /** The same on a volume of {@code bytes}. */
+  /** These options for a volume of {@code bytes}. */
   public NodeOptions withVolumeBytes(long bytes) {
     return new NodeOptions(
         log,

@@ -8,7 +8,7 @@ import org.orrery.cluster.txn.ClusterContext;
 import org.orrery.storage.chunk.Chunk;
 
 /**
- * What a node's storage holds at one time.
+ * The sizes of a node's storage at one time.
  *
  * @param chunkCount of hypertables, and one for each plain table that was written to
  * @param hotBytes heap for rows that are not sealed yet

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * What was built, as recorded by the build.
+ * The version and commit that the build has recorded.
  *
  * @param version Orrery's version
  * @param commit the source's commit, {@code unknown} when built outside a checkout

@@ -18,7 +18,7 @@ import org.orrery.cluster.replica.ClusterDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the data directory; what goes wrong is one line for whoever starts the server. */
+/** Opens the data directory. Each failure is one line for the operator. */
 final class DataDirectory {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);

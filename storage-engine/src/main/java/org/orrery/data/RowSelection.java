@@ -1,7 +1,7 @@
 package org.orrery.data;
 
 /**
- * The rows of a block whose values somebody wants; what is given for the others means nothing.
+ * The rows of a block whose values a reader wants; the other rows' values are unspecified.
  *
  * @param positions ascending, the first {@code count} of them
  */

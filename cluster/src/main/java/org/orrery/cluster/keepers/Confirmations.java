@@ -19,7 +19,7 @@ import org.orrery.cluster.keepers.KeeperMessages.Scrutiny;
 import org.orrery.storage.api.ChunkPlacement;
 
 /**
- * What the keepers of some files' chunks have said of those files. One thread.
+ * The keepers' answers about their copies of some files. One thread.
  *
  * <p>A keeper confirms a file when it has a copy, does not give it up, and knows the same version
  * of the chunk's assignment as the asker.

@@ -10,7 +10,8 @@ import org.orrery.cluster.raft.Wire;
 import org.orrery.data.ByteSink;
 
 /**
- * What nodes ask each other about segment files. Each is encoded as its components in their order.
+ * The requests and answers of nodes about segment files. Each is encoded as its components in their
+ * order.
  *
  * <pre>
  * node ── Question ──► node ── Report ────► node

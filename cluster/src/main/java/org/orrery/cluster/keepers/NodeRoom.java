@@ -1,7 +1,7 @@
 package org.orrery.cluster.keepers;
 
 /**
- * What a node can take, as the leader sees it.
+ * The room that a node has for chunks, as the leader sees it.
  *
  * @param weight its share of chunks is in proportion to this; positive
  */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.storage.api.CatalogObject;
 
-/** What applying a {@link MetaEntry} came to. */
+/** The result of applying a {@link MetaEntry}. */
 public sealed interface MetaResult {
 
   /** The first of the OIDs taken. */

@@ -28,9 +28,10 @@ import org.orrery.storage.chunk.KeyMatches;
 import org.orrery.storage.chunk.KeyProbe;
 
 /**
- * Enforces the unique keys of one chunk, for its owner alone. Keys of proposals on their way are
- * known by their hashes: if one is met again, those proposals are waited for and the key is looked
- * up among applied rows. Rows later than all rows so far (as series come) are in no need of a look.
+ * Enforces the unique keys of one chunk, for its owner alone. Keys of proposals that are not
+ * applied yet are known by their hashes. When a hash is met again, the guard waits for those
+ * proposals and looks the key up among applied rows. Rows that are later than all rows so far, as
+ * in a time series, need no look-up.
  */
 final class KeyGuard implements AutoCloseable {
 

@@ -3,7 +3,7 @@ package org.orrery.cluster.owner;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What became of the rows of an {@link ShardOwners#insert}.
+ * The outcome for each row of an {@link ShardOwners#insert}.
  *
  * @param conflicts for each row the name of the row that has its key, negative for those staged
  * @param applied completes when the others are staged

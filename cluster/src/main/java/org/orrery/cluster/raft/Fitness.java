@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.orrery.data.ByteSink;
 
 /**
- * What a node tells the leader of itself.
+ * The state that a node reports to the leader.
  *
  * @param appliedIndex the last entry that the node has acted on
  * @param isStalled whether it cannot act on the next entry

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.orrery.data.ByteSink;
 
 /**
- * What nodes agree on, one after the other.
+ * An entry of the sequence that the nodes agree on.
  *
  * @param isMembers whether the body names the members from here on; else it is the user's
  * @param body never changed; empty in the entry with which a leader begins its term

@@ -5,7 +5,7 @@ import java.util.List;
 import org.orrery.data.ByteSink;
 
 /**
- * What nodes say to each other. A message may be lost, late or repeated.
+ * A message between nodes. It may be lost, late or repeated.
  *
  * <pre>
  * candidate ── Vote (trial) ──► voters     would they vote? Nothing changes.

@@ -3,7 +3,10 @@ package org.orrery.cluster.raft;
 import java.io.IOException;
 import org.orrery.base.seam.Clock;
 
-/** What a node has in every role: its ballot and journal, a clock, and a way to the others. */
+/**
+ * The state that a node has in every role: its ballot and journal, a clock, and a way to the other
+ * nodes.
+ */
 final class Seat {
 
   private final Journal journal;

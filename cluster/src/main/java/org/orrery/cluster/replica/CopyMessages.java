@@ -12,7 +12,7 @@ import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.raft.Wire;
 
 /**
- * What replicas say to copy files. Each is encoded as its components in their order.
+ * The messages by which replicas copy files. Each is encoded as its components in their order.
  *
  * <pre>
  * copier ── cluster i64 ──► source ── Listing ──► copier

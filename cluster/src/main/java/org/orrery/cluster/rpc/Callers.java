@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.replica.NodeCalls;
 import org.orrery.cluster.replica.NodeDescription.Version;
 
-/** Lets a call in when its node speaks this one's protocol, and is who it says. */
+/**
+ * Admits a call when the calling node speaks this node's protocol and has the identity that it
+ * claims.
+ */
 final class Callers implements ServerInterceptor {
 
   private static final Pattern PROTOCOL = Pattern.compile("([0-9]{1,9}),([0-9]{1,9})");

@@ -2,7 +2,7 @@ package org.orrery.cluster.serial;
 
 import java.util.List;
 
-/** What a serializable transaction that was prepared has read and written. */
+/** The reads and writes of a prepared serializable transaction. */
 public record SerialNotes(List<TableNotes> reads, List<TableNotes> writes) {
   public SerialNotes {
     reads = List.copyOf(reads);

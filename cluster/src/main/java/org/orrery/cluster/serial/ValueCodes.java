@@ -40,7 +40,7 @@ final class ValueCodes {
         };
   }
 
-  /** The code of a value as of {@link Vector#get}. */
+  /** The code of a value as given by {@link Vector#get}. */
   static long of(@Nullable Object value) {
     return switch (value) {
       case Long number -> number;

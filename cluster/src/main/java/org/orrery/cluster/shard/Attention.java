@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which chunks a round of housekeeping looks at: those that something happened to, and all of them
- * only now and then, for what time alone brings about. So a round does not grow with the chunks
- * there are. Threads: any may {@link #add}, one makes rounds.
+ * Chooses the chunks that a round of housekeeping looks at: chunks that have changed, and only now
+ * and then all chunks, for work that time alone brings about. So a round does not grow with the
+ * number of chunks. Threads: any may {@link #add}, one makes rounds.
  */
 final class Attention {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.orrery.storage.api.RowLock;
 
 /**
- * What a prepared transaction holds of a chunk beside the rows that it writes.
+ * A prepared transaction's locks on a chunk's rows, beside the rows that it writes.
  *
  * @param replacesOnly whether others that keep the keys have taken the places of all rows that the
  *     transaction has deleted

@@ -6,7 +6,7 @@ import org.orrery.cluster.shard.SealLimits;
 import org.orrery.storage.api.Workshops;
 
 /**
- * What transactions need of the node to write rows past the log.
+ * The parts of the node that transactions need to write rows past the log.
  *
  * @param sealers one for each data shard, shard 1 first
  * @param workshops the other nodes; a node without any writes all rows to its log

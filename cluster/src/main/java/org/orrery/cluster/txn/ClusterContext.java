@@ -15,7 +15,7 @@ import org.orrery.cluster.tso.TransactionNumbers;
 import org.orrery.storage.resource.DiskWatch;
 
 /**
- * What transactions need of the node.
+ * The parts of the node that transactions need.
  *
  * @param shards the data shards' owners, shard 1 first
  * @param numbers what users know transactions by

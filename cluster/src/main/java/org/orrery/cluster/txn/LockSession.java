@@ -17,7 +17,7 @@ import org.orrery.storage.api.LockTag;
 import org.orrery.storage.api.LockWaits;
 import org.orrery.storage.api.SessionLocks;
 
-/** One session's locks. What it holds is known here without asking the table. */
+/** One session's locks. The session finds its own locks here without asking the table. */
 @SuppressWarnings("EnumOrdinal") // counts by mode in arrays, in memory only
 final class LockSession implements SessionLocks {
 

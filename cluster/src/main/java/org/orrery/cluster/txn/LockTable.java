@@ -26,13 +26,12 @@ import org.orrery.storage.api.LockWaits;
 import org.orrery.storage.api.SessionLocks;
 
 /**
- * Holders and waiters of all locks: tables, transactions, rows that several wait for, and what
- * applications name. Waiters queue in PostgreSQL's order: behind those who came first, unless that
- * would be a deadlock with locks already held. After the deadlock timeout a waiter looks for a
- * cycle of waits through itself, once, and gives up if there is one; it gives up at once when it
- * and another who queues for the same thing hold what the other wants. A cycle through a session
- * that {@linkplain LockWaits#givesWay gives way} is broken when it closes, and only that session
- * fails.
+ * Holders and waiters of all locks: tables, transactions, contended rows and advisory keys. Waiters
+ * queue in PostgreSQL's order: behind earlier waiters, unless that would be a deadlock with locks
+ * already held. After the deadlock timeout a waiter looks once for a cycle of waits through itself,
+ * and gives up if there is one. It gives up at once when it and another waiter in the same queue
+ * each hold a lock that the other wants. A cycle through a session that {@linkplain
+ * LockWaits#givesWay gives way} is broken when it closes, and only that session fails.
  *
  * <p>One mutex guards everything; it is held for look-ups only, never while anyone waits.
  */

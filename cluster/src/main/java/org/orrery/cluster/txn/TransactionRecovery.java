@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a start does once all logs are replayed and before sessions come: a transaction with a
- * commit record is resolved wherever it still has intents, prepared ones hold again what they held,
- * all others are aborted; chunks that no storage has and storages that no transaction made are
- * removed.
+ * Recovers transactions once all logs are replayed, before sessions connect. A transaction with a
+ * commit record is resolved wherever it still has intents. Prepared transactions get their locks
+ * back, and all others are aborted. Chunks without a storage, and storages that no transaction
+ * made, are removed.
  */
 public final class TransactionRecovery {
 

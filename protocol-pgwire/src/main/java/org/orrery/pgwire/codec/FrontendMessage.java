@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client says. Arrays belong to the receiver. */
+/** A message from a client. Arrays belong to the receiver. */
 public sealed interface FrontendMessage {
 
   /** Which of the messages this is. */

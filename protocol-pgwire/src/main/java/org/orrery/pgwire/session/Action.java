@@ -1,6 +1,6 @@
 package org.orrery.pgwire.session;
 
-/** What a message makes the session do. */
+/** The session's reaction to a message. */
 enum Action {
   /** Answer whether the connection will be encrypted. */
   ANSWER_ENCRYPTION,

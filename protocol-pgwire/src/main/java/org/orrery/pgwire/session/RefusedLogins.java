@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the log who was not let in. Whoever guesses passwords can write as many lines as that:
- * of each second the first {@link #LINES_MAX} are written and the others counted. Thread-safe.
+ * Logs refused log-ins. A client that guesses passwords could flood the log, so in each second the
+ * first {@link #LINES_MAX} are written and the rest counted. Thread-safe.
  */
 public final class RefusedLogins {
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a node fits the others, and how it becomes one of them. What does not fit is refused with
- * {@code F0000} before anything is changed. One odd node among the others refuses nobody.
+ * Checks whether a node fits its cluster, and makes it a member. A node that does not fit is
+ * refused with {@code F0000} before anything is changed. A single odd member causes no refusal.
  */
 final class Admission {
 

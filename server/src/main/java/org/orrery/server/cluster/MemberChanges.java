@@ -21,7 +21,7 @@ import org.orrery.storage.api.NodeStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One statement's change of who belongs to the cluster, on the node that serves. */
+/** One statement's change of the cluster's members, on the node that serves. */
 final class MemberChanges {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);

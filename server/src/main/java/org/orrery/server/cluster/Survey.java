@@ -16,7 +16,7 @@ import org.orrery.cluster.replica.NodeCalls.Service;
 import org.orrery.cluster.replica.NodeDescription;
 
 /**
- * What some nodes have said of themselves just now.
+ * The answers of some nodes about themselves, just now.
  *
  * @param answers in the order in which the nodes were named
  * @param silent the others, each with the reason

@@ -12,7 +12,7 @@ import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.StatementLatencies;
 
 /**
- * What a running engine says of itself at one time. Counts begin at 0 with each engine.
+ * A running engine's figures at one time. Counts begin at 0 with each engine.
  *
  * @param quarantinedCount segments that were found damaged
  * @param queryBytes heap that queries hold

@@ -27,7 +27,7 @@ public final class PgForm extends SqlFunction {
   /** What a call with a {@link PgForm} means; each lowers to the executor's form of its name. */
   public sealed interface Form {}
 
-  /** A constant as of {@link org.orrery.data.Vector#get}, of the call's type; no operands. */
+  /** A constant as given by {@link org.orrery.data.Vector#get}, of the call's type; no operands. */
   public record Constant(@Nullable Object value) implements Form {
     @Override
     public boolean equals(@Nullable Object other) {

@@ -114,8 +114,8 @@ final class Coercion {
   }
 
   /**
-   * Whether one type is that of a table which inherits from the other's table, or is of the other
-   * type.
+   * Whether {@code source} is the row type of a table that inherits from the table of {@code
+   * target}, or that was created OF {@code target}.
    */
   private boolean isInherited(SqlType source, SqlType target) {
     return source != target
@@ -205,7 +205,7 @@ final class Coercion {
         : converted;
   }
 
-  /** A row with its fields converted to those of a composite type. */
+  /** A row with its fields converted to the fields of a composite type. */
   private Bound.Value composite(
       List<? extends Bound> fields, SqlType target, Context context, int position) {
     List<SqlType.Attribute> attributes = target.attributes();

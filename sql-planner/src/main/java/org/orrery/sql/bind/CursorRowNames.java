@@ -14,8 +14,8 @@ import org.orrery.sql.exec.plan.RowNameColumns;
 import org.orrery.sql.inheritance.TableTree;
 
 /**
- * What a cursor remembers of the row it stands at, for WHERE CURRENT OF: the names of locked rows,
- * or without FOR UPDATE of the one table that its query reads.
+ * The row ids that a cursor remembers for WHERE CURRENT OF: the ids of locked rows, or without FOR
+ * UPDATE the id in the one table that its query reads.
  */
 final class CursorRowNames {
 

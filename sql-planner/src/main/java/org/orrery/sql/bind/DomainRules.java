@@ -25,7 +25,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.Deparser;
 import org.orrery.sql.plan.RowExpressions;
 
-/** What domains ask of values: NOT NULL and conditions over {@code VALUE}. */
+/** The rules of domains: NOT NULL and conditions over {@code VALUE}. */
 final class DomainRules {
 
   private static final String VALUE = "value";

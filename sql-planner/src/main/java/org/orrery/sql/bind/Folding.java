@@ -66,7 +66,7 @@ final class Folding {
     return ComparisonBinder.isConstant(rex);
   }
 
-  /** The value of a constant, as of {@link Vector#get}. */
+  /** The value of a constant, as given by {@link Vector#get}. */
   static @Nullable Object value(RexNode constant) {
     if (constant instanceof RexLiteral literal) {
       return RexLiteral.booleanValue(literal) ? 1L : 0L;

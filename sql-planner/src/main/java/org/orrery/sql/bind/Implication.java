@@ -14,8 +14,9 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.OperatorName;
 
 /**
- * Whether rows that meet one condition are in a partial index, which has its own: by its parts, by
- * comparisons with constants, and by what cannot be NULL. What is not found out counts as no.
+ * Proves that rows which meet a condition are in a partial index. It uses the parts of both
+ * conditions, comparisons with constants, and values that cannot be NULL. Without a proof the
+ * answer is no.
  */
 final class Implication {
 

@@ -19,8 +19,8 @@ import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.RowNameColumns;
 
 /**
- * A query whose columns may still be {@code unknown}: what uses it (UNION, INSERT) can say what
- * types they are before it is finished.
+ * A query whose columns may still be {@code unknown}: a UNION or INSERT around it can give them
+ * types before it is finished.
  */
 final class QueryDraft {
 

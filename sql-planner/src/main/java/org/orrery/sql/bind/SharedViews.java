@@ -11,10 +11,10 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.plan.SharedResult;
 
 /**
- * Bounds what views cost that read each other. A view's query takes the view's place wherever the
- * view is named, so that conditions reach its tables. Views that each read the one before twice
- * would double a statement with each of them: after {@link #EXPANDED_MAX} queries, further places
- * that name a view read one result, as places do that name a query of WITH.
+ * Bounds the cost of views that read each other. A view's query takes the view's place wherever the
+ * view is named, so that conditions reach its tables. A chain of views that each read the previous
+ * view twice would double the statement with each link. So after {@link #EXPANDED_MAX} queries,
+ * further uses of a view share one result, like the uses of a WITH query.
  */
 final class SharedViews {
 

@@ -13,7 +13,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.Modify.Kind;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 
-/** What row-level security says of the rows that a statement writes. */
+/** The checks of row-level security on the rows that a statement writes. */
 final class TargetPolicies {
 
   private final Analysis analysis;

@@ -8,7 +8,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.function.CastDef.Context;
 
 /**
- * What turns a value into another type, as assignments to variables do it.
+ * Converts a value to another type, as an assignment to a variable does.
  *
  * @param value the conversion of input 0
  * @param rex made it

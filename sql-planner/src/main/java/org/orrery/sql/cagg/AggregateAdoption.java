@@ -15,8 +15,8 @@ import org.orrery.sql.pgcatalog.ViewText;
 import org.orrery.sql.session.SessionAccess;
 
 /**
- * Makes a continuous aggregate of what is left of one in a dump: its views and the hypertable that
- * keeps its rows. What is kept, and up to where, stays as it is.
+ * Makes a continuous aggregate of its parts in a dump: its views and the hypertable that keeps its
+ * rows. The rows and the watermark stay as they are.
  */
 public final class AggregateAdoption {
 

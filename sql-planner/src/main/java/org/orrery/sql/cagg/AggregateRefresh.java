@@ -26,10 +26,10 @@ import org.orrery.storage.api.Snapshot;
 
 /**
  * Brings the rows of a continuous aggregate up to date, in two transactions. The first raises the
- * threshold, so that from its commit on all writers of the window say what they change, and takes
- * over what they have said. The second computes what is invalid anew: its snapshot is later than
- * the first one's commit, so that it sees all that nobody has said. Inside a transaction block both
- * are one, for whose length nobody else writes the source.
+ * threshold, so that from its commit on all writers of the window log their changes, and takes over
+ * the log. The second computes the invalid ranges anew. Its snapshot is later than the first
+ * commit, so it sees every change that was not logged. Inside a transaction block both steps are
+ * one transaction, which blocks other writers of the source.
  */
 public final class AggregateRefresh {
 

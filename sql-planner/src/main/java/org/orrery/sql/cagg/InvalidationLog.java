@@ -20,9 +20,9 @@ import org.orrery.storage.api.SessionLocks.Scope;
 import org.orrery.storage.api.Snapshot;
 
 /**
- * What transactions have changed of hypertables that continuous aggregates read. A transaction
- * writes its ranges when it commits, behind a lock that who moves a threshold excludes: either the
- * writer sees the threshold moved, or the mover sees what the writer has committed.
+ * The log of changes to hypertables that continuous aggregates read. A transaction writes its
+ * ranges when it commits, under a lock that conflicts with moving a threshold. So either the writer
+ * sees the moved threshold, or the refresh sees the writer's commit.
  */
 public final class InvalidationLog implements ChunkRemoval.Listener {
 

@@ -6,8 +6,8 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
 /**
- * The tables of {@code _timescaledb_catalog} that keep what changes with rows and not with the
- * catalog. They are tables like others, so that what they say commits with the rows it is about.
+ * The tables of {@code _timescaledb_catalog} that change with rows and not with the catalog. They
+ * are ordinary tables, so they commit together with the rows that they describe.
  */
 public final class AggregateTables {
 

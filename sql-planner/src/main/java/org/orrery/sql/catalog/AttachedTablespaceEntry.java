@@ -4,8 +4,8 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
 /**
- * That {@code attach_tablespace} has named the one tablespace for a hypertable's chunks. They are
- * there in any case.
+ * Records that {@code attach_tablespace} has named the one tablespace for a hypertable's chunks.
+ * The chunks lie there in any case.
  *
  * @param oid the hypertable's OID
  */

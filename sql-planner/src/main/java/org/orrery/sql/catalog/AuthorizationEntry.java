@@ -1,6 +1,6 @@
 package org.orrery.sql.catalog;
 
-/** What roles have beside themselves: memberships, settings, privileges. */
+/** An entry about roles: a membership, settings or privileges. */
 public sealed interface AuthorizationEntry extends CatalogEntry
     permits MembershipEntry, RoleSettingsEntry, AclEntry, DefaultAclEntry {
 

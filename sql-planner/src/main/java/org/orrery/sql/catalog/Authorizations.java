@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a catalog value knows of roles beside the roles: memberships, settings, privileges. */
+/** The memberships, settings and privileges of roles in one catalog value. */
 public final class Authorizations {
 
   /** Nothing was granted. */

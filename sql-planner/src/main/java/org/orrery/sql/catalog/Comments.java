@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogObject;
 
-/** The comments of a catalog value: those that were made, over those the system begins with. */
+/** The comments of a catalog value: users' comments, over the built-in comments. */
 final class Comments {
 
   /** As PostgreSQL's initdb makes them. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * What CREATE STATISTICS has asked for. Nothing is planned by it.
+ * The definition from CREATE STATISTICS. The planner does not use it.
  *
  * @param schemaOid 0 for the schema of its table, where earlier versions kept all
  * @param target {@code stxstattarget}; -1 for the default

@@ -16,8 +16,8 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
 /**
- * The tables that keep background jobs and what became of them. They are tables like others, so
- * that a job commits with what it is about.
+ * The tables of background jobs, their statistics and their history. They are ordinary tables, so a
+ * job commits together with its subject.
  */
 public final class JobTables {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said of who may see and write which rows of a table.
+ * A table's row policies, and whether row security is on.
  *
  * @param oid the table's OID
  * @param isEnabled whether the policies count

@@ -9,11 +9,11 @@ import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.Deparser;
 
 /**
- * What a unique index on an expression, on a {@code citext}, under a nondeterministic collation or
- * over some of the rows, or a dimension with a function, computes of a row: storage keeps it in a
- * column of its own behind the table's, so that owners, who know no expressions, can enforce the
- * key and find the chunk. A key is NULL in rows that are not in the index, which meet no other row
- * then.
+ * A value that is computed from each row and kept in a hidden column behind the table's columns.
+ * Chunk owners know no expressions; with this column they can enforce a key and find a row's chunk.
+ * It serves a dimension with a function, and a unique index on an expression, on {@code citext},
+ * under a nondeterministic collation or with a condition. The key is NULL in rows outside the
+ * index, which then conflict with no row.
  *
  * @param number what storage calls the column; never one of the table's
  * @param name for messages

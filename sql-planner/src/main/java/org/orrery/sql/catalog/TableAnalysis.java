@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What VACUUM and ANALYZE have left about a table, for those who ask the catalog: the planner asks
- * storage.
+ * The results of VACUUM and ANALYZE for a table. Only the system catalogs show them; the planner
+ * asks storage.
  *
  * @param rows how many there were; -1 when nobody has looked
  * @param pages of 8 KiB that they took

@@ -19,7 +19,7 @@ import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.parser.ast.UtilityStatement.Copy;
 import org.orrery.sql.session.SessionAccess;
 
-/** A file of the server's machine that COPY reads or writes, for those who may. One use. */
+/** A file of the server's machine that COPY reads or writes for a privileged role. One use. */
 final class ServerFile implements AutoCloseable {
 
   private static final int PIECE_BYTES = 1 << 16;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What dumps of TimescaleDB name and Orrery has no use for. It exists while a dump is loaded, and
- * goes away with what the dump says about it.
+ * Objects that dumps of TimescaleDB name and Orrery has no use for. They exist only while a dump is
+ * loaded.
  */
 final class FormerObjects {
 

@@ -58,7 +58,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
    * @param access the tables; null for a fragment, which gets its rows as pieces
    * @param transaction the session's transaction; null for a fragment
    * @param snapshot what this statement sees
-   * @param parameters values as of {@link org.orrery.data.Vector#get}
+   * @param parameters values as given by {@link org.orrery.data.Vector#get}
    * @param scheduler threads for parallel operators
    * @param memory what operators may hold
    */

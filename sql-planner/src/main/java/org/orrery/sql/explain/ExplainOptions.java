@@ -10,7 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.parser.ast.Option;
 
 /**
- * What EXPLAIN was asked to say.
+ * The options of one EXPLAIN.
  *
  * @param isAnalyze whether the statement runs
  * @param isVerbose whether schemas and output columns are named

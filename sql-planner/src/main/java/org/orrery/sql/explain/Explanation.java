@@ -11,7 +11,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
-/** What EXPLAIN answers for a plan. */
+/** The result of EXPLAIN for a plan. */
 public final class Explanation {
 
   private static final int DETAIL_INDENT = 6;

@@ -16,8 +16,8 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.storage.api.Split;
 
 /**
- * The numbers beside an operator: what was expected of it, and what it did. A cost is what
- * PostgreSQL takes for handling a row, times the rows that operators are expected to give.
+ * The estimated and measured numbers beside an operator. A cost is PostgreSQL's default cost of
+ * handling a row, times the rows that operators are expected to give.
  */
 final class PlanFigures {
 

@@ -15,7 +15,7 @@ import org.orrery.sql.plan.IndexPath;
 import org.orrery.storage.api.TableSchema;
 
 /**
- * What an operator is called: in one line of text, and as PostgreSQL's facts.
+ * An operator's name: as one line of text, and as PostgreSQL's properties.
  *
  * @param text such as {@code Hash Left Join}
  * @param facts such as {@code Node Type} and {@code Join Type}

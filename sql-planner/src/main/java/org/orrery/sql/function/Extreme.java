@@ -6,7 +6,7 @@ public interface Extreme extends Accumulator {
   /**
    * Whether a value would become the result of a group there is room for.
    *
-   * @param value as of {@link org.orrery.data.Vector#get}
+   * @param value as given by {@link org.orrery.data.Vector#get}
    */
   boolean isBetter(Object value, int group);
 }

@@ -15,7 +15,7 @@ import org.orrery.data.type.SqlType;
  * @param function what computes it
  * @param commutator OID of its commutator, or 0
  * @param negator OID of its negator, or 0
- * @param made what else is known of one that a user made; null for built-in ones
+ * @param made further facts of a user's operator; null for built-in operators
  */
 public record OperatorDef(
     int oid,

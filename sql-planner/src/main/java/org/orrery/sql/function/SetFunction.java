@@ -13,7 +13,7 @@ public interface SetFunction {
    * Starts a call.
    *
    * @param context the running statement
-   * @param arguments values as of {@link org.orrery.data.Vector#get}; never NULL for a strict
+   * @param arguments values as given by {@link org.orrery.data.Vector#get}; never NULL for a strict
    *     function
    * @param argumentTypes actual types of the arguments, polymorphic ones resolved
    */

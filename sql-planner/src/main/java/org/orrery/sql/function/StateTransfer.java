@@ -23,7 +23,7 @@ public interface StateTransfer {
   /** Doubles, {@code width} for each group. */
   void doubles(double[] values, int width);
 
-  /** Values as of {@link org.orrery.data.Vector#get}, or arrays of ints. */
+  /** Values as given by {@link org.orrery.data.Vector#get}, or arrays of ints. */
   void objects(@Nullable Object[] values);
 
   /**

@@ -13,7 +13,7 @@ import org.orrery.data.Interval;
  * A row of a table whose columns are the constants of an enum, in their order. Immutable.
  *
  * @param <C> the columns
- * @param values as of {@link org.orrery.data.Vector#get}
+ * @param values as given by {@link org.orrery.data.Vector#get}
  */
 @SuppressWarnings("EnumOrdinal") // The constants are in the order of the table's columns.
 record Fields<C extends Enum<C>>(List<@Nullable Object> values) {

@@ -66,7 +66,7 @@ public record Job(Fields<Column> fields) {
     return new Job(fields.with(column, value));
   }
 
-  /** A column's value, as of {@link org.orrery.data.Vector#get}. */
+  /** A column's value, as given by {@link org.orrery.data.Vector#get}. */
   public @Nullable Object get(Column column) {
     return fields.get(column);
   }

@@ -14,7 +14,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
 
-/** What users may do with jobs, with its checks. */
+/** Users' changes of jobs, with their checks. */
 public final class JobChanges {
 
   private static final Interval RETRY_PERIOD = new Interval(0, 0, 5 * 60 * 1_000_000L);

@@ -3,7 +3,7 @@ package org.orrery.sql.job;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
 
-/** What became of a job so far: a row of {@code bgw_job_stat}. Immutable. */
+/** The outcome of a job's runs so far: a row of {@code bgw_job_stat}. Immutable. */
 public record JobStatistics(Fields<Column> fields) {
 
   /** The columns of {@code bgw_job_stat}, in order. */

@@ -15,9 +15,9 @@ import org.orrery.sql.parser.ast.UtilityStatement.Fetch;
 import org.orrery.sql.session.PlannedStatement;
 
 /**
- * A cursor's place among its rows, and those it can go back to: all of a SCROLL cursor, which go to
- * a file when memory is short, and the first {@link #KEPT_ROWS_MAX} of one that did not say.
- * Thread: the session's.
+ * A cursor's position, and the rows that it can go back to. A SCROLL cursor keeps all rows, in a
+ * file when memory is short. A cursor without SCROLL or NO SCROLL keeps the first {@link
+ * #KEPT_ROWS_MAX}. Thread: the session's.
  */
 final class CursorRows implements AutoCloseable {
 

@@ -20,7 +20,7 @@ final class Parameters {
   private Parameters() {}
 
   /**
-   * The parameters' values as of {@link Vector#get}.
+   * The parameters' values as given by {@link Vector#get}.
    *
    * @param types the parameters' types as they are now
    */

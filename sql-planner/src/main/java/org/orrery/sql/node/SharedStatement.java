@@ -104,7 +104,7 @@ final class SharedStatement {
   }
 
   /**
-   * The literals' values as of {@link org.orrery.data.Vector#get}.
+   * The literals' values as given by {@link org.orrery.data.Vector#get}.
    *
    * @param types what the parameters became
    * @return null when one of them does not take the literal as it is meant

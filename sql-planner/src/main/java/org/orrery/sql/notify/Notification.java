@@ -1,7 +1,7 @@
 package org.orrery.sql.notify;
 
 /**
- * What NOTIFY sends to all who listen to a channel.
+ * A message that NOTIFY sends to a channel's listeners.
  *
  * @param processId the session it comes from
  */

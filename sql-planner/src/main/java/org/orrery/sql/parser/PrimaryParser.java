@@ -30,7 +30,9 @@ import org.orrery.sql.parser.ast.ExpressionList;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.TypeName;
 
-/** What operators work on (c_expr of PostgreSQL's grammar): constants, names, parentheses, CASE. */
+/**
+ * The operands of operators (c_expr of PostgreSQL's grammar): constants, names, parentheses, CASE.
+ */
 final class PrimaryParser {
 
   private final PgParser parser;

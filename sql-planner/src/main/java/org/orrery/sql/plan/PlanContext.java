@@ -16,7 +16,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 
-/** What the planning of one statement shares. Used by one thread. */
+/** The state that the planning of one statement shares. Used by one thread. */
 final class PlanContext {
 
   /** Above the numbers Calcite gives to correlation variables of one statement. */
@@ -131,7 +131,7 @@ final class PlanContext {
     return null;
   }
 
-  /** The pseudo-type whose comparisons are those of a type; null for types with their own. */
+  /** The pseudo-type whose comparisons a type uses; null for types with their own. */
   private static @Nullable String polymorphic(SqlType type) {
     return switch (type.variety()) {
       case ENUM -> "anyenum";

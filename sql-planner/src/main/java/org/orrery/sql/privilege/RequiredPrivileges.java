@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one needs to run a statement.
+ * The privileges that a role needs to run a statement.
  *
  * @param relations what it does with relations
  * @param schemas the schemas that it names

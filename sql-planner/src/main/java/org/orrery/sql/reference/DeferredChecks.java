@@ -14,7 +14,9 @@ import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.exec.KeyChanges;
 import org.orrery.sql.exec.plan.WatchedKey;
 
-/** What a transaction has yet to check, and when: its SET CONSTRAINTS. Thread: the session's. */
+/**
+ * A transaction's pending checks of constraints, and its SET CONSTRAINTS. Thread: the session's.
+ */
 public final class DeferredChecks {
 
   /** Changes to check, the newest first. */

@@ -6,7 +6,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.write.StatementTriggers;
 import org.orrery.sql.session.SessionAccess;
 
-/** What a transaction has yet to do with a table, so that the table's definition must stay. */
+/** A transaction's pending work on a table, which forbids changing the table's definition. */
 public final class PendingWork {
 
   private PendingWork() {}

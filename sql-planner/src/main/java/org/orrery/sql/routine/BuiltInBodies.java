@@ -13,7 +13,7 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.scalar.RangeFunctions;
 
-/** What runs for a function in LANGUAGE internal: the built-in function that its source names. */
+/** The body of a function in LANGUAGE internal: the built-in function that its source names. */
 public final class BuiltInBodies {
   private BuiltInBodies() {}
 

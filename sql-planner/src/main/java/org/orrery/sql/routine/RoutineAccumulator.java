@@ -44,7 +44,7 @@ final class RoutineAccumulator implements RowAccumulator {
    * No groups yet.
    *
    * @param finisher makes the result of a state; null when it is the result
-   * @param initial the state before the first row, as of {@link Vector#get}
+   * @param initial the state before the first row, as given by {@link Vector#get}
    */
   RoutineAccumulator(
       EvaluationContext context,

@@ -85,7 +85,7 @@ public record RoutineAggregate(
         initial == null ? null : value(initial, state, context.format()));
   }
 
-  /** The value that a text means, as of {@link Vector#get}. */
+  /** The value that a text means, as given by {@link Vector#get}. */
   public static @Nullable Object value(String text, SqlType type, FormatSettings format) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     SqlType plain = type.base();

@@ -7,7 +7,9 @@ import org.orrery.sql.exec.rows.RowStore;
 /** A routine ready to run in one session. */
 public interface RoutineBody {
 
-  /** The one value of a call, as of {@link org.orrery.data.Vector#get}; a record for a row. */
+  /**
+   * The one value of a call, as given by {@link org.orrery.data.Vector#get}; a record for a row.
+   */
   @Nullable Object value(RoutineCall call);
 
   /** The rows of a call, with the columns of its result. */

@@ -16,7 +16,7 @@ import org.orrery.storage.api.Snapshot;
  * @param argumentTypes actual types of the inputs
  * @param collationOid of the inputs; 0 for the default one
  * @param result what it gives
- * @param arguments the inputs, as of {@link org.orrery.data.Vector#get}
+ * @param arguments the inputs, as given by {@link org.orrery.data.Vector#get}
  * @param snapshot what its statements see; null for a new snapshot at the start of each
  * @param isAtomic whether it may not end transactions
  */

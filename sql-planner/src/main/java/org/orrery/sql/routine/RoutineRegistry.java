@@ -20,7 +20,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.function.OperatorDef;
 
-/** What is built in, and the routines of one version of the catalog. Immutable. */
+/** The built-in functions and the routines of one version of the catalog. Immutable. */
 public final class RoutineRegistry implements FunctionRegistry {
 
   private final FunctionRegistry builtin;

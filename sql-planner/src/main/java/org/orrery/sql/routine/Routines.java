@@ -86,7 +86,7 @@ public final class Routines {
    * Calls a function or procedure by its OID, as a job does: what it gives is dropped, and a
    * procedure may end transactions unless the session is in a block.
    *
-   * @param arguments of the declared types, as of {@link org.orrery.data.Vector#get}
+   * @param arguments of the declared types, as given by {@link org.orrery.data.Vector#get}
    * @throws OrreryException {@code 42883} when there is none
    */
   public void call(int oid, List<@Nullable Object> arguments) {
@@ -114,7 +114,7 @@ public final class Routines {
     }
   }
 
-  /** The one value of a call, as of {@link org.orrery.data.Vector#get}. */
+  /** The one value of a call, as given by {@link org.orrery.data.Vector#get}. */
   public @Nullable Object value(RoutineCall call) {
     return run(checked(call), () -> body(call).value(call));
   }

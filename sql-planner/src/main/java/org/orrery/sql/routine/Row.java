@@ -14,7 +14,7 @@ import org.orrery.data.type.SqlType;
 /**
  * One row with the names and types of its fields, as routines handle it.
  *
- * @param values as of {@link Vector#get}; the array is the row's own
+ * @param values as given by {@link Vector#get}; the array is the row's own
  * @param type the composite type that has these fields; {@code record} for none
  */
 public record Row(

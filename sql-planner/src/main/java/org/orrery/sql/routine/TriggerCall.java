@@ -27,7 +27,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableSchema;
 
 /**
- * What the function of a trigger is told.
+ * The event and rows that a trigger's function is called with.
  *
  * @param session whose statement fires it
  * @param table what was written

@@ -29,7 +29,10 @@ public final class InternalStatements {
     throw Invariant.broken("not a query: " + sql);
   }
 
-  /** The first value of the one row that a plan gives, as of {@link org.orrery.data.Vector#get}. */
+  /**
+   * The first value of the one row that a plan gives, as given by {@link
+   * org.orrery.data.Vector#get}.
+   */
   public @Nullable Object value(PlannedStatement plan, Snapshot snapshot) {
     var values = new ArrayList<@Nullable Object>();
     Executor.run(

@@ -17,7 +17,7 @@ import org.orrery.storage.api.TableSchema;
 
 /**
  * A small table of the server's own, read and written row by row, without a plan and whoever asks.
- * Values are as of {@link Vector#get}. Thread: the session's.
+ * Values are as given by {@link Vector#get}. Thread: the session's.
  */
 public final class SystemTable {
 

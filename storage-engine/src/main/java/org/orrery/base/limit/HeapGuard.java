@@ -6,9 +6,10 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
 /**
- * Refuses what the Java heap has no room for. Budgets bound what the engine knows it holds; this
- * bounds the rest: single huge values, syntax trees, texts on their way. The JVM ends when an
- * allocation does not fit, so whoever is about to take much asks first, and one statement fails.
+ * Refuses allocations that the Java heap has no room for. Budgets bound the memory that the engine
+ * counts; this class bounds the rest: single huge values, syntax trees, messages. The JVM ends when
+ * an allocation does not fit, so code that is about to take much asks first, and only one statement
+ * fails.
  *
  * <p>Not to be asked where nothing may fail, such as applying a log entry. Any thread.
  */

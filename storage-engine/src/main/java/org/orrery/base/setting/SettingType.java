@@ -2,7 +2,7 @@ package org.orrery.base.setting;
 
 import java.util.Locale;
 
-/** What values a setting has; the names come from {@code pg_settings.vartype}. */
+/** The type of a setting's values; the names come from {@code pg_settings.vartype}. */
 public enum SettingType {
   BOOL,
   INTEGER,

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one step of a number means, and the larger and smaller units in which it may be given.
+ * The unit of a numeric setting, and the larger and smaller units in which a value may be given.
  *
  * <p>Spellings are case-sensitive: {@code MB} is a size, {@code mb} an error.
  */

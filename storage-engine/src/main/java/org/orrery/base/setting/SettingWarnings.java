@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
 
-/** What a session is told when it sets values that are valid but do not go together. */
+/** Warnings about values of settings that are valid but do not go together. */
 public final class SettingWarnings {
 
   private static final String OPEN_CHUNKS = "timescaledb.max_open_chunks_per_insert";

@@ -8,7 +8,7 @@ import org.orrery.data.json.path.JsonPath;
 import org.orrery.data.json.path.PathExpression;
 import org.orrery.data.json.path.PathItem;
 
-/** What equalities in a path into jsonb say of the terms of rows for which the path holds. */
+/** The terms that a row must have for the equalities in a path into jsonb to hold. */
 final class PathTerms {
 
   private PathTerms() {}

@@ -7,7 +7,10 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.SqlType;
 
-/** What an index knows of the values of a column. The numbers are in names of files. */
+/**
+ * The sort of terms that an index takes from a column's values. The numbers appear in names of
+ * files.
+ */
 public enum TermKind {
   /** The elements of an array. */
   ELEMENTS(1, false, Set.of("@>", "<@", "&&", "=")),

@@ -3,7 +3,7 @@ package org.orrery.data.type;
 import java.nio.ByteBuffer;
 
 /**
- * What one role was granted by another: a value of type {@code aclitem}.
+ * One role's grant to another: a value of type {@code aclitem}.
  *
  * @param grantee OID of the role that was granted something; 0 for PUBLIC
  * @param grantor OID of the role that granted it

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.time.Dates;
 
-/** What the text of a date or time says. Filled by {@link DatetimeParser}. */
+/** The fields in the text of a date or time. Filled by {@link DatetimeParser}. */
 final class DatetimeFields {
 
   /** Instants that are words. */

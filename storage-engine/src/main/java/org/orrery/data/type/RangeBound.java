@@ -7,7 +7,7 @@ import org.orrery.data.Vector;
 /**
  * A bound of a range.
  *
- * @param value as of {@link org.orrery.data.Vector#get}; null for an infinite bound
+ * @param value as given by {@link org.orrery.data.Vector#get}; null for an infinite bound
  * @param isInclusive whether the value itself is in the range; false for an infinite bound
  * @param isLower whether it is the lower one
  * @param type of the value, which says how bytes are ordered

@@ -62,7 +62,7 @@ public final class Ranges {
     return true;
   }
 
-  /** Whether a value, as of {@link org.orrery.data.Vector#get}, is in a range. */
+  /** Whether a value, as given by {@link org.orrery.data.Vector#get}, is in a range. */
   public static boolean contains(List<RangeValue> ranges, Object value, SqlType type) {
     var lower = new RangeBound(value, true, true, type);
     var upper = new RangeBound(value, true, false, type);

@@ -10,7 +10,7 @@ import org.orrery.data.PhysicalKind;
  * @param name its name, for error messages
  * @param kind how values lie in memory
  * @param isNotNull whether NULL is refused ({@code 23502})
- * @param missingValue what rows written before the column existed hold (a value as of {@link
+ * @param missingValue what rows written before the column existed hold (a value as given by {@link
  *     org.orrery.data.Vector#get}); null for NULL
  */
 public record ColumnSchema(

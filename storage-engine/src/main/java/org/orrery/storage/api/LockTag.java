@@ -1,6 +1,6 @@
 package org.orrery.storage.api;
 
-/** What can be locked. */
+/** Names a thing that can be locked. */
 public sealed interface LockTag {
 
   /** A table or view, by OID, of the database of an OID. */

@@ -1,6 +1,6 @@
 package org.orrery.storage.api;
 
-/** What becomes of a row to lock that another transaction holds. */
+/** Says how to go on when another transaction holds a row that is to be locked. */
 public enum RowWait {
   /** It is waited for. */
   BLOCK,

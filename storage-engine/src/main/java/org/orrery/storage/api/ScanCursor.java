@@ -88,7 +88,7 @@ public interface ScanCursor extends AutoCloseable {
   void close();
 
   /**
-   * Summary of a column of a block. Values are as of {@link org.orrery.data.Vector#get}.
+   * Summary of a column of a block. Values are as given by {@link org.orrery.data.Vector#get}.
    *
    * @param nullCount NULLs
    * @param min smallest value in PostgreSQL's order; null when all are NULL or it is not kept

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
 
-/** Comparing values as of {@link org.orrery.data.Vector#get} in PostgreSQL's order. */
+/** Comparing values as given by {@link org.orrery.data.Vector#get} in PostgreSQL's order. */
 final class BoxedOrder {
 
   private BoxedOrder() {}

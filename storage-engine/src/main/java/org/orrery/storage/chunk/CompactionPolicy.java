@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import org.orrery.data.Batch;
 
 /**
- * Chooses which segments of a chunk to merge: segments of like size, so that a row is written a
- * logarithmic number of times and a few late rows do not have a whole chunk rewritten; or segments
- * of large transactions, which came as they were and take twice the space of sorted ones; or one
- * with many deleted rows; or, of a quiet chunk, one that is not in the table's present order. Only
- * segments whose rows all snapshots see, and whose old row ids are no longer in use.
+ * Chooses which segments of a chunk to merge. It takes segments of like size, so that a row is
+ * written a logarithmic number of times and a few late rows cause no rewrite of the whole chunk. It
+ * also takes unsorted segments of large transactions, which need twice the space; a segment with
+ * many deleted rows; and a quiet chunk's segment that is not in the table's present order. All
+ * snapshots must see a segment's rows, and its old row ids must be out of use.
  */
 final class CompactionPolicy {
 

@@ -13,10 +13,10 @@ import org.orrery.storage.segment.SegmentMeta;
 import org.orrery.storage.segment.SegmentWriter;
 
 /**
- * Merges segments of a chunk into one that is sorted throughout and without the rows that no
- * snapshot sees any more; those in another order than the table's become {@link SortedPieces}
- * first. Memory: of each source a block of every column, four bytes a row for the rows' new names,
- * and what the writer holds. Holds no state: any thread, several at a time.
+ * Merges segments of a chunk into one sorted segment, without the rows that no snapshot sees any
+ * more. Segments in another order than the table's become {@link SortedPieces} first. Memory: a
+ * block of every column of each source, four bytes a row for the new row ids, and the writer's
+ * buffers. Holds no state: any thread, several at a time.
  */
 public final class Compactor {
 

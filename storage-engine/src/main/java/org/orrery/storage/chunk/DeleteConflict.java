@@ -1,6 +1,6 @@
 package org.orrery.storage.chunk;
 
-/** What stands in the way of deleting a row. */
+/** The obstacle to deleting a row. */
 public sealed interface DeleteConflict {
 
   /** Nothing. */

@@ -11,9 +11,8 @@ import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SegmentMeta;
 
 /**
- * Rows of a file that is opened when somebody wants them, and closed when {@link OpenSegments} has
- * too many: a start, the heap and the process's file handles do not pay for files that nobody
- * reads.
+ * Rows of a file that is opened on demand, and closed when {@link OpenSegments} has too many. So
+ * unread files cost no time at a start, no heap and no file handles.
  */
 final class OnDemandRows implements SealedRows {
 

@@ -8,10 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The segments that are open, of all shards of a node. When there are too many, those that nobody
- * reads and that were not used lately are closed, in the order of the clock algorithm: an open file
- * takes heap, and a file handle, of which the operating system allows a process only so many. Any
- * thread.
+ * The open segments of all shards of a node. When there are too many, idle segments are closed by
+ * the clock algorithm: each takes heap and one of the process's limited file handles. Any thread.
  */
 public final class OpenSegments {
 

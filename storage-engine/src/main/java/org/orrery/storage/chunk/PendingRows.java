@@ -11,10 +11,10 @@ import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.mvcc.StagedRows;
 
 /**
- * How staged rows become pending segments, and what a chunk remembers of those whose transactions
- * have ended: that rows staged in the log are in them already, until no replay meets these entries
- * any more, and files to be removed once the manifest has forgotten them. Used under the shard's
- * lock.
+ * Turns staged rows into pending segments, and remembers two things after their transaction has
+ * ended. One is that the segments hold the rows of some log entries, until no replay meets these
+ * entries. The other is the files to remove once the manifest has forgotten them. Used under the
+ * shard's lock.
  */
 final class PendingRows {
 

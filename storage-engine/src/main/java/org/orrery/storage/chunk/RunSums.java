@@ -6,9 +6,9 @@ import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 
 /**
- * Sums of runs of rows of a column, such as the hours of each device, which stay with the open
- * segment once somebody has asked for them: who groups by the same keys again need not decode the
- * column. Any thread; of runs that two threads add to a block at once, one may be forgotten.
+ * Sums of runs of a column's rows, such as the hours of each device. They stay with the open
+ * segment, so a query that groups by the same keys again need not decode the column. Any thread;
+ * when two threads add runs to a block at once, one run may be forgotten.
  */
 final class RunSums {
 

@@ -11,7 +11,7 @@ import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.StagedRows;
 import org.roaringbitmap.RoaringBitmap;
 
-/** What a commit makes of a transaction's intents in a chunk. */
+/** Applies a commit to a transaction's intents in a chunk. */
 final class StagedCommit {
 
   /** So many rows are copied value by value in less time than a cursor takes to open. */

@@ -1,6 +1,6 @@
 package org.orrery.storage.codec;
 
-/** What a block's values are stored as; for statistics and EXPLAIN, decoding does not need it. */
+/** The encoding of a block's values; for statistics and EXPLAIN, as decoding does not need it. */
 public enum BlockCodec {
   /** Only NULLs. */
   ALL_NULL(0),

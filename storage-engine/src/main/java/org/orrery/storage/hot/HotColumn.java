@@ -56,7 +56,7 @@ public abstract sealed class HotColumn
     append(at, one, null, 0, 1);
   }
 
-  /** Stores one value (as of {@link Vector#get}) {@code count} times. */
+  /** Stores one value (as given by {@link Vector#get}) {@code count} times. */
   final void fill(int at, @Nullable Object value, int count) {
     Vector one = Vector.allocate(kind(), 1);
     one.set(0, value);

@@ -80,12 +80,12 @@ public enum PartitionHash {
     return vector.isNull(row) ? 0 : (int) of(vector, row, 0) & POSITIVE;
   }
 
-  /** The hash of a value as of {@link Vector#get}; 0 for null. */
+  /** The hash of a value as given by {@link Vector#get}; 0 for null. */
   public int of(@Nullable Object value) {
     return value == null ? 0 : (int) extended(value, 0) & POSITIVE;
   }
 
-  /** PostgreSQL's extended hash of a value as of {@link Vector#get}. */
+  /** PostgreSQL's extended hash of a value as given by {@link Vector#get}. */
   public long extended(Object value, long seed) {
     return switch (value) {
       case Long number -> of(number.longValue(), seed);

@@ -15,10 +15,10 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.storage.codec.RemoteBytes;
 
 /**
- * The bytes of a segment file. A small file's are in the heap; a large one's are read when somebody
- * asks for them. Files are never mapped: when the disk does not give a mapped page, or the file has
- * become shorter, the operating system ends the process; a read fails instead, and the statement
- * with it. Any thread; nobody may read after {@link #close}.
+ * The bytes of a segment file. A small file is held in the heap; a large file is read on demand.
+ * Files are never mapped: when the disk fails to deliver a mapped page, or the file has become
+ * shorter, the operating system ends the process. A failed read ends only its statement. Any
+ * thread; no read may follow {@link #close}.
  */
 final class SegmentBytes implements RemoteBytes, AutoCloseable {
 

@@ -3,7 +3,7 @@ package org.orrery.storage.segment;
 import java.util.List;
 
 /**
- * What is known about a segment without reading its blocks.
+ * The facts of a segment that are known without reading its blocks.
  *
  * @param rows its rows
  * @param blocks blocks a column has

@@ -9,7 +9,9 @@ import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
 
-/** What DROP … IF EXISTS passes over because a schema, table or type in its name is missing. */
+/**
+ * Finds the missing schema, table or type in a name, for which DROP … IF EXISTS skips an object.
+ */
 public final class MissingParts {
 
   private final SessionAccess session;

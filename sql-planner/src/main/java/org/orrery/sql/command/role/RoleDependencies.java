@@ -14,7 +14,10 @@ import org.orrery.sql.largeobject.LargeObjects;
 import org.orrery.sql.pgcatalog.ObjectDescriptions;
 import org.orrery.sql.session.SessionAccess;
 
-/** What keeps a role from being dropped: what it owns, and privileges that it has or gave. */
+/**
+ * The objects that keep a role from being dropped: objects that it owns, and privileges that it has
+ * or gave.
+ */
 final class RoleDependencies {
 
   private final SessionAccess session;

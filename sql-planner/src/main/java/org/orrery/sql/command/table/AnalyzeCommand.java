@@ -20,7 +20,7 @@ import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.RowChecks;
 
-/** What VACUUM and ANALYZE leave in the catalog about a table. */
+/** Records the results of VACUUM and ANALYZE in the catalog. */
 public final class AnalyzeCommand {
 
   /** Rows of a sample, as many as PostgreSQL takes by default. */

@@ -43,9 +43,9 @@ import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.LockMode;
 
 /**
- * What PostgreSQL's storage is told of relations. This storage has one place, keeps rows sorted by
- * itself and logs all of them, so that nothing is left to do but to refuse what names something
- * that does not exist, and to keep what catalogs show.
+ * Commands about the physical storage of relations. Orrery has one tablespace, keeps rows sorted by
+ * itself and logs all rows. So these commands only check names and keep the settings that the
+ * catalogs show.
  */
 public final class StorageCommands {
 

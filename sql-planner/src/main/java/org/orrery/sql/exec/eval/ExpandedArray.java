@@ -77,7 +77,7 @@ public final class ExpandedArray {
     target.setBytes(row, sink.array(), 0, sink.length());
   }
 
-  /** An element as of {@link Vector#get}; null, too, where subscripts lead to none. */
+  /** An element as given by {@link Vector#get}; null, too, where subscripts lead to none. */
   public @Nullable Object get(long[] subscripts) {
     int place = place(subscripts);
     return place < 0 ? null : elements[place];

@@ -203,7 +203,7 @@ public final class ExpressionCompiler {
     };
   }
 
-  /** Evaluates an expression that reads no input; the value is as of {@link Vector#get}. */
+  /** Evaluates an expression that reads no input; the value is as given by {@link Vector#get}. */
   public static @Nullable Object evaluateOnce(Evaluator evaluator) {
     return evaluator.evaluate(NO_COLUMNS, null, 1).get(0);
   }

@@ -89,12 +89,12 @@ public final class GroupedCall implements AutoCloseable {
     counter.addCount(count, 0);
   }
 
-  /** Whether a value, as of {@link Vector#get}, would become the first group's result. */
+  /** Whether a value, as given by {@link Vector#get}, would become the first group's result. */
   boolean isBetter(Object value) {
     return !(accumulator instanceof Extreme extreme) || extreme.isBetter(value, 0);
   }
 
-  /** Adds a value to the first group, as of {@link Vector#get}. */
+  /** Adds a value to the first group, as given by {@link Vector#get}. */
   void addValue(@Nullable Object value) {
     if (value != null) {
       one.set(0, value);

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 
 /**
- * What the condition of a join says of the order of partners, as in {@code time >= valid_from AND
- * time < valid_to}. The values are integers or times. At least one of the two limits is there.
+ * The limits that a join's condition puts on a row's partners, as in {@code time >= valid_from AND
+ * time < valid_to}. The values are integers or times. At least one of the two limits is given.
  *
  * @param below a value of the right row that is at most a value of the left row
  * @param above a value of the right row that is at least a value of the left row

@@ -15,7 +15,7 @@ public sealed interface Expr {
   /** Column {@code index} of the input. */
   record Input(int index, SqlType type) implements Expr {}
 
-  /** A value as of {@link org.orrery.data.Vector#get}. */
+  /** A value as given by {@link org.orrery.data.Vector#get}. */
   record Constant(@Nullable Object value, SqlType type) implements Expr {}
 
   /** The statement's parameter {@code $index+1}. */

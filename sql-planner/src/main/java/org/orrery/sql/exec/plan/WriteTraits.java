@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.FunctionDef;
 
 /**
- * What the plan of a write does beside writing; found once, when the plan is made.
+ * The effects of a write's plan beside writing; found once, when the plan is made.
  *
  * @param readsTarget whether the input scans a table that is written
  * @param givesRowsOnce whether no stored row can come twice in the input

@@ -3,7 +3,7 @@ package org.orrery.sql.exec.scan;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 
-/** What is known to need no reading of a scan, by statistics. */
+/** Tells from statistics which parts of a scan need not be read. */
 public interface ScanBound {
 
   /** Whether a chunk has no row that could matter. */

@@ -4,9 +4,9 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor;
 
 /**
- * The rows of a block that a snapshot sees, moved together where a few are missing between them:
- * loops over all rows of a vector take a fraction of those over selected ones, so that some deleted
- * rows slow nobody down.
+ * The rows of a block that a snapshot sees, moved together when a few rows between them are
+ * deleted. A loop over a whole vector is several times as fast as a loop over a selection, so a few
+ * deletions do not slow a scan down.
  */
 final class VisibleRows {
 

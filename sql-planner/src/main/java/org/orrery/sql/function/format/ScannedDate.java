@@ -5,7 +5,10 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.format.DateField.Calendar;
 
-/** What a template read from a text; 0 is not read. Becomes a day and a time. */
+/**
+ * The fields that a template has read from a text; 0 for a field that was not read. They become a
+ * day and a time.
+ */
 final class ScannedDate {
 
   private static final int ZONE_HOURS_MAX = 15;

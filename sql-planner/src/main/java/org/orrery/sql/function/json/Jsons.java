@@ -14,7 +14,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.kernel.Kernels;
 
-/** What the families of JSON functions share. */
+/** Helpers that the families of JSON functions share. */
 final class Jsons {
 
   private Jsons() {}

@@ -3,7 +3,7 @@ package org.orrery.sql.function.regex;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
-/** What can be wrong with an expression, in PostgreSQL's words. */
+/** The errors of a regular expression, in PostgreSQL's words. */
 enum RegexError {
   VERSION("invalid regexp (reg version 0.8)"),
   COLLATING_ELEMENT("invalid collating element"),

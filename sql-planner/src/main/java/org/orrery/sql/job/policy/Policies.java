@@ -15,7 +15,7 @@ import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.session.SessionAccess;
 
-/** What adding and removing policies of all kinds has in common. Thread: the session's. */
+/** The steps that adding and removing policies of all kinds share. Thread: the session's. */
 final class Policies {
 
   /** What an addition gives that was skipped. */

@@ -9,7 +9,7 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.information.TypeFunctions;
 
-/** What this package adds to the registry. */
+/** Adds this package's functions to the registry. */
 public final class CatalogFunctions {
 
   private CatalogFunctions() {}

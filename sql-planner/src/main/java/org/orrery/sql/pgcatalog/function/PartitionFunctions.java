@@ -32,7 +32,7 @@ import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.StoredText;
 
-/** What PostgreSQL tells of partitions, and of where rows are. */
+/** PostgreSQL's functions about partitions and the places of rows. */
 final class PartitionFunctions {
 
   private static final OperatorClasses CLASSES = new OperatorClasses();

@@ -35,9 +35,9 @@ import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.TableAccess;
 
 /**
- * What monitoring reads: {@code pg_stat_database} and the views of tables. Counts begin with the
- * server; what is not counted is NULL. There are no shared buffers, so that none is read or
- * written.
+ * The rows of {@code pg_stat_database} and of the statistics views of tables. Counts begin with the
+ * server; an uncounted figure is NULL. There are no shared buffers, so their reads and writes are
+ * 0.
  */
 final class StatisticsRows {
 

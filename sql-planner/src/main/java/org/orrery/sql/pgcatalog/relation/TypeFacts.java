@@ -14,7 +14,8 @@ import org.orrery.sql.pgcatalog.IndexColumns;
 import org.orrery.sql.pgcatalog.Resources;
 
 /**
- * What {@code pg_type} says of each type: PostgreSQL's rows, and what follows for defined types.
+ * The facts in {@code pg_type}: PostgreSQL's rows for built-in types, and derived facts for defined
+ * types.
  */
 final class TypeFacts {
 

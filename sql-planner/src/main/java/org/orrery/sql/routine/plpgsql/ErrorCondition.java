@@ -7,7 +7,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 
 /**
- * What a handler takes.
+ * The errors that a handler catches.
  *
  * @param codes SQLSTATEs; those that end in {@code 000} stand for their classes; none for OTHERS
  */

@@ -12,7 +12,10 @@ final class ExpandedRow {
 
   private final Row shape;
 
-  /** As of {@link org.orrery.data.Vector#get}, or {@link ExpandedArray}, or {@link GrowingText}. */
+  /**
+   * As given by {@link org.orrery.data.Vector#get}, or {@link ExpandedArray}, or {@link
+   * GrowingText}.
+   */
   final @Nullable Object[] fields;
 
   ExpandedRow(Row row) {
@@ -34,7 +37,7 @@ final class ExpandedRow {
     return shape.with(values);
   }
 
-  /** A variable's or field's value as of {@link org.orrery.data.Vector#get}. */
+  /** A variable's or field's value as given by {@link org.orrery.data.Vector#get}. */
   static @Nullable Object plain(@Nullable Object[] values, int index) {
     Object value = values[index];
     if (value instanceof GrowingText growing) {

@@ -317,7 +317,7 @@ final class Frame {
   /**
    * Assigns to a whole variable.
    *
-   * @param value as of {@link org.orrery.data.Vector#get}
+   * @param value as given by {@link org.orrery.data.Vector#get}
    * @throws OrreryException {@code 22004} for NULL where NOT NULL was declared
    */
   void assign(int number, @Nullable Object value, SqlType type) {

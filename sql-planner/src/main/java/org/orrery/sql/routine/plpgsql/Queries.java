@@ -67,7 +67,7 @@ final class Queries {
     this.frame = frame;
   }
 
-  /** A value with its type; as of {@link org.orrery.data.Vector#get}. */
+  /** A value with its type; as given by {@link org.orrery.data.Vector#get}. */
   record Value(@Nullable Object value, SqlType type) {}
 
   /** A statement made while the routine runs, and its parameters. */

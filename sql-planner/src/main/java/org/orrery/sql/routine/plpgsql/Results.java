@@ -16,7 +16,7 @@ import org.orrery.sql.routine.RoutineCall;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
 
-/** What a call gives: by RETURN, or row by row. */
+/** The result of a call: given by RETURN, or row by row. */
 final class Results {
 
   /** What functions that return void do, in contrast to those in SQL: it is not NULL. */

@@ -12,7 +12,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.TableSchema;
 
 /**
- * What the rows of a chunk are sorted by once it is converted.
+ * The order of a chunk's rows once it is converted.
  *
  * @param settings the hypertable's, with defaults where nothing is set
  * @param schema the hypertable's, with that order as the chunk's own: it stays when the settings or

@@ -17,9 +17,9 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.session.SessionAccess;
 
 /**
- * The column by which the rows of a chunk are kept together when no {@code segmentby} is set. The
- * indexes say what rows are asked for by, the rows whether a column cuts them into series: a column
- * of numbers that hardly repeat would scatter what belongs to one time over the chunk.
+ * Chooses the column by which a chunk's rows are kept together when no {@code segmentby} is set.
+ * The indexes show which columns queries use. The values show whether a column cuts the rows into
+ * series: numbers that hardly repeat would scatter the rows of one time over the chunk.
  *
  * @param column the column; null when none is good for it
  * @param confidence from 0 to 10

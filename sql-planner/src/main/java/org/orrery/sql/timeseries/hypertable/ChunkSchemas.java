@@ -13,7 +13,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.LockMode;
 
-/** What becomes of chunks when the schema that they are in is renamed or dropped. */
+/** Follows a renamed or dropped schema with the chunks in it. */
 public final class ChunkSchemas {
 
   private ChunkSchemas() {}

@@ -13,7 +13,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.SessionInfo;
 
 /**
- * What a call that makes a hypertable says about nodes.
+ * The arguments about nodes in a call that makes a hypertable.
  *
  * @param factor the copies that are asked for; null for the default
  * @param nodes an array of names; null for all nodes

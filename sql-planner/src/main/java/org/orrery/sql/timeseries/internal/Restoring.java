@@ -13,7 +13,7 @@ import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.SessionAccess;
 
-/** What is called before and after a dump is loaded. */
+/** The functions that are called before and after a dump is loaded. */
 final class Restoring {
 
   private static final String SETTING = "timescaledb.restoring";

@@ -1,7 +1,7 @@
 package org.orrery.sql.timeseries.toolkit;
 
 /**
- * What is known of many values, small enough to be kept. Mutable; one thread.
+ * A summary of many values, small enough to be kept. Mutable; one thread.
  *
  * @param <S> the summary's own class
  */

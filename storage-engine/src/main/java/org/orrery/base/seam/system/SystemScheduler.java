@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads of the operating system, which shares the processors among them: whoever computes for
- * long stops nobody. Virtual threads keep their processor until they wait, so they are not used.
+ * Threads of the operating system, which shares the processors among them, so a long computation
+ * blocks no other thread. Virtual threads keep their processor until they wait, so they are not
+ * used.
  */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
 
