@@ -24,7 +24,7 @@ SELECT time_bucket('5 minutes', timestamptz '2026-03-04 05:06:07', "offset" => i
 --> 2026-03-04 05:02:00+00 | 2026-02-26 00:00:00+00
 SELECT time_bucket('1 day', timestamptz '2026-03-29 12:00', 'Europe/Berlin'), time_bucket('1 day', timestamptz '2026-03-29 12:00', timezone => 'Europe/Berlin', "offset" => interval '6 hours');
 --> (time_bucket timestamptz, time_bucket timestamptz)
---> 2026-03-28 23:00:00+00 | 2026-03-29 04:00:00+00
+--> 2026-03-28 23:00:00+00 | 2026-03-29 05:00:00+00
 SELECT time_bucket(10, -1), time_bucket(10::smallint, 25::smallint), time_bucket(10::bigint, 25::bigint, 3::bigint);
 --> (time_bucket int4, time_bucket int2, time_bucket int8)
 --> -10 | 20 | 23

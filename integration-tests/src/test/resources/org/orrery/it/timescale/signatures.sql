@@ -87,6 +87,7 @@ SELECT * FROM signatures WHERE name IN ('locf', 'interpolate', 'first', 'last', 
 --> (name name, arguments text, result text)
 --> first | anyelement, "any" | anyelement
 --> histogram | double precision, double precision, double precision, integer | integer[]
+--> interpolate | agg heartbeatagg, pred heartbeatagg | heartbeatagg
 --> interpolate | value bigint, prev record DEFAULT NULL::record, next record DEFAULT NULL::record | bigint
 --> interpolate | value double precision, prev record DEFAULT NULL::record, next record DEFAULT NULL::record | double precision
 --> interpolate | value integer, prev record DEFAULT NULL::record, next record DEFAULT NULL::record | integer

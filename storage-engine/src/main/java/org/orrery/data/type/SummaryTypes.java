@@ -97,6 +97,24 @@ public final class SummaryTypes {
       summary(
           14_224, "stateagg", List.of(time("last_time")), "states", text("state"), time("time"));
 
+  /** {@code heartbeatagg}: when in a window of time a system was alive. */
+  public static final SqlType HEARTBEATS =
+      summary(
+          14_254,
+          "heartbeatagg",
+          List.of(time("start_time"), time("end_time")),
+          "ranges",
+          time("start"),
+          time("end"));
+
+  /** {@code spacesavingbigintaggregate}: the most common whole numbers. */
+  public static final SqlType FREQUENT_NUMBERS =
+      frequent(14_256, "spacesavingbigintaggregate", whole("value"));
+
+  /** {@code spacesavingtextaggregate}: the most common texts. */
+  public static final SqlType FREQUENT_TEXTS =
+      frequent(14_258, "spacesavingtextaggregate", text("value"));
+
   /** The types of values of which the least and greatest can be kept. */
   public static final List<SqlType> EXTREME_VALUES =
       List.of(BuiltinTypes.INT8, BuiltinTypes.FLOAT8, BuiltinTypes.TIMESTAMPTZ);
@@ -128,7 +146,10 @@ public final class SummaryTypes {
                   TIMEVECTOR,
                   STATISTICS_2D,
                   TDIGEST,
-                  STATES),
+                  STATES,
+                  HEARTBEATS,
+                  FREQUENT_NUMBERS,
+                  FREQUENT_TEXTS),
               EXTREMES.stream())
           .toList();
 
@@ -178,6 +199,11 @@ public final class SummaryTypes {
 
   private static SqlType extremes(int oid, String name, Field... element) {
     return summary(oid, name, List.of(whole("capacity")), "elements", element);
+  }
+
+  private static SqlType frequent(int oid, String name, Field value) {
+    List<Field> fields = List.of(whole("n"), whole("capacity"), whole("total"), whole("floor"));
+    return summary(oid, name, fields, "counts", value, whole("least"), whole("most"));
   }
 
   private static Field whole(String name) {

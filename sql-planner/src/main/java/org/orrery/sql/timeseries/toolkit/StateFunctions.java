@@ -151,7 +151,8 @@ final class StateFunctions {
     return interval(micros);
   }
 
-  private static Interval interval(long micros) {
+  /** A length of time as days of 24 hours and the rest. */
+  static Interval interval(long micros) {
     return new Interval(0, (int) (micros / Dates.MICROS_PER_DAY), micros % Dates.MICROS_PER_DAY);
   }
 

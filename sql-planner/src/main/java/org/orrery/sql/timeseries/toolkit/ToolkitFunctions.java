@@ -20,5 +20,8 @@ public final class ToolkitFunctions {
     TimeVector.declare(list);
     Extremes.declare(list);
     StateFunctions.declare(list);
+    Heartbeats.declare(list);
+    Frequencies.declare(list);
+    CalendarFunctions.declare(list);
   }
 }

@@ -1,0 +1,65 @@
+package org.orrery.sql.timeseries.toolkit;
+
+import static org.orrery.data.type.BuiltinTypes.FLOAT8;
+import static org.orrery.data.type.BuiltinTypes.INT4;
+import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
+import static org.orrery.sql.function.FunctionList.optional;
+import static org.orrery.sql.function.FunctionList.required;
+
+import java.util.List;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.time.Dates;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionDef.Volatility;
+import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.Zones;
+
+/** The toolkit's functions of plain times. Months are those of the session's time zone. */
+final class CalendarFunctions {
+
+  private CalendarFunctions() {}
+
+  static void declare(FunctionList list) {
+    list.strict(
+        "days_in_month",
+        List.of(required("date", TIMESTAMPTZ)),
+        INT4,
+        Volatility.STABLE,
+        Kernels.toLong((context, a, row) -> daysInMonth(context, Kernels.longAt(a, 0, row))));
+    list.strict(
+        "month_normalize",
+        List.of(
+            required("metric", FLOAT8),
+            required("reference_date", TIMESTAMPTZ),
+            optional("days", FLOAT8, "30.4375")),
+        FLOAT8,
+        Volatility.STABLE,
+        Kernels.toDouble(
+            (context, a, row) ->
+                Kernels.doubleAt(a, 0, row)
+                    * Kernels.doubleAt(a, 2, row)
+                    / daysInMonth(context, Kernels.longAt(a, 1, row))));
+    list.strict(
+        "to_epoch",
+        List.of(required("date", TIMESTAMPTZ)),
+        FLOAT8,
+        Volatility.IMMUTABLE,
+        Kernels.toDouble((_, a, row) -> seconds(Kernels.longAt(a, 0, row))));
+  }
+
+  private static int daysInMonth(EvaluationContext context, long micros) {
+    if (!Dates.isFinite(micros)) {
+      throw OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range");
+    }
+    long civil = Dates.civil(Dates.dayOf(Zones.toLocal(micros, context.format().timeZone())));
+    return Dates.daysInMonth(Dates.year(civil), Dates.month(civil));
+  }
+
+  private static double seconds(long micros) {
+    return Dates.isFinite(micros)
+        ? (double) micros / Dates.MICROS_PER_SECOND
+        : Math.copySign(Double.POSITIVE_INFINITY, (double) micros);
+  }
+}
