@@ -65,6 +65,13 @@ final class SeriesRehearsal {
               + " 'host_31')) AND time >= '%2$s' GROUP BY hour ORDER BY hour",
           "SELECT * FROM rehearsal.load WHERE used > 60.0 AND time >= '%2$s' AND time < '%3$s' AND"
               + " host_id IN (SELECT id FROM rehearsal.hosts WHERE host IN ('%1$s'))",
+          "SELECT time_bucket('1 minute', time) AS minute, max(used) FROM rehearsal.load WHERE time"
+              + " < '%3$s' GROUP BY minute ORDER BY minute DESC LIMIT 5",
+          "SELECT DISTINCT ON (h.host) newest.* FROM rehearsal.hosts h JOIN LATERAL (SELECT * FROM"
+              + " rehearsal.load WHERE host_id = h.id ORDER BY time DESC LIMIT 1) newest ON true"
+              + " ORDER BY h.host, newest.time DESC",
+          "SELECT host_id, max(time), last(host, time), last(used, time) FROM rehearsal.load GROUP"
+              + " BY host_id",
           "INSERT INTO rehearsal.cpu VALUES ('%2$s'::timestamptz + interval '1 ms', '%1$s', 1.5, 2,"
               + " NULL)",
           "UPDATE rehearsal.hosts SET rack = rack + 1 WHERE host = '%1$s' AND id > 0");
@@ -85,12 +92,7 @@ final class SeriesRehearsal {
               + " avg(waited) AS waited FROM rehearsal.load WHERE time >= '2020-01-01 00:50' AND"
               + " time < '2020-01-01 09:10' GROUP BY 1, 2) SELECT hour, h.host, used, waited FROM"
               + " hourly JOIN rehearsal.hosts h ON h.id = host_id ORDER BY hour, h.host",
-          "SELECT time_bucket('1 minute', time) AS minute, max(used) FROM rehearsal.load WHERE time"
-              + " < '2020-01-01 07:10' GROUP BY minute ORDER BY minute DESC LIMIT 5",
           "SELECT * FROM rehearsal.load WHERE used > 70.0 AND time >= '2020-01-01 00:50'",
-          "SELECT DISTINCT ON (h.host) * FROM rehearsal.hosts h JOIN LATERAL (SELECT * FROM"
-              + " rehearsal.load WHERE host_id = h.id ORDER BY time DESC LIMIT 1) newest ON true"
-              + " ORDER BY h.host, newest.time DESC",
           "SELECT DISTINCT ON (host) * FROM rehearsal.cpu ORDER BY host, time DESC",
           "SELECT h.rack, count(*), last(c.busy, c.time) FROM rehearsal.cpu c"
               + " JOIN rehearsal.hosts h USING (host) WHERE c.busy > 90 GROUP BY h.rack",

@@ -124,7 +124,9 @@ final class ActivityReport {
   /** The first {@code track_activity_query_size - 1} bytes, at the border of a character. */
   private String cut(String query) {
     int bytesMax = (int) settings.number("track_activity_query_size") - 1;
-    if (query.length() <= bytesMax / 3) {
+    if (query.length() <= bytesMax / 3
+        || (query.length() <= bytesMax
+            && query.getBytes(StandardCharsets.UTF_8).length <= bytesMax)) {
       return query;
     }
     CharBuffer characters = CharBuffer.wrap(query);

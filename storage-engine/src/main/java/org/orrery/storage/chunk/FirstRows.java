@@ -13,8 +13,6 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.TableSchema;
-import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
 
 /**
@@ -26,11 +24,6 @@ final class FirstRows {
 
   /** Stands for a segment with too many keys. */
   static final FirstRows NONE = new FirstRows(Long.MIN_VALUE, new int[0]);
-
-  /** A segment has at least so many rows for each that is kept. */
-  private static final int SHARE_MIN = 32;
-
-  private static final int ROWS_MAX = 1 << 16;
 
   /** Scans of different ranges meet different segments before this one. */
   private static final int RESTS_MAX = 6;
@@ -53,43 +46,6 @@ final class FirstRows {
   FirstRows(long readTimestamp, int[] rows) {
     this.readTimestamp = readTimestamp;
     this.rows = rows;
-  }
-
-  /** Looks through a segment, all of whose rows the snapshot sees but for those deleted. */
-  static FirstRows of(
-      SealedRows.Reader reader, int rowCount, ScanRequest request, @Nullable DeletedRows deleted) {
-    ScanRequest.FirstOf wanted = request.firstOf();
-    if (wanted == null) {
-      return NONE;
-    }
-    int limit = Math.min(ROWS_MAX, rowCount / SHARE_MIN);
-    TableSchema schema = request.schema();
-    List<ColumnSchema> keys = wanted.keys().stream().map(schema.columns()::get).toList();
-    ColumnSchema order = schema.columns().get(wanted.column());
-    var best = new BestRows(wanted.isDescending(), limit);
-    var numbers = new KeyNumbers(keys.size());
-    List<Vector> values =
-        keys.stream().map(column -> Vector.allocate(column.kind(), Batch.ROWS_MAX)).toList();
-    var times = new LongVector(Batch.ROWS_MAX);
-    for (int first = 0; first < rowCount; first += Batch.ROWS_MAX) {
-      int block = first / Batch.ROWS_MAX;
-      for (int i = 0; i < values.size(); i++) {
-        reader.read(keys.get(i).columnId(), block, values.get(i));
-      }
-      reader.read(order.columnId(), block, times);
-      int[] ofBlock = numbers.of(values, 0, Math.min(Batch.ROWS_MAX, rowCount - first));
-      for (int row = 0; row < Math.min(Batch.ROWS_MAX, rowCount - first); row++) {
-        if (deleted == null || !deleted.rows().contains(first + row)) {
-          best.add(ofBlock[row], first + row, times.isNull(row), times.getLong(row));
-        }
-      }
-      if (best.isFull()) {
-        return NONE;
-      }
-    }
-    // Where no row was deleted, older snapshots have the same first rows.
-    long timestamp = deleted == null ? Long.MIN_VALUE : request.snapshot().readTimestamp();
-    return new FirstRows(timestamp, best.rows());
   }
 
   /** Whether a snapshot may see rows that were deleted when these rows were chosen. */

@@ -10,7 +10,6 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.TableSchema;
-import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
 
 /** The first rows of each key in a segment, put together to blocks. */
@@ -110,8 +109,9 @@ final class FirstRowsSource extends BlockSource {
     FirstRows known = kept.get(byId);
     boolean isValid = known != null && known.isFor(segment, timestamp, ownDeletes);
     if (known == null || (!isValid && ownDeletes.isEmpty() && !known.isNewerThan(timestamp))) {
-      DeletedRows deleted = segment.deletes().visible(timestamp);
-      known = FirstRows.of(reader, segment.rows().rowCount(), request, deleted);
+      known =
+          new FirstRowsSearch(segment.rows(), reader, request)
+              .find(timestamp, segment.deletes().visible(timestamp));
       kept.put(byId, known);
       isValid = known.isFor(segment, timestamp, ownDeletes);
     }

@@ -116,7 +116,9 @@ public final class BlockDecoder {
       end = 0;
       first = 0;
       if (array.length < count) {
-        array = new byte[next == entry + 1 ? count : Math.max(count, AHEAD_BYTES_MAX)];
+        array =
+            new byte
+                [next == entry + 1 ? count : Math.max(count, Math.min(4 * count, AHEAD_BYTES_MAX))];
         bytes = MemorySegment.ofArray(array);
       }
       file.readKept(from, array, 0, count);

@@ -62,6 +62,25 @@ class FirstRowsScanTest {
   }
 
   @Test
+  void rowsThatTieAreFoundInEveryBlockOfALongSeries() {
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < 100_000; i++) {
+      // The first and the last 1,100 rows of tag0 tie.
+      int place = i % 50_000;
+      long time = i < 50_000 ? Math.clamp(place, 1_099, 48_900) : place;
+      rows.add(new Row(time, "tag" + i / 50_000, (double) i));
+    }
+    append(shards.getFirst(), rows);
+    shards.getFirst().seal(0);
+
+    for (boolean isDescending : new boolean[] {true, false}) {
+      assertThat(new HashSet<>(firstRows(shards, new Snapshot(csn, 0), isDescending)))
+          .hasSize(1_101)
+          .isEqualTo(best(rows, isDescending, Long.MAX_VALUE));
+    }
+  }
+
+  @Test
   void theFirstRowsAreFoundWhileChunksChange() {
     shards.forEach(this::addSegment);
     long oldest = csn;
