@@ -49,7 +49,7 @@
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
     <!-- The integration tests that run a second time, through a follower. -->
-    <it.follower>ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT</it.follower>
+    <it.follower>ApplicationsIT,CatalogIT,CopyTargetsIT,DumpIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT</it.follower>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->

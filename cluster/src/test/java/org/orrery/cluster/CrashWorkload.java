@@ -39,6 +39,37 @@ final class CrashWorkload {
           0,
           KeyFormatter.NONE);
 
+  /** With followers, 15 rows or so for one chunk of a table without keys skip the log. */
+  static final NodeOptions BULKY =
+      new NodeOptions(
+          SMALL.log(),
+          SMALL.limits().withHotBytesMax(2 << 10),
+          SMALL.compaction(),
+          SMALL.hotBytesMax(),
+          SMALL.writeBytesMax(),
+          SMALL.openSegmentsMax(),
+          SMALL.maintenanceNanos(),
+          0,
+          0,
+          KeyFormatter.NONE);
+
+  /** Followers that get no order. */
+  private static final Workshops IDLE_FOLLOWERS =
+      new Workshops() {
+        @Override
+        public long bytesMin() {
+          return 1;
+        }
+
+        @Override
+        public @Nullable Job start(Order order) {
+          return null;
+        }
+      };
+
+  /** With one in so many seeds the node works as a cluster's leader does. */
+  private static final int LEADING_SEEDS = 5;
+
   private static final int WRITERS = 2;
 
   private final Scheduler scheduler;
@@ -59,6 +90,10 @@ final class CrashWorkload {
   CrashWorkload(Scheduler scheduler, Clock clock, long seed, List<Writer.Promise> promises) {
     this.scheduler = scheduler;
     this.clock = clock;
+    if (seed % LEADING_SEEDS == 0) {
+      options = BULKY;
+      workshops = IDLE_FOLLOWERS;
+    }
     for (int number = 0; number < WRITERS; number++) {
       writers.add(new Writer(number, seed, promises.get(number)));
     }

@@ -52,20 +52,6 @@ class WorkshopsTest {
           0,
           KeyFormatter.NONE);
 
-  /** Of a table without keys, 15 rows or so for one chunk skip the log. */
-  private static final NodeOptions BULKY =
-      new NodeOptions(
-          EAGER.log(),
-          new SealLimits(200, 2 << 10, 600 * SECOND_NANOS),
-          EAGER.compaction(),
-          1 << 30,
-          512 << 20,
-          3,
-          EAGER.maintenanceNanos(),
-          0,
-          0,
-          KeyFormatter.NONE);
-
   /** A node that seals from 200 rows on. */
   private record Lab(LocalNode node, SimFileStore disk, SimFollowers followers, Clock clock) {
     void pass(long seconds) {
@@ -104,7 +90,7 @@ class WorkshopsTest {
   void commitsAreWholeWhenFollowersMisbehaveAndTheLeaderDies(boolean isBulky) {
     var total = new int[3];
     for (long seed = SEED; seed < SEED + SEEDS; seed++) {
-      SimFollowers followers = crash(seed, isBulky ? BULKY : EAGER);
+      SimFollowers followers = crash(seed, isBulky ? CrashWorkload.BULKY : EAGER);
       total[0] += followers.seals();
       total[1] += followers.merges();
       total[2] += followers.failures();

@@ -26,10 +26,9 @@ final class Outages {
   /** How long a follower stays away: longer than the leader waits for an answer. */
   private static final Duration AWAY = Duration.ofSeconds(5);
 
-  /** Nearly a gigabyte that cannot be compressed, for a wiped node to copy. */
+  /** A gigabyte that cannot be compressed, for a wiped node to copy. */
   private static final String BALLAST =
-      "CREATE TABLE ballast AS SELECT random() a, random() b, random() c, random() d, random() e,"
-          + " random() f, random() g, random() h FROM generate_series(1, 16000000)";
+      "CREATE TABLE ballast AS SELECT gen_random_bytes(1024) FROM generate_series(1, 1000000)";
 
   private final NodeProcesses nodes;
   private final FigureTable table;
@@ -133,7 +132,8 @@ final class Outages {
     String name = names.getLast();
     OrreryServer follower = nodes.node(name);
     readings.load(leader, "kept");
-    Clients.execute(leader, BALLAST, "CHECKPOINT");
+    Clients.execute(leader, "CREATE EXTENSION pgcrypto", BALLAST, "CHECKPOINT");
+    var _ = SteadyCosts.atRest(nodes::processorTime);
     long bytes;
     try (var writer = SteadyWriter.start(List.of(leader), ledger)) {
       Thread.sleep(AWAY);

@@ -36,11 +36,11 @@ final class FileCopy {
 
   private static final byte[] NOTHING = {};
 
-  /** Synced after so many bytes, so that no sync takes longer than a source waits. */
-  private static final long UNSYNCED_BYTES_MAX = 64 << 20;
+  /** Synced after so many bytes, so that the pieces that come meanwhile can hide the wait. */
+  private static final long UNSYNCED_BYTES_MAX = 16 << 20;
 
-  /** Pieces that are asked for while an earlier one is written. */
-  private static final int PIECES_AHEAD = 4;
+  /** Pieces that are asked for while an earlier one is written or synced. */
+  private static final int PIECES_AHEAD = 16;
 
   /** Well within the time after which a source ends a copy. */
   private static final long QUIET_NANOS_MAX = 2_000_000_000L;
