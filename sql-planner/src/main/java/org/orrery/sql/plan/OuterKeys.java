@@ -6,13 +6,12 @@ import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
@@ -63,8 +62,7 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows) {
 
   /** Whether an expression can be computed without rows around, as often as one likes. */
   static boolean isOfRowsAlone(RexNode expression) {
-    return RexUtil.isDeterministic(expression)
-        && !SubqueryFinder.hasSubquery(expression)
+    return Reevaluation.isRepeatable(expression)
         && !OuterValues.isReadBy(expression, OuterValues.OF_ANY);
   }
 

@@ -15,6 +15,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
 
 /**
@@ -59,7 +60,7 @@ final class Barriers extends PlanShuttle {
   private static boolean isAdmitted(RexNode condition, RelNode node) {
     return switch (node) {
       case Rels.Barrier _ -> isLeakproof(condition);
-      case LogicalSort _ -> LogicalOptimizer.isRepeatable(condition);
+      case LogicalSort _ -> Reevaluation.isRepeatable(condition);
       case Rels.Window window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
       case Rels.DistinctOn distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
       case Rels.ProjectSet set ->
@@ -72,7 +73,7 @@ final class Barriers extends PlanShuttle {
 
   /** A condition on an outer row stays above, where it can become the key of a join. */
   private static boolean readsOnly(RexNode condition, ImmutableBitSet columns) {
-    return LogicalOptimizer.isRepeatable(condition)
+    return Reevaluation.isRepeatable(condition)
         && columns.contains(RelOptUtil.InputFinder.bits(condition))
         && !readsOuter(condition);
   }

@@ -11,7 +11,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PlanShuttle;
-import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.algebra.Reevaluation;
 
 /**
  * Takes what every branch of an OR says of one input of a join to this input: of {@code (a.x = 1
@@ -104,9 +104,6 @@ final class BranchConditions {
 
   private static boolean isOf(RexNode part, ImmutableBitSet columns) {
     ImmutableBitSet read = RelOptUtil.InputFinder.bits(part);
-    return !read.isEmpty()
-        && columns.contains(read)
-        && RexUtil.isDeterministic(part)
-        && !SubqueryFinder.hasSubquery(part);
+    return !read.isEmpty() && columns.contains(read) && Reevaluation.isRepeatable(part);
   }
 }

@@ -17,6 +17,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Reevaluation;
 
 /**
  * Moves a projection above a join when one of its columns {@link Failures#needsGuard} and the join
@@ -42,7 +43,7 @@ final class LateProjections extends PlanShuttle {
         join.getJoinType().generatesNullsOnLeft() ? null : late(join.getLeft(), read, 0);
     LogicalProject right =
         join.getJoinType().generatesNullsOnRight() ? null : late(join.getRight(), read, leftWidth);
-    if ((left == null && right == null) || !LogicalOptimizer.isRepeatable(join.getCondition())) {
+    if ((left == null && right == null) || !Reevaluation.isRepeatable(join.getCondition())) {
       return visited;
     }
     RexBuilder rex = join.getCluster().getRexBuilder();
@@ -72,7 +73,7 @@ final class LateProjections extends PlanShuttle {
 
   /** An input as a projection that is to be moved; its columns begin at {@code first}. */
   private static @Nullable LogicalProject late(RelNode input, ImmutableBitSet read, int first) {
-    if (!(input instanceof LogicalProject project) || !LogicalOptimizer.isRepeatable(project)) {
+    if (!(input instanceof LogicalProject project) || !Reevaluation.isRepeatable(project)) {
       return null;
     }
     List<RexNode> columns = project.getProjects();

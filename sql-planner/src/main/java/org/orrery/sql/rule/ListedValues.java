@@ -20,8 +20,8 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PgTypeFactory;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
-import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.ValueRows;
 import org.orrery.sql.function.FunctionDef;
@@ -87,8 +87,7 @@ final class ListedValues extends RexShuttle {
           && call.getKind() == SqlKind.EQUALS
           && call.getOperator() instanceof PgOperator
           && constant(call.getOperands().get(1)) != null
-          && RexUtil.isDeterministic(call.getOperands().get(0))
-          && !SubqueryFinder.hasSubquery(call.getOperands().get(0))
+          && Reevaluation.isRepeatable(call.getOperands().get(0))
           && isKey(call)) {
         equalities.add(call);
       } else {

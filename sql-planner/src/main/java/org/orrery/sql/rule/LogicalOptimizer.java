@@ -19,12 +19,10 @@ import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.RulePlanner;
-import org.orrery.sql.algebra.SubqueryFinder;
 
 /**
  * The Hep program: filters go down through projections, joins, unions and aggregates to the scans,
@@ -64,7 +62,7 @@ public final class LogicalOptimizer {
                                 project ->
                                     project
                                         .operand(Project.class)
-                                        .predicate(LogicalOptimizer::isRepeatable)
+                                        .predicate(Reevaluation::isRepeatable)
                                         .anyInputs()))
                 .withRelBuilderFactory(BUILDER)
                 .as(FilterProjectTransposeRule.Config.class)
@@ -79,7 +77,7 @@ public final class LogicalOptimizer {
                     filter ->
                         filter
                             .operand(Filter.class)
-                            .predicate(each -> isRepeatable(each.getCondition()))
+                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
                             .oneInput(
                                 aggregate ->
                                     aggregate
@@ -93,7 +91,7 @@ public final class LogicalOptimizer {
                     filter ->
                         filter
                             .operand(Filter.class)
-                            .predicate(each -> isRepeatable(each.getCondition()))
+                            .predicate(each -> Reevaluation.isRepeatable(each.getCondition()))
                             .oneInput(union -> union.operand(Union.class).anyInputs()))
                 .withRelBuilderFactory(BUILDER)
                 .toRule(),
@@ -105,7 +103,7 @@ public final class LogicalOptimizer {
                                 bottom ->
                                     bottom
                                         .operand(Project.class)
-                                        .predicate(LogicalOptimizer::isRepeatable)
+                                        .predicate(Reevaluation::isRepeatable)
                                         .anyInputs()))
                 .withRelBuilderFactory(BUILDER)
                 .as(ProjectMergeRule.Config.class)
@@ -119,18 +117,6 @@ public final class LogicalOptimizer {
         .addRuleInstance(new JoinRules.IntoInputs(BUILDER))
         .addRuleCollection(rules)
         .build();
-  }
-
-  /**
-   * Whether a projection's expressions may be evaluated more often, or for other rows, than
-   * written: nothing volatile, and no subquery, which would run again.
-   */
-  static boolean isRepeatable(Project project) {
-    return project.getProjects().stream().allMatch(LogicalOptimizer::isRepeatable);
-  }
-
-  static boolean isRepeatable(RexNode expression) {
-    return RexUtil.isDeterministic(expression) && !SubqueryFinder.hasSubquery(expression);
   }
 
   /**

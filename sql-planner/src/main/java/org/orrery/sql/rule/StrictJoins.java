@@ -13,6 +13,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.Reevaluation;
 
 /**
  * Makes an outer join an inner one when a join above it compares a column that the outer join pads
@@ -34,7 +35,7 @@ final class StrictJoins {
     ImmutableBitSet below = ImmutableBitSet.of();
     if (node instanceof LogicalFilter filter) {
       below = compared.union(compared(filter.getCondition()));
-    } else if (node instanceof LogicalProject project && LogicalOptimizer.isRepeatable(project)) {
+    } else if (node instanceof LogicalProject project && Reevaluation.isRepeatable(project)) {
       for (int column : compared) {
         below =
             project.getProjects().get(column) instanceof RexInputRef input

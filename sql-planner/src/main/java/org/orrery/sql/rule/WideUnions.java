@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.RulePlanner;
 
 /**
@@ -83,7 +84,7 @@ final class WideUnions {
                 }
                 return node instanceof Filter filter
                         && filter.getInput() instanceof Folded union
-                        && LogicalOptimizer.isRepeatable(filter.getCondition())
+                        && Reevaluation.isRepeatable(filter.getCondition())
                     ? unfolded(union, filter.getCondition())
                     : super.visit(node);
               }
@@ -109,7 +110,7 @@ final class WideUnions {
   private static boolean isDone(RelNode input) {
     if (!(input instanceof Project project)
         || ProjectRemoveRule.isTrivial(project)
-        || !LogicalOptimizer.isRepeatable(project)) {
+        || !Reevaluation.isRepeatable(project)) {
       return false;
     }
     RelNode below = project.getInput();

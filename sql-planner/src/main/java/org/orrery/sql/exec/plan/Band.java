@@ -27,7 +27,7 @@ public record Band(@Nullable Limit below, @Nullable Limit above) {
       Comparison comparison = LongBounds.comparison(call);
       if (comparison == null
           || comparison == Comparison.EQUAL
-          || !FirstOfKeys.isStable(call)
+          || !Exprs.isRepeatable(call)
           || Exprs.hasEffects(call)) {
         continue;
       }

@@ -177,4 +177,21 @@ public final class Exprs {
                     && (function.runsStatements() || function.hasEffects()));
     return found[0];
   }
+
+  /** Whether an expression calls a volatile function, apart from the plans of its subqueries. */
+  public static boolean isVolatile(Expr expression) {
+    var found = new boolean[1];
+    visit(
+        expression,
+        node ->
+            found[0] |=
+                node instanceof Expr.Call call
+                    && call.function().volatility() == FunctionDef.Volatility.VOLATILE);
+    return found[0];
+  }
+
+  /** Whether an expression gives the same value whenever it is computed for equal rows. */
+  static boolean isRepeatable(Expr expression) {
+    return !isVolatile(expression) && !hasSubquery(expression);
+  }
 }

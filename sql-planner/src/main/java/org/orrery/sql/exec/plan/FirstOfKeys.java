@@ -11,7 +11,6 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.TableSchema;
 
@@ -245,7 +244,7 @@ public final class FirstOfKeys {
 
   private @Nullable PhysicalPlan told(PhysicalPlan.Project project, Set<Integer> keys, int column) {
     if (!(project.expressions().get(column) instanceof Expr.Input(int below, var _))
-        || !project.expressions().stream().allMatch(FirstOfKeys::isStable)) {
+        || !project.expressions().stream().allMatch(Exprs::isRepeatable)) {
       return null;
     }
     var inputs = new TreeSet<Integer>();
@@ -274,7 +273,7 @@ public final class FirstOfKeys {
       own.addAll(isLeft ? compared.left() : compared.right());
     }
     if (join.residual() != null) {
-      if (!isStable(join.residual())) {
+      if (!Exprs.isRepeatable(join.residual())) {
         return null;
       }
       for (int input : Exprs.inputs(join.residual())) {
@@ -292,19 +291,6 @@ public final class FirstOfKeys {
   /** Makes what an expression reads part of a key; false when it may differ for equal rows. */
   private static boolean addInputs(Expr expression, Set<Integer> keys) {
     keys.addAll(Exprs.inputs(expression));
-    return isStable(expression);
-  }
-
-  /** Whether an expression is the same for equal rows. */
-  static boolean isStable(Expr expression) {
-    var isStable = new boolean[] {true};
-    Exprs.visit(
-        expression,
-        node ->
-            isStable[0] &=
-                !(node instanceof Expr.Subquery)
-                    && !(node instanceof Expr.Call call
-                        && call.function().volatility() == Volatility.VOLATILE));
-    return isStable[0];
+    return Exprs.isRepeatable(expression);
   }
 }

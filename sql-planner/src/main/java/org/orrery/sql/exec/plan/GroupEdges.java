@@ -74,7 +74,7 @@ record GroupEdges(PhysicalPlan.HashAggregate groups, TableScan scan) {
       Bound bound = LongBounds.saying(condition, scan);
       if (bound != null && bound.column() == position) {
         bounds.add(bound);
-      } else if (!keys.containsAll(Exprs.inputs(condition)) || !FirstOfKeys.isStable(condition)) {
+      } else if (!keys.containsAll(Exprs.inputs(condition)) || !Exprs.isRepeatable(condition)) {
         return null;
       }
     }

@@ -85,16 +85,9 @@ public final class Pipelines {
     };
   }
 
-  /** Whether an expression may be computed for more rows or fewer without anybody noticing. */
+  /** Whether an expression may be computed for more or fewer rows without a visible effect. */
   public static boolean isStable(Expr expression) {
-    var isStable = new boolean[] {!Exprs.mayWrite(expression)};
-    Exprs.visit(
-        expression,
-        node ->
-            isStable[0] &=
-                !(node instanceof Expr.Call call
-                    && call.function().volatility() == Volatility.VOLATILE));
-    return isStable[0];
+    return !Exprs.isVolatile(expression);
   }
 
   /** What a top-N by a first key may skip by; null when the key is not a number of a scan. */
