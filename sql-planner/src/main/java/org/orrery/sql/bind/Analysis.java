@@ -103,9 +103,6 @@ final class Analysis {
   /** Takes down what names mean when the query is to be stored; else null. */
   @Nullable StoredNames storedNames;
 
-  /** Takes down the names of a text that is to be stored as it is written; else null. */
-  @Nullable NamesInText namesInText;
-
   /** The query of a cursor, whose result names the rows that it was made of; else null. */
   @Nullable QueryBody cursorQuery;
 
@@ -189,12 +186,7 @@ final class Analysis {
   /** The type that a name in the text means. */
   TypeResolver.TypeReference type(TypeName name) {
     names(name.names(), name.position());
-    TypeResolver.TypeReference found = new TypeResolver(this).resolve(name);
-    SqlType type = found.type();
-    if (namesInText != null && name.names().size() == 1 && StoredConstants.isInAnySchema(type)) {
-      namesInText.note(name.position(), SqlNames.schema(catalog, SqlNames.schemaOf(catalog, type)));
-    }
-    return found;
+    return new TypeResolver(this).resolve(name);
   }
 
   /** A type as messages name it: with its schema where the search path does not lead to it. */
@@ -269,18 +261,15 @@ final class Analysis {
     SearchPath aroundPath = searchPath;
     Variables aroundVariables = variables;
     StoredNames aroundStored = storedNames;
-    NamesInText aroundNames = namesInText;
     searchPath = path;
     variables = names;
     storedNames = null;
-    namesInText = null;
     try {
       return binding.get();
     } finally {
       searchPath = aroundPath;
       variables = aroundVariables;
       storedNames = aroundStored;
-      namesInText = aroundNames;
     }
   }
 

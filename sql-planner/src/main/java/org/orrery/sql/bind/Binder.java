@@ -64,7 +64,8 @@ public final class Binder {
             analysis, PlannedStatement.Kind.INSERT, write.rel(), write.columns(), List.of());
       }
       case UpdateStatement update -> {
-        BoundQuery write = RuleBinder.bind(analysis, update, null);
+        BoundQuery settings = SettingsUpdate.bind(analysis, update);
+        BoundQuery write = settings != null ? settings : RuleBinder.bind(analysis, update, null);
         yield bound(
             analysis, PlannedStatement.Kind.UPDATE, write.rel(), write.columns(), List.of());
       }

@@ -15,7 +15,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
@@ -334,10 +333,6 @@ final class CallBinder {
     analysis.accesses.calls(match.function().oid());
     if (analysis.storedNames != null) {
       analysis.storedNames.note(call, match.function());
-    }
-    List<String> stored = StoredFunction.name(match.function());
-    if (analysis.namesInText != null && stored != null && call.name().size() == 1) {
-      analysis.namesInText.note(call.position(), stored.getFirst());
     }
     return convert(call, match, given);
   }

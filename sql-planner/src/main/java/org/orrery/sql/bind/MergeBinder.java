@@ -140,6 +140,9 @@ final class MergeBinder {
     Scope unmatched = Scope.inside(analysis, outer);
     unmatched.setItems(ofSource, rowType);
     unmatched.hide(() -> List.of(table));
+    if (analysis.storedNames != null) {
+      analysis.storedNames.sources.noteNarrowed(unmatched, matched);
+    }
     return new Joined(rel, matched, unmatched);
   }
 

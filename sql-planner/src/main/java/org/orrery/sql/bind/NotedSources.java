@@ -17,6 +17,10 @@ import org.orrery.sql.parser.ast.TableRef;
 final class NotedSources {
 
   private final IdentityHashMap<Scope, List<Entry>> levels = new IdentityHashMap<>();
+
+  /** Scopes that have some of the items of another scope, with that scope. */
+  private final IdentityHashMap<Scope, Scope> narrowed = new IdentityHashMap<>();
+
   private final IdentityHashMap<TableRef, Entry> entries = new IdentityHashMap<>();
   private final IdentityHashMap<TableRef, List<Item>> items = new IdentityHashMap<>();
   private final IdentityHashMap<Expression, Expression> spelled = new IdentityHashMap<>();
@@ -45,6 +49,11 @@ final class NotedSources {
       ofLevel.add(entry);
       entries.put(written, entry);
     }
+  }
+
+  /** Notes that a scope has some of the items of another, as WHEN NOT MATCHED has of a MERGE. */
+  void noteNarrowed(Scope part, Scope whole) {
+    narrowed.put(part, whole);
   }
 
   /** Notes a reference to a column of an item. */
@@ -143,7 +152,7 @@ final class NotedSources {
   @Nullable Scope levelOf(@Nullable Scope scope) {
     Scope level = scope;
     while (level != null && !levels.containsKey(level)) {
-      level = level.parent;
+      level = narrowed.getOrDefault(level, level.parent);
     }
     return level;
   }

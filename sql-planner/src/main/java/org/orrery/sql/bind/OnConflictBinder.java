@@ -242,7 +242,7 @@ final class OnConflictBinder {
       }
     }
     // A statement that is only stored or shown needs no index yet: dumps make routines first.
-    if (found.isEmpty() && analysis.storedNames == null && analysis.namesInText == null) {
+    if (found.isEmpty() && analysis.storedNames == null) {
       throw OrreryException.of(
           SqlState.INVALID_COLUMN_REFERENCE,
           "there is no unique or exclusion constraint matching the ON CONFLICT specification");

@@ -252,12 +252,7 @@ final class RelationBinder {
           .at(name.position());
     }
     if (schemaName == null) {
-      Relation found = analysis.searchPath().relation(analysis.catalog, name.name());
-      String schema = found == null ? null : schemaName(found);
-      if (analysis.namesInText != null && schema != null) {
-        analysis.namesInText.note(name.position(), schema);
-      }
-      return found;
+      return analysis.searchPath().relation(analysis.catalog, name.name());
     }
     Relation ofCluster = ClusterNames.relation(analysis.catalog, schemaName, name.name());
     if (ofCluster != null) {

@@ -19,6 +19,9 @@ import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.InsertStatement;
+import org.orrery.sql.parser.ast.MergeStatement;
+import org.orrery.sql.parser.ast.MergeStatement.MergeAction;
+import org.orrery.sql.parser.ast.MergeStatement.MergeWhen;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -27,6 +30,7 @@ import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.ast.UpdateStatement;
+import org.orrery.sql.pgcatalog.ColumnNames;
 
 /**
  * The names in the stored text of a rule or of a routine's write: those of a view's, but {@link
@@ -56,7 +60,7 @@ public final class RulePlaceholders implements NamesInQuery {
   }
 
   /**
-   * An INSERT, UPDATE or DELETE of a routine's body as the catalog keeps it.
+   * A statement of a routine's body that writes, as the catalog keeps it.
    *
    * @throws OrreryException when it is not valid
    */
@@ -65,10 +69,16 @@ public final class RulePlaceholders implements NamesInQuery {
     var noted = new StoredNames(analysis);
     analysis.storedNames = noted;
     var _ = Binder.bind(write, analysis);
-    Relation target =
-        new RelationBinder(analysis).find(Objects.requireNonNull(RuleActions.target(write)).name());
+    Write stored = new RulePlaceholders(noted).inWith(write);
+    return Deparser.statement(stored.statement(), stored.names(), Layout.ONE_LINE);
+  }
+
+  /** Each write has placeholders of its own. */
+  @Override
+  public Write inWith(Statement written) {
     var names = new RulePlaceholders(noted);
-    return Deparser.statement(names.writing(write, target), names, Layout.ONE_LINE);
+    Relation target = noted.target(written);
+    return new Write(target == null ? written : names.writing(written, target), names);
   }
 
   /** A write with placeholders for its target and the assigned columns, which it lists in full. */
@@ -96,6 +106,14 @@ public final class RulePlaceholders implements NamesInQuery {
               NOWHERE);
       case DeleteStatement d ->
           new DeleteStatement(d.with(), table, d.using(), d.where(), d.returning(), NOWHERE);
+      case MergeStatement m ->
+          new MergeStatement(
+              m.with(),
+              table,
+              m.source(),
+              m.condition(),
+              m.whens().stream().map(each -> when(each, target)).toList(),
+              NOWHERE);
       default -> insert((InsertStatement) write, table, target);
     };
   }
@@ -155,24 +173,49 @@ public final class RulePlaceholders implements NamesInQuery {
         .toList();
   }
 
+  /** The columns that get values: the listed ones, or else the first {@code width}. */
+  private static List<AssignmentTarget> filled(
+      List<AssignmentTarget> listed, int width, Relation target) {
+    return columns(
+        listed.isEmpty()
+            ? target.columns().stream()
+                .limit(width)
+                .map(each -> new AssignmentTarget(each.name(), List.of(), NOWHERE))
+                .toList()
+            : listed,
+        target);
+  }
+
+  private MergeWhen when(MergeWhen when, Relation target) {
+    MergeAction action =
+        switch (when.action()) {
+          case MergeAction.Update update ->
+              new MergeAction.Update(assignments(update.assignments(), target), NOWHERE);
+          case MergeAction.Insert(var columns, var overriding, List<Expression> written, int _)
+              when written != null -> {
+            List<Expression> values = expanded(written);
+            yield new MergeAction.Insert(
+                filled(columns, width(new QueryBody.Values(List.of(written), NOWHERE)), target),
+                overriding,
+                values,
+                NOWHERE);
+          }
+          default -> when.action();
+        };
+    return new MergeWhen(when.matched(), when.condition(), action, NOWHERE);
+  }
+
   private InsertStatement insert(InsertStatement insert, TableRef.Relation table, Relation target) {
     SelectStatement source = insert.source();
     int width = source == null ? 0 : width(source.body());
     source = source == null ? null : withoutStars(source);
-    List<AssignmentTarget> columns =
-        !insert.columns().isEmpty()
-            ? insert.columns()
-            : target.columns().stream()
-                .limit(width)
-                .map(each -> new AssignmentTarget(each.name(), List.of(), NOWHERE))
-                .toList();
     TableRef.Alias alias = table.alias();
     InsertStatement.OnConflict conflict = insert.onConflict();
     return new InsertStatement(
         insert.with(),
         table.name(),
         alias == null ? null : alias.name(),
-        columns(columns, target),
+        filled(insert.columns(), width, target),
         insert.overriding(),
         source,
         conflict == null ? null : conflict(conflict, target),
@@ -299,8 +342,19 @@ public final class RulePlaceholders implements NamesInQuery {
     return noted.literal(written);
   }
 
+  /** A column with a placeholder keeps its name as a result, whatever it is called later. */
   @Override
   public List<TargetItem> targets(TargetItem written) {
-    return noted.targets(written);
+    var targets = new ArrayList<TargetItem>();
+    for (TargetItem each : noted.targets(written)) {
+      boolean isRenamable =
+          each.alias() == null
+              && each.expression() instanceof Expression.ColumnRef column
+              && !column.star()
+              && !column(column).names().getLast().equals(column.names().getLast());
+      targets.add(
+          isRenamable ? new TargetItem(each.expression(), ColumnNames.of(each), NOWHERE) : each);
+    }
+    return targets;
   }
 }

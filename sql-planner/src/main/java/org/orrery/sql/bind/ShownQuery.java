@@ -23,6 +23,7 @@ import org.orrery.sql.parser.NamesInQuery;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.InsertStatement;
+import org.orrery.sql.parser.ast.MergeStatement;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -355,7 +356,7 @@ public final class ShownQuery implements NamesInQuery {
     return shown;
   }
 
-  /** An INSERT, UPDATE or DELETE as it is shown; other statements stay as they are. */
+  /** An INSERT, UPDATE, DELETE or MERGE as it is shown; other statements stay as they are. */
   Statement write(Statement statement) {
     return switch (statement) {
       case InsertStatement i ->
@@ -386,8 +387,21 @@ public final class ShownQuery implements NamesInQuery {
               d.where(),
               returning(d.returning()),
               d.position());
+      case MergeStatement m ->
+          new MergeStatement(
+              m.with(),
+              present.relation(m.table()),
+              from(List.of(m.source())).getFirst(),
+              m.condition(),
+              m.whens(),
+              m.position());
       default -> statement;
     };
+  }
+
+  @Override
+  public Write inWith(Statement written) {
+    return new Write(write(written), this);
   }
 
   /** Marks a query whose columns are shown with their names. */

@@ -31,6 +31,7 @@ import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
@@ -240,6 +241,17 @@ public final class StoredNames implements NamesInQuery {
         new TableRef.Alias(alias == null ? relation.name() : alias.name(), names, position),
         written.sample(),
         position);
+  }
+
+  @Override
+  public Write inWith(Statement written) {
+    throw OrreryException.notSupported("views must not contain data-modifying statements in WITH");
+  }
+
+  /** The relation that a bound statement writes; null for a query. */
+  @Nullable Relation target(Statement statement) {
+    TableRef.Relation written = RuleActions.target(statement);
+    return written == null ? null : new RelationBinder(analysis).find(written.name());
   }
 
   /** With its type, so that it means the same in any session. */

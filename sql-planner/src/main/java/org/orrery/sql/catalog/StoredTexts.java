@@ -140,7 +140,7 @@ public final class StoredTexts {
     RoutineEntry edited = routine.withDefaults(expressions(0));
     String sql = routine.body();
     DdlStatement.FunctionBody body = sql == null ? null : PgParser.routineBody(sql);
-    if (sql == null || body == null || !body.followsNames()) {
+    if (sql == null || body == null) {
       return edited;
     }
     return edited.withBody(

@@ -376,14 +376,16 @@ final class SessionTransaction {
   void apply(CatalogChange change) {
     // Chunks may have seen a version that was rolled back: no other change may have its number.
     change.renumber(() -> (int) access.catalog().allocateOids(1));
-    storage().change(change.edit());
     CatalogValue before = catalog();
+    // Made of the one before, so that types of this transaction stay the same objects. A change
+    // that gives no valid catalog fails here, before anything remembers it.
+    CatalogValue after = change.appliedTo(before);
+    storage().change(change.edit());
     if (changes.isEmpty()) {
       ownBase = before;
     }
     changes.add(change.entries());
-    // Made of the one before, so that types of this transaction stay the same objects.
-    ownCatalog = change.appliedTo(before);
+    ownCatalog = after;
     shared.setUncommitted(this, ownCatalog);
   }
 

@@ -5,6 +5,7 @@ import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
@@ -39,6 +40,14 @@ public interface NamesInQuery {
   /** What stands in place of a query. Its expressions and subqueries are asked for later. */
   default SelectStatement query(SelectStatement written) {
     return written;
+  }
+
+  /** A statement that writes, with the names for its parts. */
+  record Write(Statement statement, NamesInQuery names) {}
+
+  /** What stands in place of an INSERT, UPDATE or DELETE in WITH. */
+  default Write inWith(Statement written) {
+    return new Write(written, this);
   }
 
   /** Whether a cast calls a function, which decides where it has parentheses. */

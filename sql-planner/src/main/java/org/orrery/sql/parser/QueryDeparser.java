@@ -3,7 +3,6 @@ package org.orrery.sql.parser;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.QueryBody.GroupingElement;
@@ -103,12 +102,15 @@ final class QueryDeparser {
       if (cte.materialized() != null) {
         out.append(cte.materialized() ? "MATERIALIZED " : "NOT MATERIALIZED ");
       }
-      if (!(cte.statement() instanceof SelectStatement query)) {
-        throw OrreryException.notSupported(
-            "views must not contain data-modifying statements in WITH");
-      }
       out.append('(').newLine();
-      append(query);
+      if (cte.statement() instanceof SelectStatement query) {
+        append(query);
+      } else {
+        NamesInQuery.Write write = expressions.names.inWith(cte.statement());
+        int depth = out.depth();
+        new WriteDeparser(out, write.names()).append(write.statement());
+        out.setDepth(depth);
+      }
       out.newLine();
       out.append(')');
       searchAndCycle(cte);

@@ -5,14 +5,15 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
+import org.orrery.base.error.Invariant;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.InsertStatement;
+import org.orrery.sql.parser.ast.MergeStatement;
+import org.orrery.sql.parser.ast.MergeStatement.MergeAction;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -22,9 +23,7 @@ import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.parser.ast.WithClause;
 
-/**
- * Writes the actions of rules, in PostgreSQL's layout: INSERT, UPDATE, DELETE, queries and NOTIFY.
- */
+/** Writes the actions of rules and the statements of routines' bodies, in PostgreSQL's layout. */
 final class WriteDeparser {
 
   private final IndentedText out;
@@ -52,6 +51,7 @@ final class WriteDeparser {
         queries.tableRef(delete.table());
         rest("USING ", delete.using(), delete.where(), delete.returning());
       }
+      case MergeStatement merge -> merge(merge);
       case UtilityStatement.Notify(String channel, String payload, int _) -> {
         out.setDepth(1);
         out.newLine();
@@ -60,9 +60,7 @@ final class WriteDeparser {
                 + Deparser.identifier(channel)
                 + (payload == null ? "" : ", " + Deparser.literal(payload)));
       }
-      default ->
-          throw OrreryException.of(SqlState.SYNTAX_ERROR, "syntax error at or near \"MERGE\"")
-              .at(statement.position());
+      default -> throw Invariant.broken("a statement that no stored text has");
     }
   }
 
@@ -84,13 +82,7 @@ final class WriteDeparser {
     begin(insert.with(), "INSERT INTO " + Deparser.qualifiedName(insert.table().parts()) + " ");
     String alias = insert.alias();
     out.append(alias == null ? "" : "AS " + Deparser.identifier(alias) + " ");
-    if (!insert.columns().isEmpty()) {
-      targets(insert.columns());
-      out.append(' ');
-    }
-    if (insert.overriding() != InsertStatement.Overriding.NOT_SET) {
-      out.append("OVERRIDING " + insert.overriding() + " VALUE ");
-    }
+    filled(insert.columns(), insert.overriding());
     SelectStatement source = insert.source();
     if (source == null) {
       out.append("DEFAULT VALUES");
@@ -103,6 +95,52 @@ final class WriteDeparser {
       conflict(insert.onConflict());
     }
     rest("", List.of(), null, insert.returning());
+  }
+
+  private void filled(List<AssignmentTarget> columns, InsertStatement.Overriding overriding) {
+    if (!columns.isEmpty()) {
+      targets(columns);
+      out.append(' ');
+    }
+    if (overriding != InsertStatement.Overriding.NOT_SET) {
+      out.append("OVERRIDING " + overriding + " VALUE ");
+    }
+  }
+
+  private void merge(MergeStatement merge) {
+    begin(merge.with(), "MERGE INTO ");
+    queries.tableRef(merge.table());
+    out.clause("USING ", 2);
+    queries.tableRef(merge.source());
+    out.clause("ON ", 2);
+    expressions.append(merge.condition());
+    for (MergeStatement.MergeWhen when : merge.whens()) {
+      out.clause(when.matched() ? "WHEN MATCHED" : "WHEN NOT MATCHED", 2);
+      if (when.condition() != null) {
+        out.clause("AND ", 3);
+        expressions.append(when.condition());
+      }
+      out.clause("THEN ", 3);
+      switch (when.action()) {
+        case MergeAction.DoNothing _ -> out.append("DO NOTHING");
+        case MergeAction.Delete _ -> out.append("DELETE");
+        case MergeAction.Update update -> {
+          out.append("UPDATE");
+          assignments(update.assignments());
+        }
+        case MergeAction.Insert insert -> {
+          out.append("INSERT ");
+          filled(insert.columns(), insert.overriding());
+          if (insert.values() == null) {
+            out.append("DEFAULT VALUES");
+          } else {
+            out.clause("VALUES (", 4);
+            list(insert.values(), expressions::append);
+            out.append(')');
+          }
+        }
+      }
+    }
   }
 
   private void values(List<List<Expression>> rows) {

@@ -30,7 +30,6 @@ import org.orrery.sql.parser.NamesInQuery;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Expression;
-import org.orrery.sql.parser.ast.MergeStatement;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -118,7 +117,7 @@ public final class ViewText implements NamesInQuery {
     return StoredText.withTypes(catalog, path, sql);
   }
 
-  /** The body of a routine in SQL's own syntax; one with MERGE is shown as it is kept. */
+  /** The body of a routine in SQL's own syntax. */
   public static String body(EvaluationContext context, RoutineEntry routine) {
     String stored = Objects.requireNonNull(routine.body(SessionInfo.of(context).catalog()));
     return boundOrKept(
@@ -127,9 +126,6 @@ public final class ViewText implements NamesInQuery {
 
   private static String body(EvaluationContext context, RoutineEntry routine, String stored) {
     DdlStatement.FunctionBody body = PgParser.routineBody(stored);
-    if (body.statements().stream().anyMatch(MergeStatement.class::isInstance)) {
-      return StoredText.shown(context, stored);
-    }
     SessionInfo session = SessionInfo.of(context);
     var names = new ViewText(session.catalog(), session.searchPath());
     var parts = new ArrayList<String>();

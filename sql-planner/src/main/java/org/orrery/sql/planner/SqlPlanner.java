@@ -11,7 +11,6 @@ import org.orrery.sql.bind.BindContext;
 import org.orrery.sql.bind.Binder;
 import org.orrery.sql.bind.BoundStatement;
 import org.orrery.sql.bind.FunctionOfTypes;
-import org.orrery.sql.bind.NamesInText;
 import org.orrery.sql.bind.RowConditions;
 import org.orrery.sql.bind.RulePlaceholders;
 import org.orrery.sql.bind.ShownQuery;
@@ -104,12 +103,6 @@ public final class SqlPlanner implements StatementPlanner {
   @Override
   public ShownQueries shownQueries(PlanningContext context) {
     return ShownQuery.in(BindContext.of(List.of(), context));
-  }
-
-  @Override
-  public String storedText(
-      String text, List<PreparableStatement> statements, PlanningContext context) {
-    return NamesInText.qualified(text, statements, BindContext.of(List.of(), context));
   }
 
   @Override

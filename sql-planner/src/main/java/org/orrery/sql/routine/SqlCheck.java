@@ -92,22 +92,8 @@ public final class SqlCheck {
       throw invalid("SQL function with unquoted function body cannot have polymorphic arguments");
     }
     PlanningContext context = session.planning().with(new ArgumentNames(routine, types));
-    if (written.followsNames()) {
-      return storedStatements(
-          session, written, String.valueOf(routine.body()).startsWith("RETURN"), context);
-    }
-    var statements = new ArrayList<PreparableStatement>();
-    for (SqlStatements.Part part : SqlStatements.of(routine)) {
-      if (!(part.statement() instanceof PreparableStatement statement)) {
-        throw OrreryException.notSupported(
-            "%s is not yet supported in unquoted SQL function body",
-            part.statement() instanceof Definition definition
-                ? definition.tag()
-                : part.statement() instanceof UtilityStatement.Call ? "CALL" : "this statement");
-      }
-      statements.add(statement);
-    }
-    return session.planner().storedText(String.valueOf(routine.body()), statements, context);
+    return storedStatements(
+        session, written, String.valueOf(routine.body()).startsWith("RETURN"), context);
   }
 
   /** A body whose queries are stored like a view's query, and its writes like a rule's actions. */
@@ -118,10 +104,18 @@ public final class SqlCheck {
       PlanningContext context) {
     var parts = new ArrayList<String>();
     for (Statement each : body.statements()) {
+      if (!(each instanceof PreparableStatement statement)) {
+        throw OrreryException.notSupported(
+            "%s is not yet supported in unquoted SQL function body",
+            each instanceof Definition definition
+                ? definition.tag()
+                : each instanceof UtilityStatement.Call ? "CALL" : "this statement");
+      }
       parts.add(
-          each instanceof SelectStatement query
+          statement instanceof SelectStatement query
+                  && (query.with() == null || !query.with().isWriting())
               ? session.planner().storedQuery(query, context)
-              : session.planner().storedWrite((PreparableStatement) each, context));
+              : session.planner().storedWrite(statement, context));
     }
     if (body.returned() != null) {
       String query = session.planner().storedQuery(SelectStatement.of(body.returned()), context);

@@ -44,19 +44,11 @@ public interface StatementPlanner {
    */
   String storedQuery(SelectStatement query, PlanningContext context);
 
-  /** The stored text of an INSERT, UPDATE or DELETE, with placeholders as in a rule's action. */
+  /** The stored text of a statement that writes, with placeholders as in a rule's action. */
   String storedWrite(PreparableStatement write, PlanningContext context);
 
   /** Shows stored queries with the types and formats of a context. */
   ShownQueries shownQueries(PlanningContext context);
-
-  /**
-   * The text of a routine's statements as the catalog keeps it: much as it is written, but with
-   * names that mean the same for everybody.
-   *
-   * @param statements parsed from the text
-   */
-  String storedText(String text, List<PreparableStatement> statements, PlanningContext context);
 
   /**
    * Refuses WITH CHECK OPTION of a view that cannot be written.

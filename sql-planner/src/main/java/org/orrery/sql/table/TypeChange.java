@@ -128,7 +128,7 @@ public final class TypeChange {
     session.apply(change);
     Set<Dependency> remaining = Set.copyOf(session.catalog().dependencies().dependents(field));
     for (Dependency use : uses) {
-      // A body that does not follow renamed objects does not hold up the renaming of a column.
+      // Former releases kept some bodies as written. These do not hold up the renaming of a column.
       boolean isFree =
           renamed instanceof Relation && use.dependent().classOid() == SystemClasses.PG_PROC;
       if (!isFree && !remaining.contains(use)) {

@@ -63,12 +63,6 @@ final class FakePlanner implements StatementPlanner {
   }
 
   @Override
-  public String storedText(
-      String text, List<PreparableStatement> statements, PlanningContext context) {
-    throw new UnsupportedOperationException("bodies");
-  }
-
-  @Override
   public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
     return 1;
   }

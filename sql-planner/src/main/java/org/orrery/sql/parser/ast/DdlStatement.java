@@ -304,27 +304,7 @@ public sealed interface DdlStatement extends Definition {
    *
    * @param sql as written
    */
-  record FunctionBody(@Nullable Expression returned, List<Statement> statements, String sql) {
-
-    /** Whether the body can be kept so that it follows what is renamed. */
-    public boolean followsNames() {
-      return statements.stream().allMatch(FunctionBody::followsNames);
-    }
-
-    private static boolean followsNames(Statement statement) {
-      return switch (statement) {
-        case SelectStatement query -> !query.isSelectInto() && onlyReads(query.with());
-        case InsertStatement insert -> onlyReads(insert.with());
-        case UpdateStatement update -> onlyReads(update.with());
-        case DeleteStatement delete -> onlyReads(delete.with());
-        default -> false;
-      };
-    }
-
-    private static boolean onlyReads(@Nullable WithClause with) {
-      return with == null || !with.isWriting();
-    }
-  }
+  record FunctionBody(@Nullable Expression returned, List<Statement> statements, String sql) {}
 
   /** CREATE TRIGGER; {@code timing} is before, after or instead of. */
   record CreateTrigger(
