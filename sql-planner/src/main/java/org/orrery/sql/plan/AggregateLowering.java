@@ -38,7 +38,34 @@ final class AggregateLowering {
     this.expressions = expressions;
   }
 
-  Lowered aggregate(LogicalAggregate aggregate) {
+  /** Lowers a grouping without the aggregates that nothing reads. */
+  Lowered aggregate(LogicalAggregate aggregate, ImmutableBitSet needed) {
+    int keyCount = aggregate.getGroupCount();
+    var columns = new int[aggregate.getRowType().getFieldCount()];
+    var kept = new ArrayList<AggregateCall>();
+    for (int i = 0; i < columns.length; i++) {
+      if (i < keyCount) {
+        columns[i] = i;
+      } else if (needed.get(i)) {
+        columns[i] = keyCount + kept.size();
+        kept.add(aggregate.getAggCallList().get(i - keyCount));
+      } else {
+        columns[i] = Lowered.ABSENT;
+      }
+    }
+    LogicalAggregate read =
+        kept.size() == aggregate.getAggCallList().size()
+            ? aggregate
+            : aggregate.copy(
+                aggregate.getTraitSet(),
+                aggregate.getInput(),
+                aggregate.getGroupSet(),
+                aggregate.getGroupSets(),
+                kept);
+    return new Lowered(plan(read), columns);
+  }
+
+  private PhysicalPlan plan(LogicalAggregate aggregate) {
     List<AggregateCall> calls =
         aggregate.getAggCallList().stream()
             .filter(call -> call.getAggregation().getKind() != SqlKind.GROUPING)
@@ -46,10 +73,10 @@ final class AggregateLowering {
     Lowered input = plans.lower(aggregate.getInput(), used(aggregate, calls)).bare();
     PhysicalPlan.HashAggregate lowered = grouped(aggregate, calls, input, List.of());
     if (aggregate.getGroupSets().size() > 1 || calls.size() < aggregate.getAggCallList().size()) {
-      return Lowered.same(withGroupings(aggregate, lowered));
+      return withGroupings(aggregate, lowered);
     }
     PhysicalPlan keyed = keyed(aggregate, lowered);
-    return Lowered.same(keyed == null ? distinctFirst(lowered) : keyed);
+    return keyed == null ? distinctFirst(lowered) : keyed;
   }
 
   /**

@@ -179,7 +179,7 @@ final class PlanLowering {
           UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalJoin join -> joins.join(join, needed);
       case LogicalCorrelate correlate -> joins.correlate(correlate, needed);
-      case LogicalAggregate aggregate -> aggregates.aggregate(aggregate);
+      case LogicalAggregate aggregate -> aggregates.aggregate(aggregate, needed);
       case LogicalSort sort -> sort(sort, needed);
       case Rels.Limit limit -> limit(limit, needed);
       case Rels.DistinctOn distinct -> {

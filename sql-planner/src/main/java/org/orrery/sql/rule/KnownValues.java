@@ -7,6 +7,7 @@ import java.util.Map;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -67,6 +68,19 @@ final class KnownValues {
             values.put(i, call);
           }
         }
+        yield new Known(with(node, rels(inputs)), values);
+      }
+      case LogicalAggregate aggregate when isPlain(aggregate) -> {
+        Map<Integer, RexCall> values = new HashMap<>();
+        inputs
+            .getFirst()
+            .values()
+            .forEach(
+                (column, call) -> {
+                  if (aggregate.getGroupSet().get(column)) {
+                    values.put(aggregate.getGroupSet().indexOf(column), call);
+                  }
+                });
         yield new Known(with(node, rels(inputs)), values);
       }
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
@@ -152,8 +166,17 @@ final class KnownValues {
                 && isOfScan(join.getLeft(), column)
             : join.getJoinType() == JoinRelType.INNER && isOfScan(join.getRight(), column - width);
       }
+      case LogicalAggregate aggregate ->
+          isPlain(aggregate)
+              && column < aggregate.getGroupCount()
+              && isOfScan(aggregate.getInput(), aggregate.getGroupSet().nth(column));
       default -> node.getInputs().isEmpty();
     };
+  }
+
+  /** Whether a grouping has one set of keys, so that no key is made NULL. */
+  private static boolean isPlain(LogicalAggregate aggregate) {
+    return aggregate.getGroupSets().size() == 1;
   }
 
   static RelNode filtered(RelNode input, List<RexNode> conditions) {
