@@ -226,7 +226,7 @@ final class CallBinder {
     return invoke(List.of(name), arguments, position);
   }
 
-  /** The same by a name that may have a schema. */
+  /** Calls a function by a name that may have a schema. */
   Bound.Value invoke(List<String> name, List<Bound> arguments, int position) {
     FunctionCall call = FunctionCall.of(name, List.of(), position);
     Resolved resolved = resolve(call, arguments, true);

@@ -29,8 +29,8 @@ import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.timeseries.toolkit.States.Period;
 
 /**
- * What reads {@link States}; states are texts or whole numbers, for which functions have names of
- * their own.
+ * The functions that read {@link States}. States are texts or whole numbers; the functions for
+ * numbers have names of their own.
  */
 final class StateFunctions {
 
