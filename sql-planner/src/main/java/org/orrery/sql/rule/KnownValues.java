@@ -18,7 +18,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.algebra.Reevaluation;
 
 /**
  * Gives what is known of one side of a join to the other: from {@code a.x = 5 AND a.x = b.y}
@@ -104,9 +104,8 @@ final class KnownValues {
     RexNode value = call.getOperands().get(1);
     return call.getOperands().get(0) instanceof RexInputRef
         && RelOptUtil.InputFinder.bits(value).isEmpty()
-        && RexUtil.isDeterministic(value)
-        && !RexUtil.containsCorrelation(value)
-        && !SubqueryFinder.hasSubquery(value);
+        && Reevaluation.isRepeatable(value)
+        && !RexUtil.containsCorrelation(value);
   }
 
   private Known join(LogicalJoin join, Known left, Known right) {
