@@ -6,27 +6,24 @@ package org.orrery.base.actor;
  */
 public final class StackRoom {
 
-  /** Calls that together take more of the stack than such work does. */
-  private static final int CALLS = 128;
+  /** Calls that together take more of the stack than such work does: 10 kB once compiled. */
+  private static final int CALLS = 216;
 
   private StackRoom() {}
 
   /** Whether the calling thread may write what others depend on. */
   public static boolean isAmple() {
     try {
-      return descend(CALLS, 1, 2, 3, 4, 5, 6, 7, 8) != 0;
+      return descend(CALLS, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0) == CALLS;
     } catch (StackOverflowError _) {
       return false;
     }
   }
 
-  /** All values are needed after the inner call, so that each call keeps them on the stack. */
-  private static long descend(
-      int calls, long a, long b, long c, long d, long e, long f, long g, long h) {
-    if (calls == 0) {
-      return 1;
-    }
-    long inner = descend(calls - 1, b, c, d, e, f, g, h, a + calls);
-    return (inner + a * 3 + b * 5 + c * 7 + d * 11 + e * 13 + f * 17 + g * 19 + h * 23) | 1;
+  /** Calls itself {@code n} times. Arguments beyond those in registers fill the stack cheaply. */
+  @SuppressWarnings("UnusedVariable")
+  private static int descend(
+      int n, int a, int b, int c, int d, int e, int f, int g, int h, int i, int j, int k, int l) {
+    return n == 0 ? 0 : 1 + descend(n - 1, n, n, n, n, n, n, n, n, n, n, n, n);
   }
 }
