@@ -38,3 +38,11 @@ INSERT INTO remarks VALUES ('d9', '2024-01-02 12:30Z', 'a=>1');
 CREATE TABLE public.days (day date NOT NULL);
 SELECT create_hypertable('days', 'day');
 INSERT INTO days VALUES ('-infinity'), ('2024-01-01'), ('infinity');
+-- name: converted chunks that a new conversion would put together, one of them frozen
+CREATE TABLE public.years (year int NOT NULL);
+SELECT create_hypertable('years', 'year', chunk_time_interval => 1);
+INSERT INTO years VALUES (2024), (2025);
+ALTER TABLE years SET (timescaledb.compress);
+SELECT compress_chunk(c) FROM show_chunks('years') c;
+SELECT _timescaledb_functions.freeze_chunk(c) FROM show_chunks('years', older_than => 2025) c;
+ALTER TABLE years SET (timescaledb.compress_chunk_interval = '10');

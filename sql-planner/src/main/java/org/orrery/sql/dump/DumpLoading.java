@@ -337,7 +337,7 @@ public final class DumpLoading {
       }
     }
     for (LoadedRow dimension : loaded.dimensionsOf(hypertable)) {
-      setTime(hypertable, dimension, table.oid());
+      setPresent(hypertable, dimension);
     }
     noteFurther(hypertable, table.oid());
     noteNodes(hypertable, table.oid());
@@ -346,6 +346,11 @@ public final class DumpLoading {
     if (hasOwnRows && session.catalog().relation(table.oid()) instanceof TableEntry made) {
       chunks.copy("_timescaledb_cache.own_rows", made);
       statements.run("DROP TABLE _timescaledb_cache.own_rows");
+    }
+    chunks.freeze(hypertable);
+    // Not before the chunks are converted, which would put them together.
+    for (LoadedRow dimension : loaded.dimensionsOf(hypertable)) {
+      setMergedInterval(hypertable, dimension, table.oid());
     }
   }
 
@@ -386,8 +391,8 @@ public final class DumpLoading {
             names.apply(row -> row.isTrue("block_chunks"))));
   }
 
-  /** What a dimension says of the present time, and of how much time encoded chunks hold. */
-  private void setTime(LoadedRow hypertable, LoadedRow dimension, int oid) {
+  /** Restores the function that gives an integer dimension's present time. */
+  private void setPresent(LoadedRow hypertable, LoadedRow dimension) {
     String name = hypertable.qualifiedName();
     if (dimension.has("integer_now_func")) {
       String function =
@@ -398,6 +403,11 @@ public final class DumpLoading {
           "SELECT public.set_integer_now_func(%s, %s)"
               .formatted(Deparser.literal(name), Deparser.literal(function)));
     }
+  }
+
+  /** Restores how much time chunks may hold that are put together while they are converted. */
+  private void setMergedInterval(LoadedRow hypertable, LoadedRow dimension, int oid) {
+    String name = hypertable.qualifiedName();
     if (dimension.has("compress_interval_length") && hypertable.number("compression_state") > 0) {
       statements.run(
           "ALTER TABLE %s SET (tsdb.columnstore, tsdb.compress_chunk_interval = '%d%s')"

@@ -28,6 +28,9 @@ import org.orrery.storage.api.TableSchema;
  */
 final class LoadedChunks {
 
+  /** Bit of a chunk's {@code status}: nobody may change its rows. */
+  private static final long FROZEN = 4;
+
   private final SessionAccess session;
   private final LoadedCatalog loaded;
   private final ServerStatements statements;
@@ -110,6 +113,17 @@ final class LoadedChunks {
     copy("ONLY " + chunk.qualifiedName(), target);
     adoption.handOver(Objects.requireNonNull(session.catalog().chunk(placed)), false);
     return placed;
+  }
+
+  /** Freezes the chunks of a hypertable that were frozen, once they have all their rows. */
+  void freeze(LoadedRow hypertable) {
+    for (LoadedRow chunk : loaded.chunksOf(hypertable)) {
+      if ((chunk.number("status") & FROZEN) != 0) {
+        statements.run(
+            "SELECT _timescaledb_functions.freeze_chunk(c) FROM to_regclass(%s) c WHERE c IS NOT NULL"
+                .formatted(Deparser.literal(chunk.qualifiedName())));
+      }
+    }
   }
 
   /** Copies the rows of a table into a hypertable that has its columns. */
