@@ -1,5 +1,8 @@
 package org.orrery.data;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 
@@ -8,6 +11,9 @@ public final class ByteSink {
 
   private static final long[] POWERS =
       LongStream.iterate(1, power -> power * 10).limit(19).toArray();
+
+  private static final VarHandle EIGHT_BYTES =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private byte[] bytes;
   private int length;
@@ -150,6 +156,11 @@ public final class ByteSink {
     int first = length;
     int at = first + count;
     long rest = value;
+    for (; at - first >= Long.BYTES; at -= Long.BYTES) {
+      long upper = rest / 100_000_000;
+      EIGHT_BYTES.set(target, at - Long.BYTES, eightDigits(rest - upper * 100_000_000));
+      rest = upper;
+    }
     for (; at - first >= 4; at -= 4) {
       long upper = rest / 10_000;
       int four = (int) (rest - upper * 10_000);
@@ -161,6 +172,18 @@ public final class ByteSink {
       target[--at] = (byte) ('0' + left % 10);
     }
     length = first + count;
+  }
+
+  /**
+   * The characters of a number below 10^8, the first in the lowest byte. Each step divides all
+   * parts of the long at once, by multiplying: into two of four digits, four of two, eight of one.
+   */
+  private static long eightDigits(long value) {
+    long fours = value / 10_000 | (value % 10_000) << 32;
+    long hundreds = ((fours * 10_486) >>> 20) & 0x7F_0000_007FL;
+    long twos = hundreds | (fours - 100 * hundreds) << 16;
+    long tens = ((twos * 103) >>> 10) & 0x000F_000F_000F_000FL;
+    return (tens | (twos - 10 * tens) << 8) + 0x3030_3030_3030_3030L;
   }
 
   /** Writes a number from 0 to 99 in two digits. */

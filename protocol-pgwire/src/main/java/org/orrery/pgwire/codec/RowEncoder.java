@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.ClientText;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.TypeCodec;
@@ -21,6 +22,11 @@ public final class RowEncoder {
   private final boolean[] isBinary;
   private final @Nullable ClientText text;
 
+  /** For each column where the sink has the last value that was formatted, with its length. */
+  private final int[] fieldStarts;
+
+  private final int[] fieldBytes;
+
   /** An encoder for rows of {@code columns} into {@code sink}. */
   public RowEncoder(ByteSink sink, List<ResultColumn> columns) {
     this(sink, columns, null);
@@ -36,6 +42,8 @@ public final class RowEncoder {
     this.text = text;
     this.codecs = new TypeCodec[columns.size()];
     this.isBinary = new boolean[columns.size()];
+    this.fieldStarts = new int[columns.size()];
+    this.fieldBytes = new int[columns.size()];
     for (int i = 0; i < codecs.length; i++) {
       codecs[i] = columns.get(i).type().codec();
       isBinary[i] = columns.get(i).format() == 1;
@@ -57,7 +65,11 @@ public final class RowEncoder {
     try {
       while (index < rowCount && sink.length() < bytesMax) {
         rowStart = sink.length();
-        encodeRow(columns, batch.position(index), settings);
+        encodeRow(
+            columns,
+            batch.position(index),
+            index == from ? -1 : batch.position(index - 1),
+            settings);
         index++;
       }
       isWhole = true;
@@ -69,7 +81,12 @@ public final class RowEncoder {
     return index;
   }
 
-  private void encodeRow(Vector[] columns, int row, FormatSettings settings) {
+  /**
+   * Writes a row. Times repeat in sorted results, and copying their text is quicker than making it.
+   *
+   * @param before the row that the sink ends with; negative for none
+   */
+  private void encodeRow(Vector[] columns, int row, int before, FormatSettings settings) {
     sink.writeByte('D');
     int start = sink.skipInt();
     sink.writeShort(codecs.length);
@@ -77,6 +94,13 @@ public final class RowEncoder {
       Vector column = columns[i];
       if (column.isNull(row)) {
         sink.writeInt(-1);
+        continue;
+      }
+      if (before >= 0
+          && column instanceof LongVector longs
+          && longs.getLong(row) == longs.getLong(before)
+          && !longs.isNull(before)) {
+        sink.writeBytes(sink.array(), fieldStarts[i], fieldBytes[i]);
         continue;
       }
       int lengthAt = sink.skipInt();
@@ -88,7 +112,9 @@ public final class RowEncoder {
           text.toClient(sink, lengthAt + 4);
         }
       }
-      sink.putInt(lengthAt, sink.length() - lengthAt - 4);
+      fieldStarts[i] = lengthAt;
+      fieldBytes[i] = sink.length() - lengthAt;
+      sink.putInt(lengthAt, fieldBytes[i] - 4);
     }
     sink.putInt(start, sink.length() - start);
   }

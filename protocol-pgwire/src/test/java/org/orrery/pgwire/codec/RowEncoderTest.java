@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
@@ -61,6 +62,25 @@ class RowEncoderTest {
     expected.writeInt(7);
     expected.writeString("label 7");
     assertThat(sink.toByteArray()).isEqualTo(expected.toByteArray());
+  }
+
+  @Test
+  void repeatedNumbersAreWrittenAsEachRowAloneIs() {
+    fill();
+    var random = new SplittableRandom(1);
+    for (int row = 0; row < ROWS; row++) {
+      numbers.set(row, random.nextInt(5) == 0 ? null : (Object) (random.nextLong(2) * 12_345));
+    }
+    var alone = new ByteSink(16);
+    for (int row = 0; row < ROWS; row++) {
+      new RowEncoder(alone, columns(0))
+          .encode(batch, row, FormatSettings.DEFAULT, alone.length() + 1);
+    }
+    var growing = new ByteSink(16);
+
+    new RowEncoder(growing, columns(0)).encode(batch, 0, FormatSettings.DEFAULT, 1 << 20);
+
+    assertThat(growing.toByteArray()).isEqualTo(alone.toByteArray());
   }
 
   @Test

@@ -56,7 +56,13 @@ public final class FloatText {
     } else if (magnitude < PLAIN_MAX && magnitude >= ShortestDecimal.MIN) {
       long decimal = ShortestDecimal.of(magnitude);
       int decimals = (int) decimal & ((1 << ShortestDecimal.DECIMALS_BITS) - 1);
-      writeFixed(decimal >>> ShortestDecimal.DECIMALS_BITS, decimals, sink);
+      // The decimal has the same whole part, which spares a division.
+      long whole = (long) magnitude;
+      long digits = decimal >>> ShortestDecimal.DECIMALS_BITS;
+      sink.writeDecimal(whole);
+      sink.writeByte('.');
+      sink.writeDigits(
+          whole == 0 ? digits : digits - whole * NumericText.power(decimals), decimals);
     } else {
       var digits = Digits.parse(Double.toString(magnitude));
       writeShortest(correct(digits, magnitude), 15, sink);

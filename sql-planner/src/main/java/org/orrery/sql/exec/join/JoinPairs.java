@@ -157,12 +157,16 @@ public final class JoinPairs {
     Batch left = Objects.requireNonNull(leftRows);
     RowStore right = Objects.requireNonNull(rightRowStore);
     var columns = new Vector[types.size()];
+    boolean isLeftInPlace = isEachLeftRowOnce(left, rows);
     for (int column = 0; column < columns.length; column++) {
       if (copied != null && !copied.get(column)) {
         continue;
       }
       if (column < leftWidth) {
-        columns[column] = VectorCopy.picked(left.column(column), leftPositions, rows);
+        columns[column] =
+            isLeftInPlace
+                ? left.column(column)
+                : VectorCopy.picked(left.column(column), leftPositions, rows);
         continue;
       }
       columns[column] = Vector.allocate(types.get(column).kind(), rows);
@@ -173,6 +177,15 @@ public final class JoinPairs {
       }
     }
     return new Batch(columns, rows);
+  }
+
+  /** Whether the pairs have all rows of the left batch in their places, so that none is copied. */
+  private boolean isEachLeftRowOnce(Batch left, int rows) {
+    boolean isInPlace = rows == left.rowCount();
+    for (int i = 0; isInPlace && i < rows; i++) {
+      isInPlace = leftPositions[i] == i;
+    }
+    return isInPlace;
   }
 
   /** What a left batch gives besides pairs, once all its pairs are flushed; null for nothing. */

@@ -184,7 +184,9 @@ public final class TimeBucketKernels {
   private static void fixed(
       long width, long[] times, int @Nullable [] selection, int count, long[] target) {
     long phase = Math.floorMod(TimeBucket.DEFAULT_ORIGIN, width);
-    int done = selection == null ? fixedRuns(width, phase, times, count, target) : 0;
+    int first = selection == null ? 0 : selection[0];
+    boolean hasGaps = selection != null && selection[count - 1] - first != count - 1;
+    int done = hasGaps ? 0 : fixedRuns(width, phase, times, first, first + count, target) - first;
     long start = 0;
     long length = 0;
     for (int i = done; i < count; i++) {
@@ -203,10 +205,11 @@ public final class TimeBucketKernels {
     }
   }
 
-  /** Fills whole runs of one bucket as long as they are long; returns how many rows are done. */
-  private static int fixedRuns(long width, long phase, long[] times, int count, long[] target) {
-    int row = 0;
-    for (int runs = 0; row < count && runs <= 2 + row / RUN_ROWS_MIN; runs++) {
+  /** Fills whole runs of one bucket as long as they are long; returns the first row not done. */
+  private static int fixedRuns(
+      long width, long phase, long[] times, int from, int to, long[] target) {
+    int row = from;
+    for (int runs = 0; row < to && runs <= 2 + (row - from) / RUN_ROWS_MIN; runs++) {
       if (!Timestamps.isFinite(times[row])) {
         break;
       }
@@ -214,7 +217,7 @@ public final class TimeBucketKernels {
       if (start >= Timestamps.INFINITY - width) {
         break;
       }
-      int end = RangeKernels.endOfInside(times, row + 1, count, start, start + width - 1);
+      int end = RangeKernels.endOfInside(times, row + 1, to, start, start + width - 1);
       Arrays.fill(target, row, end, start);
       row = end;
     }

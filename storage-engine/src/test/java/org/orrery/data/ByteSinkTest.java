@@ -1,0 +1,28 @@
+package org.orrery.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** Digits are written several at a time. */
+class ByteSinkTest {
+
+  @Test
+  void wholeNumbersOfEveryLengthHaveTheirDigits() {
+    var random = new SplittableRandom(1);
+    for (int i = 0; i < 10_000; i++) {
+      assertDigits(random.nextLong() >> random.nextInt(Long.SIZE));
+      // Every group of four digits, in each place of a group of eight.
+      assertDigits(100_000_000L + i * 10_000L + (9_999 - i));
+    }
+    assertDigits(Long.MAX_VALUE);
+    assertDigits(Long.MIN_VALUE);
+  }
+
+  private static void assertDigits(long value) {
+    var sink = new ByteSink(1);
+    sink.writeDecimal(value);
+    assertThat(sink.toString()).isEqualTo(Long.toString(value));
+  }
+}
