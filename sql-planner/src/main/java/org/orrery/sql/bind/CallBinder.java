@@ -15,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
@@ -563,9 +564,16 @@ final class CallBinder {
   }
 
   /** The argument that an expression is but for an implicit conversion; else the expression. */
-  private static RexNode argument(Resolved resolved, RexNode expression) {
+  private RexNode argument(Resolved resolved, RexNode expression) {
+    var value =
+        new Bound.Value(
+            expression, PgRelType.typeOf(expression.getType()), -1, OrreryException.NO_POSITION);
     for (RexNode argument : resolved.arguments()) {
-      if (bare(argument).equals(bare(expression))) {
+      Bound.Value converted =
+          analysis.coercion.tryConvert(
+              value, PgRelType.typeOf(argument.getType()), -1, CastDef.Context.IMPLICIT);
+      if (bare(argument).equals(bare(expression))
+          || (converted != null && bare(argument).equals(bare(converted.rex())))) {
         return argument;
       }
     }

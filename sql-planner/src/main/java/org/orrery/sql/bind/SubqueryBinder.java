@@ -142,12 +142,13 @@ final class SubqueryBinder {
 
   Bound array(Expression.ArraySubquery subquery) {
     BoundQuery query = query(subquery.query(), subquery.position());
-    SqlType element = onlyColumn(query, subquery.position()).value().type();
+    Bound column = onlyColumn(query, subquery.position()).value();
+    SqlType element = column.type();
     SqlType type = element.isArray() ? element : Polymorphism.arrayOf(element, subquery.position());
     RexNode rex = RexSubQuery.array(query.rel()).clone(analysis.relType(type), ImmutableList.of());
     analysis.collations.column(rex, query.columns().getFirst().collation(), subquery.position());
-    return new Bound.Value(
-        rex, type, query.columns().getFirst().value().typmod(), subquery.position());
+    return new Bound.Value(rex, type, column.typmod(), subquery.position())
+        .as(element.isArray() ? null : column.declared().array());
   }
 
   Bound in(Expression.InSubquery in) {

@@ -1,11 +1,14 @@
 package org.orrery.sql.bind;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.FormatSettings;
 import org.orrery.data.type.IntervalTypmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -153,9 +156,32 @@ public final class TypeResolver {
     };
   }
 
+  private static int integer(String text, TypeName name) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    var value = new LongVector(1);
+    try {
+      BuiltinTypes.INT4
+          .codec()
+          .parseText(bytes, 0, bytes.length, Typmods.NONE, FormatSettings.DEFAULT, value, 0);
+    } catch (OrreryException e) {
+      throw e.at(name.position());
+    }
+    return (int) value.getLong(0);
+  }
+
   private static List<Integer> integers(TypeName name) {
     var values = new ArrayList<Integer>();
     for (Expression modifier : name.modifiers()) {
+      String text =
+          switch (modifier) {
+            case Expression.StringLiteral literal -> literal.value();
+            case Expression.ColumnRef word when word.names().size() == 1 -> word.names().getFirst();
+            default -> null;
+          };
+      if (text != null) {
+        values.add(integer(text, name));
+        continue;
+      }
       boolean isNegative = modifier instanceof Expression.OperatorCall;
       Expression digits =
           modifier instanceof Expression.OperatorCall(var operator, var left, var right, _)

@@ -83,7 +83,30 @@ final class RegCodec implements TypeCodec {
     return value;
   }
 
-  private OrreryException unknown(String name) {
+  /** A qualified name as SQL reads it: without quotes, and in small letters outside of them. */
+  private static String folded(String written) {
+    var name = new StringBuilder();
+    boolean isQuoted = false;
+    for (int i = 0; i < written.length(); i++) {
+      char c = written.charAt(i);
+      if (c == '"' && !(isQuoted && written.startsWith("\"\"", i))) {
+        isQuoted = !isQuoted;
+      } else if (isQuoted) {
+        name.append(c);
+        i += c == '"' ? 1 : 0;
+      } else if (!Ascii.isSpace(c)) {
+        name.append(c < 0x80 ? Character.toLowerCase(c) : c);
+      }
+    }
+    return name.toString();
+  }
+
+  private OrreryException unknown(String written) {
+    String name =
+        switch (target) {
+          case TYPE, FUNCTION, OPERATOR -> written;
+          default -> folded(written);
+        };
     return switch (target) {
       case OPERATOR -> OrreryException.of(target.state, "operator does not exist: %s", name);
       case COLLATION ->

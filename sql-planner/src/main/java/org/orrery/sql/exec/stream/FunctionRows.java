@@ -102,17 +102,7 @@ final class FunctionRows {
   /** The fields of a record as a row; NULLs for NULL. */
   private Batch fields(BytesVector value, int position) {
     Vector[] columns = VectorCopy.allocate(types, 1);
-    RecordValue record = value.isNull(position) ? null : RecordValue.read(value, position);
-    if (record != null && function.returnType() == BuiltinTypes.RECORD) {
-      RecordShapes.requireQuerySpecified(record.types(), types);
-    }
-    for (int i = 0; i < columns.length; i++) {
-      if (record == null) {
-        columns[i].setNull(0);
-      } else {
-        columns[i].copyFrom(record.field(i, types.get(i)), 0, 0);
-      }
-    }
+    copyFields(value, position, columns, 0, 0);
     return new Batch(columns, 1);
   }
 
@@ -151,6 +141,9 @@ final class FunctionRows {
 
   private void copyFields(BytesVector records, int position, Vector[] columns, int first, int row) {
     RecordValue record = records.isNull(position) ? null : RecordValue.read(records, position);
+    if (record != null && function.returnType() == BuiltinTypes.RECORD) {
+      RecordShapes.requireQuerySpecified(record.types(), types);
+    }
     for (int i = 0; i < types.size(); i++) {
       if (record == null) {
         columns[first + i].setNull(row);
