@@ -1,6 +1,9 @@
 package org.orrery.sql.catalog;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -163,12 +166,23 @@ public record RoutineEntry(
 
   /** What callers of a function give. */
   public List<Parameter> inputs() {
-    return parameters.stream().filter(Parameter::isInput).toList();
+    return parametersThat(Parameter::isInput);
   }
 
   /** The declared columns of the result; a single one only names a plain result. */
   public List<Parameter> outputs() {
-    return parameters.stream().filter(Parameter::isOutput).toList();
+    return parametersThat(Parameter::isOutput);
+  }
+
+  /** Without a stream, since every call of the routine asks. */
+  private List<Parameter> parametersThat(Predicate<Parameter> test) {
+    var chosen = new ArrayList<Parameter>(parameters.size());
+    for (Parameter each : parameters) {
+      if (test.test(each)) {
+        chosen.add(each);
+      }
+    }
+    return Collections.unmodifiableList(chosen);
   }
 
   /** Types of the inputs, by which routines of one name differ. */

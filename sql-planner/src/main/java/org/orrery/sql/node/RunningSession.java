@@ -74,17 +74,9 @@ final class RunningSession implements SessionAccess {
   /** The role of a session whose role was dropped: it has only the privileges of PUBLIC. */
   private static final int UNKNOWN_ROLE = -1;
 
-  private record PlanBasis(Object settings, Object serverSettings, int roleOid) {
-
-    /** Reads no settings: there are many, and few bases of one role. */
-    @Override
-    public int hashCode() {
-      return roleOid;
-    }
-  }
-
   private final OwnPlans ownPlans = new OwnPlans();
   private final PlanLocks planLocks;
+  private final PlanBases planBases;
   private final SqlSession session;
   private final SessionTransaction transaction;
   private final ReferentialIntegrity integrity;
@@ -103,7 +95,6 @@ final class RunningSession implements SessionAccess {
   /** In whose name the session works whatever SET ROLE says; null for nobody else's. */
   private @Nullable Acting acting;
 
-  private @Nullable PlanBasis planBasis;
   private @Nullable SessionRights rights;
   private @Nullable KnownPath knownPath;
 
@@ -125,6 +116,7 @@ final class RunningSession implements SessionAccess {
   RunningSession(SqlSession session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
+    this.planBases = new PlanBases(session.settings());
     this.planLocks = new PlanLocks(this, transaction);
     this.integrity = new ReferentialIntegrity(this, transaction.deferred());
     this.invalidations = new InvalidationLog(this, transaction.changedRanges());
@@ -626,20 +618,8 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   public Object planBasis() {
-    Object settings = settings().version();
-    Object serverSettings = settings().server().version();
-    int role = currentOid();
-    PlanBasis known = planBasis;
-    if (known == null
-        || known.settings() != settings
-        || known.serverSettings() != serverSettings
-        || known.roleOid() != role) {
-      known = new PlanBasis(settings, serverSettings, role);
-      planBasis = known;
-    }
-    return known;
+    return planBases.current(currentOid());
   }
 
   @Override

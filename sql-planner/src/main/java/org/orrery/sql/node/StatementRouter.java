@@ -1,5 +1,6 @@
 package org.orrery.sql.node;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,11 @@ final class StatementRouter {
   /** The columns a prepared statement gives; null for no rows. */
   @Nullable List<ResultColumn> columns(PreparedStatement prepared) {
     Statement statement = prepared.statement();
+    if (statement instanceof UtilityStatement.Call call) {
+      List<ResultColumn> columns =
+          outputColumns(statements.planCall(call, prepared.sql(), prepared.declaredTypes()));
+      return columns.isEmpty() ? null : columns;
+    }
     return statement instanceof PreparableStatement
         ? statements.columns(prepared)
         : statement == null ? null : utilityColumns(statement);
@@ -70,11 +76,7 @@ final class StatementRouter {
     return switch (statement) {
       case UtilityStatement.ShowVariable show -> settings.columns(show);
       case UtilityStatement.Explain explained -> ExplainCommand.columns(explained);
-      case UtilityStatement.Call call -> {
-        List<ResultColumn> columns =
-            outputColumns(new CallCommand(session.access()).plan(call, List.of(), null));
-        yield columns.isEmpty() ? null : columns;
-      }
+
       case UtilityStatement.Fetch fetch when !fetch.move() -> cursors.columns(fetch.cursor());
       case UtilityStatement.Execute execute -> columns(statements.get(execute.name()));
       default -> null;
@@ -101,7 +103,7 @@ final class StatementRouter {
       return query(plan, shared == null ? parameters : shared.values());
     }
     if (statement instanceof UtilityStatement.Call call) {
-      return call(call, prepared.declaredTypes(), parameters);
+      return call(statements.planCall(call, prepared.sql(), prepared.declaredTypes()), parameters);
     }
     RunningSession access = session.access();
     Given around = access.give(new Given(prepared.parameterTypes(), null, () -> parameters));
@@ -177,7 +179,8 @@ final class StatementRouter {
         transaction.markRun();
         yield explain.run(explained);
       }
-      case UtilityStatement.Call call -> call(call, List.of(), parameters);
+      case UtilityStatement.Call call ->
+          call(new CallCommand(session.access()).plan(call, List.of(), null), parameters);
       case UtilityStatement.Listen listen -> {
         if (session.client().isBackground()) {
           throw OrreryException.notSupported("cannot execute LISTEN within a background process");
@@ -218,13 +221,9 @@ final class StatementRouter {
   }
 
   /** CALL gives a procedure's output arguments as a row. */
-  private Execution call(
-      UtilityStatement.Call call,
-      List<@Nullable SqlType> types,
-      List<@Nullable Object> parameters) {
+  private Execution call(PlannedStatement plan, List<@Nullable Object> parameters) {
     transaction.markRun();
     var command = new CallCommand(session.access());
-    PlannedStatement plan = command.plan(call, types, null);
     boolean isAtomic = transaction.isBlock() || session.access().routines().isAtomic();
     Row outputs = command.run(plan, parameters, isAtomic);
     if (outputs == null) {
@@ -283,6 +282,8 @@ final class StatementRouter {
 
   /** Types of a statement's columns. */
   static List<SqlType> types(List<ResultColumn> columns) {
-    return columns.stream().map(ResultColumn::type).toList();
+    var types = new SqlType[columns.size()];
+    Arrays.setAll(types, i -> columns.get(i).type());
+    return List.of(types);
   }
 }

@@ -177,7 +177,7 @@ final class Statements {
       parameterTypes = shared == null ? plan.parameterTypes() : List.of();
       latest.hasUncheckedConstants = sql.length() <= PLAN_CHARACTERS_MAX && isUnchecked(plan);
     } else if (statement instanceof UtilityStatement.Call call) {
-      parameterTypes = new CallCommand(session.access()).plan(call, types, null).parameterTypes();
+      parameterTypes = planCall(call, sql, types).parameterTypes();
     } else {
       parameterTypes = statement == null ? List.of() : utilityParameters(statement, types);
     }
@@ -301,9 +301,20 @@ final class Statements {
 
   private PlannedStatement planUnlocked(
       PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
+    return remembered(sql, types, rowsMax, () -> planAnew(statement, types, rowsMax));
+  }
+
+  /** The plan of a prepared CALL, remembered or new. */
+  PlannedStatement planCall(UtilityStatement.Call call, String sql, List<@Nullable SqlType> types) {
+    return remembered(
+        sql, types, 0, () -> new CallCommand(session.access()).plan(call, types, null));
+  }
+
+  private PlannedStatement remembered(
+      String sql, List<@Nullable SqlType> types, int rowsMax, Supplier<PlannedStatement> planning) {
     RunningSession access = session.access();
     if (sql.length() > PLAN_CHARACTERS_MAX) {
-      return planAnew(statement, types, rowsMax);
+      return planning.get();
     }
     var key = new PlanKey(sql, types, rowsMax, reading());
     CachedPlan cached = plans.get(key);
@@ -312,7 +323,7 @@ final class Statements {
     if (cached != null && isSame && cached.plan().isValidIn(catalog, catalog)) {
       return cached.plan();
     }
-    PlannedStatement plan = planAnew(statement, types, rowsMax);
+    PlannedStatement plan = planning.get();
     if (!plan.namesPresent()) {
       plans.put(key, new CachedPlan(plan, catalog));
     }

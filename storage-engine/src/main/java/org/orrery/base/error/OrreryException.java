@@ -13,20 +13,23 @@ import org.jspecify.annotations.Nullable;
  * detail and hint are sentences. What a client may see never holds file paths, peer addresses or
  * another user's data.
  */
-public final class OrreryException extends RuntimeException {
+public final class OrreryException extends RuntimeException implements Cloneable {
 
   /** Value of {@link #position()} when the error has no place in the statement's text. */
   public static final int NO_POSITION = -1;
 
   private final SqlState state;
-  private final @Nullable String code;
-  private final @Nullable String detail;
-  private final @Nullable String hint;
-  private final @Nullable String context;
-  private final @Nullable ErrorSubject subject;
-  private final @Nullable String routine;
-  private final int position;
-  private final @Nullable InnerPlace inner;
+
+  // Set only in a fresh copy.
+  private @Nullable String code;
+  private @Nullable String detail;
+  private @Nullable String hint;
+  private @Nullable String context;
+  private @Nullable ErrorSubject subject;
+  private @Nullable String routine;
+  private int position = NO_POSITION;
+  private @Nullable InnerPlace inner;
+  private @Nullable Throwable cause;
 
   /**
    * A place in a statement that a routine runs.
@@ -36,54 +39,23 @@ public final class OrreryException extends RuntimeException {
    */
   public record InnerPlace(String query, int position) {}
 
-  private OrreryException(
-      SqlState state,
-      @Nullable String code,
-      String message,
-      @Nullable String detail,
-      @Nullable String hint,
-      @Nullable String context,
-      @Nullable ErrorSubject subject,
-      @Nullable String routine,
-      int position,
-      @Nullable InnerPlace inner,
-      @Nullable Throwable cause) {
-    super(message, cause);
-    this.inner = inner;
+  private OrreryException(SqlState state, String message, boolean hasStackTrace) {
+    super(message, null, true, hasStackTrace);
     this.state = state;
-    this.code = code;
-    this.detail = detail;
-    this.hint = hint;
-    this.context = context;
-    this.subject = subject;
-    this.routine = routine;
-    this.position = position;
-  }
-
-  private OrreryException(SqlState state, String message, Throwable cause) {
-    super(message, cause, true, false);
-    this.inner = null;
-    this.state = state;
-    this.code = null;
-    this.detail = null;
-    this.hint = null;
-    this.context = null;
-    this.subject = null;
-    this.routine = null;
-    this.position = NO_POSITION;
   }
 
   /** An error with a message formatted as by {@link String#format} in the root locale. */
   @FormatMethod
   public static OrreryException of(SqlState state, @FormatString String format, Object... args) {
     String message = args.length == 0 ? format : String.format(Locale.ROOT, format, args);
-    return new OrreryException(
-        state, null, message, null, null, null, null, null, NO_POSITION, null, null);
+    return new OrreryException(state, message, true);
   }
 
   /** An error without a stack trace, for what happens all the time and is mostly caught. */
   public static OrreryException expected(SqlState state, String message, Throwable cause) {
-    return new OrreryException(state, message, cause);
+    var error = new OrreryException(state, message, false);
+    error.cause = cause;
+    return error;
   }
 
   /** {@code 0A000} for a feature that Orrery knows and does not have (yet). */
@@ -94,41 +66,37 @@ public final class OrreryException extends RuntimeException {
 
   /** The same error under a code of the user's own, which no {@link SqlState} has. */
   public OrreryException withCode(String newCode) {
-    var copy =
-        new OrreryException(
-            state,
-            newCode,
-            message(),
-            detail,
-            hint,
-            context,
-            subject,
-            routine,
-            position,
-            inner,
-            getCause());
-    copy.setStackTrace(getStackTrace());
+    OrreryException copy = copy();
+    copy.code = newCode;
     return copy;
   }
 
   /** The same error with a DETAIL sentence; null for none. */
   public OrreryException withDetail(@Nullable String newDetail) {
-    return copy(newDetail, hint, context, subject, routine, position, inner, getCause());
+    OrreryException copy = copy();
+    copy.detail = newDetail;
+    return copy;
   }
 
   /** The same error with a HINT sentence. */
   public OrreryException withHint(String newHint) {
-    return copy(detail, newHint, context, subject, routine, position, inner, getCause());
+    OrreryException copy = copy();
+    copy.hint = newHint;
+    return copy;
   }
 
   /** The same error with a CONTEXT (the {@code W} field), such as the line of a COPY. */
   public OrreryException withContext(String newContext) {
-    return copy(detail, hint, newContext, subject, routine, position, inner, getCause());
+    OrreryException copy = copy();
+    copy.context = newContext;
+    return copy;
   }
 
   /** The same error naming the object it is about. */
   public OrreryException about(ErrorSubject newSubject) {
-    return copy(detail, hint, context, newSubject, routine, position, inner, getCause());
+    OrreryException copy = copy();
+    copy.subject = newSubject;
+    return copy;
   }
 
   /**
@@ -136,12 +104,16 @@ public final class OrreryException extends RuntimeException {
    * its state.
    */
   public OrreryException from(String newRoutine) {
-    return copy(detail, hint, context, subject, newRoutine, position, inner, getCause());
+    OrreryException copy = copy();
+    copy.routine = newRoutine;
+    return copy;
   }
 
   /** The same error with the exception that led to it. */
-  public OrreryException causedBy(Throwable cause) {
-    return copy(detail, hint, context, subject, routine, position, inner, cause);
+  public OrreryException causedBy(Throwable newCause) {
+    OrreryException copy = copy();
+    copy.cause = newCause;
+    return copy;
   }
 
   /**
@@ -150,46 +122,31 @@ public final class OrreryException extends RuntimeException {
    * @param offset UTF-16 offset from 0 into the whole query string; {@link #NO_POSITION} for none
    */
   public OrreryException at(int offset) {
-    return copy(detail, hint, context, subject, routine, offset, inner, getCause());
+    OrreryException copy = copy();
+    copy.position = offset;
+    return copy;
   }
 
   /** The same error pointing at a place in a statement that a routine runs. */
   public OrreryException within(String query, int offset) {
-    return copy(
-        detail,
-        hint,
-        context,
-        subject,
-        routine,
-        position,
-        new InnerPlace(query, offset),
-        getCause());
+    OrreryException copy = copy();
+    copy.inner = new InnerPlace(query, offset);
+    return copy;
   }
 
-  private OrreryException copy(
-      @Nullable String newDetail,
-      @Nullable String newHint,
-      @Nullable String newContext,
-      @Nullable ErrorSubject newSubject,
-      @Nullable String newRoutine,
-      int newPosition,
-      @Nullable InnerPlace newInner,
-      @Nullable Throwable cause) {
-    var copy =
-        new OrreryException(
-            state,
-            code,
-            message(),
-            newDetail,
-            newHint,
-            newContext,
-            newSubject,
-            newRoutine,
-            newPosition,
-            newInner,
-            cause);
-    copy.setStackTrace(getStackTrace());
-    return copy;
+  /** A clone shares the JVM's raw stack trace. Making its elements would take 30 microseconds. */
+  private OrreryException copy() {
+    try {
+      return (OrreryException) clone();
+    } catch (CloneNotSupportedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Override
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized") // it never changes
+  public @Nullable Throwable getCause() {
+    return cause;
   }
 
   /** The SQLSTATE; of a code that is the user's own, the condition it was raised as. */

@@ -8,7 +8,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -175,8 +174,7 @@ final class Cursors {
     frame.rowCount = Queries.rowCount(result);
     frame.setFound(frame.rowCount > 0);
     if (fetch.targets() != null) {
-      List<ResultColumn> columns = result.columns() == null ? List.of() : result.columns();
-      List<String> names = columns.stream().map(ResultColumn::name).toList();
+      List<String> names = Queries.names(result.columns());
       List<SqlType> types = result.rows().types();
       assigner.assignRow(
           fetch.targets(),

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Notice;
@@ -20,6 +23,11 @@ import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.RaiseOption;
 
 /** RAISE, ASSERT and GET DIAGNOSTICS. */
 final class Messages {
+
+  /** The first state of each code. */
+  private static final Map<String, SqlState> STATES =
+      Stream.of(SqlState.values())
+          .collect(Collectors.toMap(SqlState::code, each -> each, (first, _) -> first));
 
   private final Frame frame;
   private final Queries queries;
@@ -88,7 +96,7 @@ final class Messages {
                     said.condition,
                     raise.severity() == null ? SqlState.RAISE_EXCEPTION.code() : "00000"));
     if (raise.severity() != null) {
-      SqlState state = code == null ? null : stateOf(code);
+      SqlState state = code == null ? null : STATES.get(code);
       SqlState plain =
           raise.severity() == Notice.Severity.WARNING
               ? SqlState.WARNING
@@ -138,7 +146,7 @@ final class Messages {
   }
 
   private static OrreryException error(Said said, String code, String message) {
-    SqlState known = stateOf(code);
+    SqlState known = STATES.get(code);
     OrreryException error =
         OrreryException.of(
             Objects.requireNonNullElse(known, SqlState.RAISE_EXCEPTION), "%s", message);
@@ -166,15 +174,6 @@ final class Messages {
                 said.dataType,
                 said.constraint))
         : error;
-  }
-
-  private static @Nullable SqlState stateOf(String code) {
-    for (SqlState state : SqlState.values()) {
-      if (state.code().equals(code)) {
-        return state;
-      }
-    }
-    return null;
   }
 
   /** A format with its {@code %} replaced; NULL is shown as such. */

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -58,9 +57,6 @@ final class Queries {
 
   private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE");
 
-  /** A command tag that ends with a number of rows. */
-  private static final Pattern COUNTED = Pattern.compile(".* ([0-9]+)");
-
   private final Frame frame;
 
   Queries(Frame frame) {
@@ -105,11 +101,7 @@ final class Queries {
     }
 
     List<String> names() {
-      var names = new String[columns == null ? 0 : columns.size()];
-      for (int i = 0; columns != null && i < names.length; i++) {
-        names[i] = columns.get(i).name();
-      }
-      return List.of(names);
+      return Queries.names(columns);
     }
   }
 
@@ -304,8 +296,11 @@ final class Queries {
 
   /** The rows that a command has given, moved over or written. */
   static long rowCount(StatementRunner.Result result) {
-    var counted = COUNTED.matcher(result.tag());
-    return counted.matches() ? Long.parseLong(counted.group(1)) : result.rows().rowCount();
+    String tag = result.tag();
+    boolean endsWithCount = !tag.isEmpty() && Character.isDigit(tag.charAt(tag.length() - 1));
+    return endsWithCount
+        ? Long.parseLong(tag, tag.lastIndexOf(' ') + 1, tag.length(), 10)
+        : result.rows().rowCount();
   }
 
   /** A parameter as errors of STRICT show it. */
@@ -430,6 +425,15 @@ final class Queries {
     }
   }
 
+  /** The names of a result's columns, which are null when it gives no rows. */
+  static List<String> names(@Nullable List<ResultColumn> columns) {
+    var names = new String[columns == null ? 0 : columns.size()];
+    for (int i = 0; columns != null && i < names.length; i++) {
+      names[i] = columns.get(i).name();
+    }
+    return List.of(names);
+  }
+
   static List<SqlType> types(List<ResultColumn> columns) {
     var types = new SqlType[columns.size()];
     for (int i = 0; i < types.length; i++) {
@@ -470,15 +474,14 @@ final class Queries {
   /** CALL, whose output arguments are variables. */
   void call(SqlFragment fragment, UtilityStatement.Call call) {
     var command = new CallCommand(frame.session());
-    var names = new FrameNames(frame, fragment.scope());
-    PlannedStatement plan = within(fragment, () -> command.plan(call, List.of(), names));
+    SqlFragment.Planned planned = within(fragment, () -> fragment.plan(frame));
+    PlannedStatement plan = planned.plan();
     RoutineEntry procedure = CallCommand.procedure(plan);
     List<Target> targets =
         procedure == null
             ? List.of()
             : CallOutputs.targets(procedure, call.call().arguments(), fragment.scope(), frame);
-    var parameters = new ArrayList<@Nullable Object>();
-    names.addValues(frame, parameters);
+    List<@Nullable Object> parameters = SqlFragment.parameters(planned, frame);
     boolean isAtomic = frame.call().isAtomic() || Routines.of(frame.session()).isAtomic();
     Row outputs =
         this.<@Nullable Row>within(fragment, () -> command.run(plan, parameters, isAtomic));

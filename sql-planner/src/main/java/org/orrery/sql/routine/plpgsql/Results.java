@@ -110,13 +110,12 @@ final class Results {
   static Row outputs(Frame frame) {
     List<Integer> outputs = frame.program().outputs();
     var values = new @Nullable Object[outputs.size()];
+    var types = new SqlType[values.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = frame.value(outputs.get(i));
+      types[i] = frame.variable(outputs.get(i)).type();
     }
-    return new Row(
-        frame.call().result().names(),
-        outputs.stream().map(each -> frame.variable(each).type()).toList(),
-        values);
+    return new Row(frame.call().result().names(), List.of(types), values);
   }
 
   private RowStore rows() {

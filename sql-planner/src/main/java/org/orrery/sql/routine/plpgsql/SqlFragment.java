@@ -22,6 +22,8 @@ import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.UtilityStatement;
+import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.routine.Contexts;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
@@ -298,22 +300,28 @@ final class SqlFragment {
     return made[0];
   }
 
-  private Planned newPlan(Frame frame) {
+  private PlannedStatement newPlan(SessionAccess session, FrameNames names) {
+    if (statement() instanceof UtilityStatement.Call call && !isCursor) {
+      return new CallCommand(session).plan(call, List.of(), names);
+    }
     if (!(statement() instanceof PreparableStatement statement)) {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "not a query: %s", sql);
     }
+    PlanningContext context = session.planning().with(names);
+    return session
+        .planner()
+        .plan(
+            rowsMax > 0 && statement instanceof SelectStatement query
+                ? query.first(rowsMax)
+                : statement,
+            List.of(),
+            isCursor ? context.forCursor() : context);
+  }
+
+  private Planned newPlan(Frame frame) {
     SessionAccess session = frame.session();
     var names = new FrameNames(frame, scope);
-    PlanningContext context = session.planning().with(names);
-    PlannedStatement plan =
-        session
-            .planner()
-            .plan(
-                rowsMax > 0 && statement instanceof SelectStatement query
-                    ? query.first(rowsMax)
-                    : statement,
-                List.of(),
-                isCursor ? context.forCursor() : context);
+    PlannedStatement plan = newPlan(session, names);
     int width = plan.columns() == null ? 0 : plan.columns().size();
     if (kind == Kind.ASSIGNMENT && width != 1) {
       throw OrreryException.of(
