@@ -1,5 +1,16 @@
 -- citext: texts that are equal, unique and found whatever their case
 CREATE EXTENSION IF NOT EXISTS citext SCHEMA public;
+CREATE TABLE listed (mail citext UNIQUE);
+INSERT INTO listed SELECT 'M' || g FROM generate_series(1, 3000) g;
+--> 3000 rows
+SELECT mail FROM listed WHERE mail IN ('m7', 'M2999', NULL) ORDER BY 1;
+--> (mail citext)
+--> M2999
+--> M7
+SELECT mail FROM listed WHERE mail = ANY ('{m8,NULL}');
+--> (mail citext)
+--> M8
+DROP TABLE listed;
 CREATE TABLE people (id int PRIMARY KEY, email citext UNIQUE NOT NULL, name citext);
 INSERT INTO people VALUES (1, 'Bob@X.com', 'Bob'), (2, 'al@x.com', 'al'), (3, 'Éva@x.com', 'Eva');
 --> 3 rows

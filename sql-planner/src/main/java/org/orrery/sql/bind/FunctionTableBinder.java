@@ -5,6 +5,7 @@ import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -74,14 +75,9 @@ final class FunctionTableBinder {
     boolean isPlain = false;
     boolean isComposite = false;
     SqlType rowType = null;
+    CallBinder.Resolved last = null;
     for (TableRef.TableFunction function : item.functions()) {
-      List<TableElement.ColumnDefinition> definitions =
-          function.columnDefinitions().isEmpty()
-              ? item.columnDefinitions()
-              : function.columnDefinitions();
-      if (function.call() instanceof Expression.XmlTable table) {
-        definitions = XmlBinder.definitions(table);
-      }
+      List<TableElement.ColumnDefinition> definitions = definitions(item, function);
       List<SqlType.Attribute> defined = defined(definitions);
       String name = ColumnNames.of(function.call());
       CallBinder.Resolved resolved = resolved(binder, function.call());
@@ -106,6 +102,7 @@ final class FunctionTableBinder {
             new CallBinder.Resolved(
                 definition, resolved.arguments(), resolved.type(), definition.outputs());
       }
+      last = resolved;
       calls.add(analysis.call(definition, resolved.type(), resolved.arguments()));
       if (!definition.isComposite()) {
         requireKnown(resolved.type(), function.position());
@@ -124,15 +121,58 @@ final class FunctionTableBinder {
       columns.add(new Column("ordinality", BuiltinTypes.INT8, -1, 0));
     }
     String name = alias == null ? ColumnNames.of(item.functions().getFirst().call()) : alias.name();
-    boolean isScalar = item.functions().size() == 1 && !isComposite && !item.withOrdinality();
-    RelNode rel = constrained(node(item, calls, columns, isPlain), columns);
+    boolean isAlone = item.functions().size() == 1 && !item.withOrdinality();
+    RelNode inlined = isAlone && last != null ? inlined(last, columns) : null;
+    RelNode rel =
+        constrained(inlined == null ? node(item, calls, columns, isPlain) : inlined, columns);
     Namespace.Item named = FromBinder.item(name, targets(rel, columns, calls, item), alias);
-    if (isScalar) {
+    if (isAlone && !isComposite) {
       named = named.asScalar();
-    } else if (rowType != null && item.functions().size() == 1 && !item.withOrdinality()) {
+    } else if (isAlone && rowType != null) {
       named = named.withRowType(rowType);
     }
     return new Source(rel, List.of(named));
+  }
+
+  private static List<TableElement.ColumnDefinition> definitions(
+      TableRef.Function item, TableRef.TableFunction function) {
+    if (function.call() instanceof Expression.XmlTable table) {
+      return XmlBinder.definitions(table);
+    }
+    return function.columnDefinitions().isEmpty()
+        ? item.columnDefinitions()
+        : function.columnDefinitions();
+  }
+
+  /** The query of a function in SQL, if its values need no conversion to the columns; else null. */
+  private @Nullable RelNode inlined(CallBinder.Resolved call, List<Column> columns) {
+    boolean hasDomains = call.type().attributes().stream().anyMatch(this::isOfDomain);
+    BoundQuery query =
+        hasDomains ? null : Inlining.query(analysis, call.function(), call.arguments());
+    if (query == null || query.columns().size() != columns.size()) {
+      return null;
+    }
+    var values = new ArrayList<RexNode>();
+    for (int i = 0; i < columns.size(); i++) {
+      Column column = columns.get(i);
+      if (!(query.columns().get(i).value() instanceof Bound.Value value)
+          || value.type() != column.type()
+          || (column.typmod() >= 0 && value.typmod() != column.typmod())) {
+        return null;
+      }
+      values.add(analysis.rex.makeInputRef(query.rel(), i));
+    }
+    return Relations.project(query.rel(), values, uniqueNames(columns));
+  }
+
+  private boolean isOfDomain(SqlType.Attribute attribute) {
+    SqlType declared =
+        attribute.declaredOid() == 0 ? null : analysis.catalog.type(attribute.declaredOid());
+    return declared != null && declared.isConstrained();
+  }
+
+  private static List<String> uniqueNames(List<Column> columns) {
+    return SqlValidatorUtil.uniquify(columns.stream().map(Column::name).toList(), true);
   }
 
   /** An expression as the call of a function that gives its value. */
@@ -288,13 +328,8 @@ final class FunctionTableBinder {
 
   private RelNode node(
       TableRef.Function item, List<RexNode> calls, List<Column> columns, boolean isPlain) {
-    var names = new ArrayList<String>();
-    var types = new ArrayList<RelDataType>();
-    for (Column column : columns) {
-      names.add(column.name());
-      types.add(analysis.relType(column.type()));
-    }
-    List<String> unique = org.apache.calcite.sql.validate.SqlValidatorUtil.uniquify(names, true);
+    List<RelDataType> types = columns.stream().map(each -> analysis.relType(each.type())).toList();
+    List<String> unique = uniqueNames(columns);
     if (isPlain) {
       var expressions = new ArrayList<>(calls);
       if (item.withOrdinality()) {

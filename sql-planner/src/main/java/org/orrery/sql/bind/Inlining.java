@@ -2,24 +2,30 @@ package org.orrery.sql.bind;
 
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.routine.RoutineFunctions;
 
 /**
- * Puts the expression of a short SQL function in the place of a call, where PostgreSQL does: it is
- * then planned and run like any other.
+ * Puts the body of a short SQL function in the place of a call, where PostgreSQL does. The
+ * expression or query is then planned and run like any other.
  */
 final class Inlining {
 
@@ -31,12 +37,7 @@ final class Inlining {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     boolean isCandidate =
         routine != null
-            && routine.language().equals(RoutineEntry.SQL)
-            && !routine.isProcedure()
-            && !routine.isStrict()
-            && !routine.isSecurityDefiner()
-            && routine.settings().isEmpty()
-            && routine.types().stream().allMatch(each -> each == each.base())
+            && isPlain(routine)
             && type != BuiltinTypes.RECORD
             && type != BuiltinTypes.VOID
             && clause.allowsSubqueries();
@@ -51,15 +52,12 @@ final class Inlining {
 
   private static @Nullable RexNode inline(
       Analysis analysis, RoutineEntry routine, Expression body, SqlType type, List<RexNode> given) {
-    List<SqlType> types = given.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
-    var arguments = new Analysis.Arguments(RoutineFunctions.argumentNames(routine, types), given);
+    Analysis.Arguments arguments = arguments(routine, given);
     try {
       Bound.Value value =
           analysis.with(
               arguments,
-              routine.body() == null
-                  ? analysis.context.searchPath()
-                  : analysis.context.searchPath().ofCatalog(),
+              path(analysis, routine),
               () ->
                   analysis.coercion.tryConvert(
                       // As in checks, subqueries and with them calls of itself stay outside.
@@ -75,6 +73,75 @@ final class Inlining {
       analysis.checkCancelled();
       return null;
     }
+  }
+
+  /**
+   * The query that a call in FROM stands for; null when the function has to be called. Calls inside
+   * of such a query stay calls, so that recursion ends.
+   */
+  static @Nullable BoundQuery query(Analysis analysis, FunctionDef function, List<RexNode> given) {
+    RoutineEntry routine = RoutineFunctions.routineOf(function);
+    if (routine == null
+        || !isPlain(routine)
+        || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
+        || routine.volatility() == Volatility.VOLATILE
+        || analysis.arguments() != null
+        || analysis.storedNames != null
+        || !given.stream().allMatch(each -> isFixed(analysis, each))) {
+      return null;
+    }
+    SelectStatement body = RoutineFunctions.onlyQuery(routine);
+    if (body == null || !body.locking().isEmpty() || !analysis.mayInline()) {
+      return null;
+    }
+    try {
+      // A function reads with the rights of the statement's role, also when a view calls it.
+      return analysis.accesses.as(
+          0,
+          () ->
+              analysis.with(
+                  arguments(routine, given),
+                  path(analysis, routine),
+                  () ->
+                      new QueryBinder(analysis).bind(body, Scope.inside(analysis, null)).finish()));
+    } catch (OrreryException _) {
+      // The call says what is wrong, and where, unless the statement is to end.
+      analysis.checkCancelled();
+      return null;
+    }
+  }
+
+  /** Whether an argument has one value for the whole statement, however often it is computed. */
+  private static boolean isFixed(Analysis analysis, RexNode value) {
+    return !analysis.outerReferences.containsKey(value)
+        && switch (value) {
+          case RexLiteral _, RexDynamicParam _ -> true;
+          case RexCall call ->
+              RexUtil.isDeterministic(call)
+                  && !SubqueryFinder.hasSubquery(call)
+                  && call.getOperands().stream().allMatch(each -> isFixed(analysis, each));
+          default -> false;
+        };
+  }
+
+  /** Whether a call of a routine does nothing but run its body in SQL. */
+  private static boolean isPlain(RoutineEntry routine) {
+    return routine.language().equals(RoutineEntry.SQL)
+        && !routine.isProcedure()
+        && !routine.isStrict()
+        && !routine.isSecurityDefiner()
+        && routine.settings().isEmpty()
+        && routine.types().stream().allMatch(each -> each == each.base());
+  }
+
+  private static Analysis.Arguments arguments(RoutineEntry routine, List<RexNode> given) {
+    List<SqlType> types = given.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
+    return new Analysis.Arguments(RoutineFunctions.argumentNames(routine, types), given);
+  }
+
+  private static SearchPath path(Analysis analysis, RoutineEntry routine) {
+    SearchPath path = analysis.context.searchPath();
+    return routine.body() == null ? path : path.ofCatalog();
   }
 
   /** Whether an expression changes no more often than the function was said to. */

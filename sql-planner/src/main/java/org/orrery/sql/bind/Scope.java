@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;

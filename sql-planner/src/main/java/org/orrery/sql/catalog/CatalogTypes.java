@@ -96,6 +96,11 @@ final class CatalogTypes {
     return found.equals(rows) ? this : next(entries.values(), found);
   }
 
+  /** Whether this version only adds defined types to another, so that no entry needs new links. */
+  boolean addsTo(CatalogTypes before) {
+    return rows.equals(before.rows) && types.entrySet().containsAll(before.types.entrySet());
+  }
+
   /** False when no column and no other type holds values of a row type. */
   boolean mayHold(int rowTypeOid) {
     return rows.containsKey(rowTypeOid);

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 
-/** Rows that are all computed already, given in batches. */
+/** Rows that are all computed already, given in batches. A single batch is not copied. */
 public final class VectorRows implements SetFunction.Rows {
 
   private final EvaluationContext context;
@@ -17,9 +17,9 @@ public final class VectorRows implements SetFunction.Rows {
     this.context = context;
     this.count = count;
     this.columns = columns;
-    var targets = new Vector[columns.length];
-    for (int i = 0; i < targets.length; i++) {
-      targets[i] = Vector.allocate(columns[i].kind(), Math.min(Batch.ROWS_MAX, count));
+    Vector[] targets = columns.clone();
+    for (int i = 0; i < targets.length && count > Batch.ROWS_MAX; i++) {
+      targets[i] = Vector.allocate(columns[i].kind(), Batch.ROWS_MAX);
     }
     this.batch = new Batch(targets, 0);
   }
@@ -36,7 +36,7 @@ public final class VectorRows implements SetFunction.Rows {
     }
     context.checkCancelled();
     int rows = Math.min(Batch.ROWS_MAX, count - next);
-    for (int column = 0; column < columns.length; column++) {
+    for (int column = 0; column < columns.length && rows < count; column++) {
       Vector target = batch.column(column);
       target.clear();
       for (int i = 0; i < rows; i++) {

@@ -304,7 +304,10 @@ final class PlanLowering {
                   keyed.all(), expressions.lower(condition, i -> width + input.column(i)))));
     }
     SemiJoins semiJoins = new SemiJoins(context, this, joins, expressions);
-    return semiJoins.filter(input, condition, (plan, plain) -> scans.filter(plan, plain));
+    return semiJoins.filter(
+        input,
+        condition,
+        (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain));
   }
 
   private Lowered project(LogicalProject project, ImmutableBitSet needed) {
@@ -450,8 +453,9 @@ final class PlanLowering {
             ? List.of()
             : sortKeys(order, types(limit.getInput().getRowType()), input::column);
     return input.over(
-        new PhysicalPlan.Limit(
-            input.plan(), constant(limit.offset()), constant(limit.fetch()), ties));
+        LimitedWindows.of(
+            new PhysicalPlan.Limit(
+                input.plan(), constant(limit.offset()), constant(limit.fetch()), ties)));
   }
 
   /** The order of a sort, as seen above projections that keep its keys; else null. */

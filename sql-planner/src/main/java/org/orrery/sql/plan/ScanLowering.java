@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -170,7 +172,8 @@ final class ScanLowering {
     List<KeptExpression> expressions = scan.indexes().kept();
     for (Expr conjunct : conjuncts(condition)) {
       addBounds(scan.columns(), expressions, conjunct, bounds);
-      if (conjunct instanceof Expr.Or or) {
+      bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
+      for (Expr.Or or : ImpliedBounds.switched(conjunct)) {
         addOptional(scan.columns(), expressions, or, optional);
       }
     }
@@ -186,7 +189,49 @@ final class ScanLowering {
             all,
             scan.chunks(),
             scan.withRowIds(),
-            new ScanIndexes(0, Map.of(), terms, optional, expressions, null)));
+            new ScanIndexes(
+                0, Map.of(), terms, optional, expressions, null, tids(scan, condition))));
+  }
+
+  /** The tid or tids that a condition wants the rows of; else those that the scan wants. */
+  private @Nullable Expr tids(PhysicalPlan.TableScan scan, Expr condition) {
+    Predicate<Expr> isCtid = each -> TupleId.rowIdColumn(each) == scan.columns().size() + 1;
+    for (Expr conjunct : scan.withRowIds() ? conjuncts(condition) : List.<Expr>of()) {
+      Expr tids =
+          switch (conjunct) {
+            case Expr.Call(FunctionDef function, List<Expr> sides, var _)
+                when sides.stream().anyMatch(isCtid)
+                    && context.ordering(function) == Comparison.EQUAL ->
+                isCtid.test(sides.getFirst()) ? sides.getLast() : sides.getFirst();
+            case Expr.In in when isCtid.test(in.operand()) -> listed(in);
+            case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+                when !isAll
+                    && isCtid.test(operand)
+                    && context.ordering(operator) == Comparison.EQUAL ->
+                array;
+            default -> null;
+          };
+      if (tids != null && isKnownAtStart(tids)) {
+        return tids;
+      }
+    }
+    return scan.indexes().tids();
+  }
+
+  /** The values of IN as an array; null when their type has none. */
+  private static @Nullable Expr listed(Expr.In in) {
+    SqlType type = in.operand().type();
+    SqlType array = BuiltinTypes.arrayOf(type);
+    return array == null
+        ? null
+        : new Expr.ArrayOf(
+            in.values().stream().<Expr>map(value -> new Expr.Constant(value, type)).toList(),
+            false,
+            array);
+  }
+
+  private ImpliedBounds implied() {
+    return new ImpliedBounds(context.catalog().functions());
   }
 
   /** Adds the bounds of an OR of which only one branch reads the row. */
@@ -278,6 +323,7 @@ final class ScanLowering {
         Comparison comparison = context.ordering(function);
         if (comparison == null) {
           addPrefix(columns, expressions, function, operands, bounds);
+          addBetween(columns, expressions, implied().ofNetwork(function, operands), bounds);
           return;
         }
         addBound(columns, expressions, operands.get(0), comparison, operands.get(1), bounds);
@@ -289,18 +335,15 @@ final class ScanLowering {
           addBound(columns, expressions, right, flip(comparison), left, bounds);
         }
       }
-      case Expr.In(Expr operand, List<Object> values, boolean _, var _) -> {
-        SqlType array = BuiltinTypes.arrayOf(operand.type());
-        if (array != null) {
-          List<Expr> constants =
-              values.stream().<Expr>map(value -> new Expr.Constant(value, operand.type())).toList();
-          Expr all = new Expr.ArrayOf(constants, false, array);
-          addBound(columns, expressions, operand, Comparison.ANY, all, bounds);
+      case Expr.In in -> {
+        Expr all = listed(in);
+        if (all != null) {
+          addListed(columns, expressions, in.operand(), all, bounds);
         }
       }
       case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
           when !isAll && context.ordering(operator) == Comparison.EQUAL ->
-          addBound(columns, expressions, operand, Comparison.ANY, array, bounds);
+          addListed(columns, expressions, operand, array, bounds);
       case Expr.Or(List<Expr> operands) when operands.size() <= BranchBounds.BRANCHES_MAX -> {
         List<List<Bound>> branches = new ArrayList<>();
         for (Expr operand : operands) {
@@ -337,6 +380,35 @@ final class ScanLowering {
       default -> {
         // Other conditions say nothing about a range.
       }
+    }
+  }
+
+  private void addBetween(
+      List<Integer> columns,
+      List<KeptExpression> expressions,
+      ImpliedBounds.@Nullable Between range,
+      List<Bound> bounds) {
+    if (range != null) {
+      addBound(
+          columns, expressions, range.operand(), Comparison.GREATER_OR_EQUAL, range.low(), bounds);
+      addBound(
+          columns, expressions, range.operand(), Comparison.LESS_OR_EQUAL, range.high(), bounds);
+    }
+  }
+
+  private void addListed(
+      List<Integer> columns,
+      List<KeptExpression> expressions,
+      Expr operand,
+      Expr array,
+      List<Bound> bounds) {
+    addBound(columns, expressions, operand, Comparison.ANY, array, bounds);
+    if (!expressions.isEmpty()
+        && operand.type() == BuiltinTypes.CITEXT
+        && array.type().element() == BuiltinTypes.CITEXT) {
+      SqlType texts = Objects.requireNonNull(BuiltinTypes.arrayOf(BuiltinTypes.TEXT));
+      Expr keys = new Expr.ArrayCast(array, folded(new Expr.Input(0, BuiltinTypes.CITEXT)), texts);
+      addBound(columns, expressions, folded(operand), Comparison.ANY, keys, bounds);
     }
   }
 
@@ -481,6 +553,10 @@ final class ScanLowering {
       bounds.add(
           new Bound(
               column, comparison == Comparison.LESS ? Comparison.LESS_OR_EQUAL : comparison, day));
+      return;
+    }
+    if (type == BuiltinTypes.BPCHAR && value.type() == type && comparison == Comparison.EQUAL) {
+      bounds.addAll(implied().ofPadded(column, value));
       return;
     }
     boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;

@@ -132,19 +132,26 @@ public final class RoutineFunctions {
 
   /** The expression of a routine in SQL that is a SELECT of one and nothing else, or null. */
   public static @Nullable Expression onlyExpression(RoutineEntry routine) {
+    SelectStatement query = onlyQuery(routine);
+    return query != null
+            && query.isBare()
+            && query.body() instanceof QueryBody.Select select
+            && select.isOnlyTargets()
+            && select.targets().size() == 1
+        ? select.targets().getFirst().expression()
+        : null;
+  }
+
+  /** The query that is the whole body of a function in SQL; null when there is none. */
+  public static @Nullable SelectStatement onlyQuery(RoutineEntry routine) {
     List<SqlStatements.Part> parts;
     try {
       parts = SqlStatements.of(routine);
     } catch (OrreryException _) {
       return null;
     }
-    return parts.size() == 1
-            && parts.getFirst().statement() instanceof SelectStatement query
-            && query.isBare()
-            && query.body() instanceof QueryBody.Select select
-            && select.isOnlyTargets()
-            && select.targets().size() == 1
-        ? select.targets().getFirst().expression()
+    return parts.size() == 1 && parts.getFirst().statement() instanceof SelectStatement query
+        ? query
         : null;
   }
 

@@ -17,6 +17,7 @@ import org.orrery.data.term.TermQuery;
  * @param chunkIds read these chunks only; null for all
  * @param terms what every wanted row satisfies and an index by terms may know
  * @param firstOf of which rows the first ones are enough; null when all are wanted
+ * @param rowIds every wanted row has one of these ids, which ascend; null when it may have any
  */
 public record ScanRequest(
     TableSchema schema,
@@ -25,7 +26,11 @@ public record ScanRequest(
     List<ColumnRange> ranges,
     @Nullable List<Long> chunkIds,
     List<TermCondition> terms,
-    @Nullable FirstOf firstOf) {
+    @Nullable FirstOf firstOf,
+    @Nullable List<Object> rowIds) {
+
+  /** The column of a {@link ColumnRange} that lists values of {@link ScanCursor#rowIds()}. */
+  public static final int ROW_ID = -1;
 
   public ScanRequest {
     ranges = List.copyOf(ranges);
@@ -43,25 +48,37 @@ public record ScanRequest(
     this(schema, columns, snapshot, ranges, chunkIds, List.of());
   }
 
-  /** A request for all rows, not only the first of each key. */
+  /**
+   * A request for all rows, not only the first of each key.
+   *
+   * @param wanted the ranges; one of {@link #ROW_ID} becomes {@link #rowIds()}
+   */
   public ScanRequest(
       TableSchema schema,
       int[] columns,
       Snapshot snapshot,
-      List<ColumnRange> ranges,
+      List<ColumnRange> wanted,
       @Nullable List<Long> chunkIds,
       List<TermCondition> terms) {
-    this(schema, columns, snapshot, ranges, chunkIds, terms, null);
+    List<ColumnRange> ranges = wanted;
+    List<Object> rowIds = null;
+    for (int i = 0; i < wanted.size(); i++) {
+      if (wanted.get(i).column() == ROW_ID) {
+        rowIds = wanted.get(i).anyOf();
+        ranges = wanted.stream().filter(range -> range.column() != ROW_ID).toList();
+      }
+    }
+    this(schema, columns, snapshot, ranges, chunkIds, terms, null, rowIds);
   }
 
   /** This request for all rows. */
   public ScanRequest whole() {
-    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, null);
+    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, null, rowIds);
   }
 
   /** This request where the first rows of each key are enough. */
   public ScanRequest with(FirstOf first) {
-    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, first);
+    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, terms, first, rowIds);
   }
 
   /**

@@ -49,6 +49,19 @@ public final class TupleIds {
             | checked(rowId & 0xffff_ffffL, ORDINAL_BITS));
   }
 
+  /** The row id that {@link #of} gives a tid for. A tid that no row can have gives any row id. */
+  public static long rowIdOf(long tid) {
+    if (tid >= STAGED_ID) {
+      return STAGED | (tid - STAGED_ID);
+    }
+    if (tid >= SEALED_ID) {
+      long number = tid - SEALED_ID;
+      return (number >>> ORDINAL_BITS << 32) | (number % (1 << ORDINAL_BITS));
+    }
+    long offset = tid % (1 << OFFSET_BITS);
+    return HOT | Math.max(0, (tid >>> OFFSET_BITS << BLOCK_ROWS_BITS) + offset - 1);
+  }
+
   private static long checked(long number, int bits) {
     if (number >>> bits != 0) {
       throw OrreryException.of(

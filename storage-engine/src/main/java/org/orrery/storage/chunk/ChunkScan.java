@@ -144,8 +144,8 @@ final class ChunkScan {
     }
     try {
       RowLookup lookup = RowLookup.of(request);
-      WantedRows found = lookup == null ? null : lookup.in(rows, reader);
       long first = RowIds.sealed(piece.container(), 0);
+      WantedRows found = lookup == null ? null : lookup.in(rows, reader, first);
       var source =
           new SegmentSource(
               rows,
@@ -208,7 +208,7 @@ final class ChunkScan {
       if (few != null) {
         return few;
       }
-      WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader);
+      WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
       if (found != null && found.areFew()) {
         WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
         return FoundRowsSource.of(segment, reader, readTimestamp, left);
@@ -263,7 +263,10 @@ final class ChunkScan {
         return false;
       }
       try {
-        WantedRows found = lookup == null ? null : lookup.in(pending.rows(), reader);
+        WantedRows found =
+            lookup == null
+                ? null
+                : lookup.in(pending.rows(), reader, RowIds.staged(pending.first()));
         DeletedRows hidden = hidden(own.deletes(), pending.first(), pending.rows().rowCount());
         sources.add(new PendingSource(pending, own, reader, request, hidden, found));
       } catch (RuntimeException e) {
@@ -278,7 +281,7 @@ final class ChunkScan {
   private static void addParts(
       StagedRows own, @Nullable RowLookup lookup, List<BlockSource> sources) {
     for (StagedRows.Part part : own.parts()) {
-      WantedRows found = lookup == null ? null : lookup.in(part.rows(), part.count());
+      WantedRows found = lookup == null ? null : lookup.in(part);
       if (found != null && found.areFew()) {
         sources.add(GatheredSource.of(own, part, found));
       } else {

@@ -1,5 +1,7 @@
 package org.orrery.storage.chunk;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.api.ColumnSchema;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.hot.HotRows;
+import org.orrery.storage.mvcc.StagedRows;
 
 /**
  * Finds by indexes which rows a scan wants. An index is not asked where a scan costs little, and
@@ -34,9 +37,11 @@ final class RowLookup {
   private final List<KeyRanges> keys;
 
   private final List<TermLookup> terms;
+  private final @Nullable List<Object> rowIds;
   private boolean hasMissed;
 
-  private RowLookup(List<KeyRanges> keys, List<TermLookup> terms) {
+  private RowLookup(List<KeyRanges> keys, List<TermLookup> terms, @Nullable List<Object> rowIds) {
+    this.rowIds = rowIds;
     this.keys = keys;
     this.terms = terms;
   }
@@ -45,11 +50,29 @@ final class RowLookup {
   static @Nullable RowLookup of(ScanRequest request) {
     List<KeyRanges> keys = KeyRanges.of(request);
     List<TermLookup> terms = TermLookup.of(request.schema(), request.terms());
-    return keys.isEmpty() && terms.isEmpty() ? null : new RowLookup(keys, terms);
+    return keys.isEmpty() && terms.isEmpty() && request.rowIds() == null
+        ? null
+        : new RowLookup(keys, terms, request.rowIds());
+  }
+
+  /** The rows that the scan names by their ids, among some that are numbered from an id on. */
+  private static WantedRows named(List<Object> rowIds, long firstRowId, int rowCount) {
+    int from = placeOf(rowIds, firstRowId);
+    var rows = new int[placeOf(rowIds, firstRowId + rowCount) - from];
+    Arrays.setAll(rows, i -> (int) ((Long) rowIds.get(from + i) - firstRowId));
+    return new WantedRows(rows, rows.length);
+  }
+
+  private static int placeOf(List<Object> rowIds, long rowId) {
+    int place = Collections.binarySearch(rowIds, rowId, BoxedOrder::compare);
+    return place < 0 ? -place - 1 : place;
   }
 
   /** Candidates; null for all rows. */
-  @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader) {
+  @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
+    if (rowIds != null) {
+      return named(rowIds, firstRowId, rows.rowCount());
+    }
     WantedRows found = null;
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, reader, keys.get(i)));
@@ -125,12 +148,16 @@ final class RowLookup {
 
   /** Candidates among committed rows, for a snapshot; null for all rows. */
   @Nullable WantedRows in(HotView table, long readTimestamp) {
-    return in(table.rows(), table.rowCount(), index -> index.seenBy(table, readTimestamp));
+    return rowIds != null
+        ? named(rowIds, RowIds.hot(table.firstArrival()), table.rowCount())
+        : in(table.rows(), table.rowCount(), index -> index.seenBy(table, readTimestamp));
   }
 
   /** Candidates among a transaction's own rows; null for all rows. */
-  @Nullable WantedRows in(HotRows rows, int rowCount) {
-    return in(rows, rowCount, index -> index);
+  @Nullable WantedRows in(StagedRows.Part part) {
+    return rowIds != null
+        ? named(rowIds, RowIds.staged(part.first()), part.count())
+        : in(part.rows(), part.count(), index -> index);
   }
 
   private @Nullable WantedRows in(HotRows rows, int rowCount, UnaryOperator<HotIndex> seen) {

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,7 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.TupleIds;
 import org.orrery.storage.chunk.Tables.Named;
 import org.orrery.storage.chunk.Tables.Row;
 
@@ -59,6 +63,26 @@ class SortedPendingTest {
         .isSortedAccordingTo(
             Comparator.comparing((Row row) -> requireNonNull(row.tag()))
                 .thenComparingLong(Row::time));
+  }
+
+  @Test
+  void rowsOfPendingSegmentsAreLookedUpByKeysAndByIds() {
+    stage(0, 0, 5000);
+    shard.publish(seal());
+    stage(0, 5000, 100);
+    List<Named> all = Tables.scan(shard.chunk, OWN);
+    List<Named> some = List.of(all.get(17), all.get(4321), all.get(5050));
+    List<Object> ids =
+        some.stream().<Object>map(each -> TupleIds.rowIdOf(TupleIds.of(each.rowId()))).toList();
+    var byIds = new ColumnRange(ScanRequest.ROW_ID, ids.getFirst(), ids.getLast(), ids);
+    byte[] tag = "tag3".getBytes(StandardCharsets.UTF_8);
+
+    assertThat(Tables.scan(shard.chunk, OWN, byIds)).isEqualTo(some);
+    assertThat(
+            Tables.scan(shard.chunk, OWN, new ColumnRange(0, 3L, 3L), new ColumnRange(1, tag, tag)))
+        .map(Named::row)
+        .contains(new Row(3, "tag3", 3.0))
+        .hasSizeLessThan(200);
   }
 
   @Test

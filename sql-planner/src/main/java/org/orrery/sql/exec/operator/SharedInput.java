@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
@@ -35,6 +36,7 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.window.WindowOperator;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
  * A plan that is ready to be read, where possible by several threads that share the splits of one
@@ -147,6 +149,16 @@ final class SharedInput implements AutoCloseable {
    * @param wanted the columns that are read; null for all
    */
   private Chain chain(PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    return chain(plan, filters, wanted, List.of());
+  }
+
+  /**
+   * Prepares a node.
+   *
+   * @param kept what a scan asks of the hidden columns of indexes on expressions
+   */
+  private Chain chain(
+      PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted, List<ColumnRange> kept) {
     for (KeyFilter filter : filters) {
       if (filter.isEmpty() && Plans.isRepeatable(plan)) {
         return new Chain(
@@ -155,7 +167,7 @@ final class SharedInput implements AutoCloseable {
     }
     ExecutionContext context = factory.context();
     long begin = context.measures() == null ? 0 : context.clock().nanos();
-    Chain chain = unmeasured(plan, filters, wanted);
+    Chain chain = unmeasured(plan, filters, wanted, kept);
     if (chain == null) {
       return new Chain(() -> factory.create(plan), null);
     }
@@ -168,12 +180,14 @@ final class SharedInput implements AutoCloseable {
 
   /** Null for a node that neither is shared nor has a use for filters. */
   private @Nullable Chain unmeasured(
-      PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted) {
+      PhysicalPlan plan, List<KeyFilter> filters, @Nullable BitSet wanted, List<ColumnRange> kept) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan -> {
-        ScanSplits splits =
-            factory.splits(
-                scan, KeyFilter.ranges(filters, scan.columns(), scan.columnTypes()), bound);
+        List<ColumnRange> ranges = KeyFilter.ranges(filters, scan.columns(), scan.columnTypes());
+        if (!kept.isEmpty()) {
+          ranges = Stream.concat(ranges.stream(), kept.stream()).toList();
+        }
+        ScanSplits splits = factory.splits(scan, ranges, bound);
         yield new Chain(
             () -> new TableScanOperator(scan, factory, splits, filters),
             Pipelines.parallelScan(scan) == null ? null : splits);
@@ -241,8 +255,11 @@ final class SharedInput implements AutoCloseable {
         Exprs.inputs(output).forEach(wanted::set);
       }
     }
-    return chain(
-            project.input(), KeyFilter.moved(filters, i -> Pipelines.input(outputs.get(i))), wanted)
+    List<ColumnRange> kept =
+        !filters.isEmpty() && project.input() instanceof PhysicalPlan.TableScan scan
+            ? KeyFilter.keptRanges(filters, outputs, scan)
+            : List.of();
+    return chain(project.input(), KeyFilter.below(filters, outputs), wanted, kept)
         .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }
 

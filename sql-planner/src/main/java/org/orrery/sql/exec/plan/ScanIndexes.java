@@ -17,6 +17,8 @@ import org.orrery.storage.api.ScanRequest.FirstOf;
  * @param optional bounds that hold only in some executions
  * @param kept the expressions whose values indexes have
  * @param firstOf of which rows the first ones are enough; null when all are wanted
+ * @param tids a tid or an array of tids, known at the start, that has every wanted row's {@code
+ *     ctid}; null for none
  */
 public record ScanIndexes(
     int ofBounds,
@@ -24,7 +26,8 @@ public record ScanIndexes(
     List<TermBound> terms,
     List<OptionalBounds> optional,
     List<KeptExpression> kept,
-    @Nullable FirstOf firstOf) {
+    @Nullable FirstOf firstOf,
+    @Nullable Expr tids) {
 
   /** A table without indexes, or one that is cut into chunks, which know enough without. */
   public static final ScanIndexes NONE = of(List.of());
@@ -38,7 +41,7 @@ public record ScanIndexes(
 
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept) {
-    return new ScanIndexes(0, Map.of(), List.of(), List.of(), kept, null);
+    return new ScanIndexes(0, Map.of(), List.of(), List.of(), kept, null, null);
   }
 
   /**
@@ -54,12 +57,12 @@ public record ScanIndexes(
 
   /** The same conditions, looked up in other indexes. */
   public ScanIndexes by(int index, Map<Integer, Integer> firstColumns) {
-    return new ScanIndexes(index, firstColumns, terms, optional, kept, firstOf);
+    return new ScanIndexes(index, firstColumns, terms, optional, kept, firstOf, tids);
   }
 
   /** These indexes for a scan of which the first rows of each key are enough. */
   ScanIndexes with(FirstOf first) {
-    return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, kept, first);
+    return new ScanIndexes(ofBounds, byFirstColumn, terms, optional, kept, first, tids);
   }
 
   /** OID of the index when rows must be in further ranges too; 0 for none. */

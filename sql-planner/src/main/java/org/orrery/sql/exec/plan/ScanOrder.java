@@ -20,6 +20,7 @@ public final class ScanOrder {
     return TypeOrder.isOfLongs(type)
         || isText(type)
         || isFloat(type)
+        || isAddress(type)
         || type == BuiltinTypes.NUMERIC
         || type == BuiltinTypes.UUID
         || type == BuiltinTypes.LTREE
@@ -36,7 +37,8 @@ public final class ScanOrder {
     return column == value
         || (isInteger(column) && isInteger(value))
         || (isText(column) && isText(value))
-        || (isFloat(column) && isFloat(value));
+        || (isFloat(column) && isFloat(value))
+        || (isAddress(column) && isAddress(value));
   }
 
   /** The order of two values of such a type, as of {@link org.orrery.data.Vector#get}. */
@@ -56,6 +58,10 @@ public final class ScanOrder {
 
   private static boolean isInteger(SqlType type) {
     return type == BuiltinTypes.INT2 || type == BuiltinTypes.INT4 || type == BuiltinTypes.INT8;
+  }
+
+  private static boolean isAddress(SqlType type) {
+    return type == BuiltinTypes.INET || type == BuiltinTypes.CIDR;
   }
 
   private static boolean isFloat(SqlType type) {

@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Selections;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.exec.rows.LongKeys;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /**
@@ -32,6 +38,9 @@ public record KeyFilter(
 
   /** More keys are not handed to storage. */
   public static final int LISTED_MAX = 4_096;
+
+  /** The same for tids, whose rows are found without a search. */
+  private static final int TIDS_LISTED_MAX = 65_536;
 
   public static KeyFilter of(int column, SqlType type, LongKeys longs) {
     return new KeyFilter(
@@ -65,6 +74,43 @@ public record KeyFilter(
     return moved;
   }
 
+  /** What filters on a projection's output say of its input. */
+  public static List<KeyFilter> below(List<KeyFilter> filters, List<Expr> outputs) {
+    List<KeyFilter> below = moved(filters, i -> Pipelines.input(outputs.get(i)));
+    for (KeyFilter filter : filters) {
+      int column = TupleId.rowIdColumn(outputs.get(filter.column));
+      if (column >= 0 && filter.longs != null && filter.longs.count() <= TIDS_LISTED_MAX) {
+        List<Object> tids =
+            Arrays.stream(filter.longs.values()).<Object>mapToObj(Long::valueOf).toList();
+        ColumnRange sorted = ScanBounds.anyOf(column, TupleId.rowIds(tids));
+        below.add(
+            new KeyFilter(
+                column, BuiltinTypes.INT8, null, sorted == null ? List.of() : sorted.anyOf()));
+      }
+    }
+    return below;
+  }
+
+  /** What filters on a projection of a scan ask of the indexes on its expressions. */
+  public static List<ColumnRange> keptRanges(
+      List<KeyFilter> filters, List<Expr> outputs, PhysicalPlan.TableScan scan) {
+    var ranges = new ArrayList<ColumnRange>(0);
+    IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
+    for (KeyFilter filter : filters) {
+      for (KeptExpression kept : scan.indexes().kept()) {
+        if (filter.listed != null
+            && isSameOrder(kept.type(), filter.type)
+            && kept.is(outputs.get(filter.column), inSchema)) {
+          ColumnRange range = ScanBounds.anyOf(kept.column(), filter.listed);
+          if (range != null) {
+            ranges.add(range);
+          }
+        }
+      }
+    }
+    return ranges;
+  }
+
   /** Whether no row passes. */
   public boolean isEmpty() {
     return listed != null && listed.isEmpty();
@@ -79,10 +125,13 @@ public record KeyFilter(
       List<KeyFilter> filters, List<Integer> columns, List<SqlType> types) {
     var ranges = new ArrayList<ColumnRange>(filters.size());
     for (KeyFilter filter : filters) {
+      boolean isOfRowIds = filter.column == columns.size() + 1;
       if (filter.listed != null
-          && filter.column < columns.size()
-          && isSameOrder(types.get(filter.column), filter.type)) {
-        ColumnRange range = ScanBounds.anyOf(columns.get(filter.column), filter.listed);
+          && (isOfRowIds
+              || (filter.column < columns.size()
+                  && isSameOrder(types.get(filter.column), filter.type)))) {
+        int column = isOfRowIds ? ScanRequest.ROW_ID : columns.get(filter.column);
+        ColumnRange range = ScanBounds.anyOf(column, filter.listed);
         if (range != null) {
           ranges.add(range);
         }

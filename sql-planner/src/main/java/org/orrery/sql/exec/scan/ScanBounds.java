@@ -1,18 +1,23 @@
 package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /** Turns the bounds of a scan into ranges when execution starts. */
@@ -31,7 +36,24 @@ public final class ScanBounds {
         bounds.addAll(each.bounds());
       }
     }
-    return ranges(bounds, expressions);
+    List<ColumnRange> ranges = ranges(bounds, expressions);
+    Expr tids = scan.indexes().tids();
+    if (tids == null || ranges == null) {
+      return ranges;
+    }
+    ColumnRange named = named(tids, expressions);
+    return named == null ? null : with(ranges, named);
+  }
+
+  /** The rows that a tid or an array of tids names; null for none. */
+  private static @Nullable ColumnRange named(Expr tids, ExpressionCompiler expressions) {
+    List<Object> values =
+        switch (ExpressionCompiler.evaluateOnce(expressions.compile(tids))) {
+          case null -> List.of();
+          case byte[] array -> elements(tids.type(), array);
+          case Object one -> List.of(one);
+        };
+    return anyOf(ScanRequest.ROW_ID, TupleId.rowIds(values));
   }
 
   /** The ranges; null when a bound is NULL or two exclude each other, so that no row can match. */
@@ -46,7 +68,7 @@ public final class ScanBounds {
       ColumnRange range =
           bound.comparison() == Comparison.ANY
               ? anyOf(bound.column(), elements(bound.value().type(), (byte[]) value))
-              : range(bound.column(), bound.comparison(), value);
+              : range(bound, value);
       if (range == null || !narrow(ranges, range)) {
         return null;
       }
@@ -116,8 +138,9 @@ public final class ScanBounds {
     return new ColumnRange(column, ascending.getFirst(), ascending.getLast(), ascending);
   }
 
-  private static @Nullable ColumnRange range(int column, Comparison comparison, Object value) {
-    return switch (comparison) {
+  private static @Nullable ColumnRange range(Bound bound, Object value) {
+    int column = bound.column();
+    return switch (bound.comparison()) {
       case EQUAL -> new ColumnRange(column, value, value);
       case GREATER_OR_EQUAL -> new ColumnRange(column, value, null);
       case LESS_OR_EQUAL -> new ColumnRange(column, null, value);
@@ -125,16 +148,29 @@ public final class ScanBounds {
         if (value instanceof Long number) {
           yield number == Long.MAX_VALUE ? null : new ColumnRange(column, number + 1, null);
         }
-        yield new ColumnRange(column, value, null);
+        Object low = value instanceof byte[] bytes ? Arrays.copyOf(bytes, bytes.length + 1) : value;
+        yield new ColumnRange(column, low, null);
       }
       case LESS -> {
         if (value instanceof Long number) {
           yield number == Long.MIN_VALUE ? null : new ColumnRange(column, null, number - 1);
         }
-        yield new ColumnRange(column, null, value);
+        boolean isText = ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type());
+        yield new ColumnRange(column, null, isText ? before((byte[]) value) : value);
       }
       case ANY -> throw Invariant.broken("a range of a list");
     };
+  }
+
+  /** A string that comes behind all texts before this one, because UTF-8 has no byte 255. */
+  private static byte[] before(byte[] text) {
+    if (text.length == 0 || text[text.length - 1] == 0) {
+      return text;
+    }
+    byte[] before = Arrays.copyOf(text, text.length + 1);
+    before[text.length - 1]--;
+    before[text.length] = (byte) 0xff;
+    return before;
   }
 
   /** What satisfies both; null when nothing does. */

@@ -45,8 +45,12 @@ final class ScanFilter {
   /** Values from {@code low} to {@code high}, both included, of a column of the output. */
   private record Range(int column, long low, long high) {}
 
-  /** A conjunct and the columns that it reads. */
-  private record Condition(Evaluator test, int[] columns) {}
+  /**
+   * A conjunct and the columns that it reads.
+   *
+   * @param wantsNull whether it is IS NULL of a column
+   */
+  private record Condition(Evaluator test, int[] columns, boolean wantsNull) {}
 
   private ScanFilter(
       List<Range> ranges, @Nullable KeyTests keys, List<Condition> rest, LateError late) {
@@ -88,6 +92,15 @@ final class ScanFilter {
         rest.add(conjunct);
       }
     }
+    if (!scan.indexes().optional().isEmpty()) {
+      // The conjunct behind an optional bound costs more to test than the bound.
+      for (ColumnRange range : known) {
+        int column = scan.columns().indexOf(range.column());
+        if (column >= 0 && (range.low() instanceof Long || range.high() instanceof Long)) {
+          isRanged[column] = true;
+        }
+      }
+    }
     List<Range> ranges = new ArrayList<>();
     for (int column = 0; column < isRanged.length; column++) {
       if (isRanged[column]) {
@@ -96,8 +109,12 @@ final class ScanFilter {
     }
     List<Condition> conditions = new ArrayList<>(rest.size());
     for (Expr conjunct : rest) {
-      conditions.add(
-          new Condition(expressions.compile(conjunct), inputs(conjunct, isRanged.length)));
+      int[] inputs = inputs(conjunct, isRanged.length);
+      boolean wantsNull =
+          conjunct instanceof Expr.IsNull(Expr.Input _, boolean isNegated)
+              && !isNegated
+              && inputs.length == 1;
+      conditions.add(new Condition(expressions.compile(conjunct), inputs, wantsNull));
     }
     return new ScanFilter(ranges, keys, conditions, new LateError(rest));
   }
@@ -162,7 +179,7 @@ final class ScanFilter {
   }
 
   private int select(ScanCursor block, Batch batch, Columns columns, int[] target) {
-    if (keys != null && keys.exclude(block)) {
+    if ((keys != null && keys.exclude(block)) || lacksNulls(block)) {
       return 0;
     }
     int[] selection = batch.selection();
@@ -200,6 +217,18 @@ final class ScanFilter {
       count = kept;
     }
     return count;
+  }
+
+  /** Whether statistics say that a column has no NULL where a conjunct wants one. */
+  private boolean lacksNulls(ScanCursor block) {
+    for (int i = 0; i < rest.size(); i++) {
+      BlockStatistics statistics =
+          rest.get(i).wantsNull() ? block.statistics(rest.get(i).columns()[0]) : null;
+      if (statistics != null && statistics.nullCount() == 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isOutside(@Nullable BlockStatistics statistics, Range range) {
