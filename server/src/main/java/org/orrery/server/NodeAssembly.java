@@ -104,6 +104,11 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
       parts.add(practice);
       var _ = scheduler.spawn("practice", practice);
     }
+    if (IdleHeap.isWanted()) {
+      var heap = IdleHeap.of(clock, () -> !service.isAlone() && service.engine() == null);
+      parts.add(heap);
+      var _ = scheduler.spawn("idle-heap", heap);
+    }
     LOG.info(
         "node.started version={} commit={} java={}",
         config.build().version(),
