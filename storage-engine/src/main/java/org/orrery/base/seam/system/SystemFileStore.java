@@ -46,6 +46,9 @@ public final class SystemFileStore implements FileStore {
   private final Path root;
   private volatile FileModes modes;
 
+  /** Null until it is first asked for. Kept, because finding it reads the table of mounts. */
+  private volatile java.nio.file.@Nullable FileStore volume;
+
   private SystemFileStore(Path root) throws IOException {
     this.root = root;
     this.modes = FileModes.of(root);
@@ -267,17 +270,26 @@ public final class SystemFileStore implements FileStore {
    * file's present blocks may meet a full disk; else null.
    */
   public @Nullable String copyingKind() throws IOException {
-    String kind = Files.getFileStore(root).type();
+    String kind = volume().type();
     return COPYING.contains(kind) ? kind : null;
   }
 
   @Override
   public long freeBytes() throws IOException {
-    return Files.getFileStore(root).getUsableSpace();
+    return volume().getUsableSpace();
   }
 
   @Override
   public long volumeBytes() throws IOException {
-    return Files.getFileStore(root).getTotalSpace();
+    return volume().getTotalSpace();
+  }
+
+  private java.nio.file.FileStore volume() throws IOException {
+    java.nio.file.FileStore known = volume;
+    if (known == null) {
+      known = Files.getFileStore(root);
+      volume = known;
+    }
+    return known;
   }
 }
