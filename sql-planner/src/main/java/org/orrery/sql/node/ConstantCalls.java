@@ -28,34 +28,46 @@ final class ConstantCalls {
     while (nodes.size() == 1) {
       PhysicalPlan node = nodes.getFirst();
       if (!(node instanceof PhysicalPlan.Modify)) {
-        Plans.expressions(node).forEach(expression -> collect(expression, found));
+        Plans.expressions(node).forEach(expression -> collect(expression, false, found));
       }
       nodes = Plans.inputs(node);
     }
     return found;
   }
 
-  private static void collect(Expr expression, List<Expr> found) {
+  /**
+   * The calls of a plan whose parameters stand for literals, which PostgreSQL computes likewise.
+   */
+  static List<Expr> ofLiterals(PhysicalPlan plan) {
+    var found = new ArrayList<Expr>();
+    Plans.visit(plan, node -> Plans.expressions(node).forEach(each -> collect(each, true, found)));
+    found.removeIf(call -> isConstant(call, false));
+    return found;
+  }
+
+  private static void collect(Expr expression, boolean withParameters, List<Expr> found) {
     if (!(expression instanceof Expr.Call || expression instanceof Expr.TextCast)) {
       return;
     }
-    if (isConstant(expression)) {
+    if (isConstant(expression, withParameters)) {
       found.add(expression);
     } else {
-      Exprs.children(expression).forEach(child -> collect(child, found));
+      Exprs.children(expression).forEach(child -> collect(child, withParameters, found));
     }
   }
 
-  private static boolean isConstant(Expr expression) {
+  private static boolean isConstant(Expr expression, boolean withParameters) {
     return switch (expression) {
       case Expr.Constant _ -> true;
-      case Expr.Relabel relabel -> isConstant(relabel.operand());
-      case Expr.TextCast cast -> !cast.type().isDefined() && isConstant(cast.operand());
+      case Expr.Parameter _ -> withParameters;
+      case Expr.Relabel relabel -> isConstant(relabel.operand(), withParameters);
+      case Expr.TextCast cast ->
+          !cast.type().isDefined() && isConstant(cast.operand(), withParameters);
       case Expr.Call call ->
           call.function().volatility() == Volatility.IMMUTABLE
               && !call.function().runsStatements()
               && call.function().implementation() instanceof FunctionDef.Implementation.Scalar
-              && call.arguments().stream().allMatch(ConstantCalls::isConstant);
+              && call.arguments().stream().allMatch(each -> isConstant(each, withParameters));
       default -> false;
     };
   }
@@ -64,7 +76,12 @@ final class ConstantCalls {
   static void check(PhysicalPlan plan, SessionAccess session) {
     List<Expr> calls = of(plan);
     session.authorizeCalls(calls);
-    try (ExecutionContext context = session.execution()) {
+    compute(calls, session.execution());
+  }
+
+  /** Computes calls for their errors, and closes the execution. */
+  static void compute(List<Expr> calls, ExecutionContext context) {
+    try (context) {
       ExpressionCompiler compiler = new OperatorFactory(context).expressions();
       for (Expr call : calls) {
         Object _ = ExpressionCompiler.evaluateOnce(compiler.compile(call));

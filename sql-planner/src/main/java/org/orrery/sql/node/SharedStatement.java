@@ -17,6 +17,7 @@ import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.ast.WithClause;
@@ -27,7 +28,8 @@ import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
  * nothing else share a plan. Only literals are taken out that are compared with a column, or
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
  * depends on the value. Strings with a type before or behind them count too, and so does arithmetic
- * of such strings and integers in a row that is inserted.
+ * of such strings and integers in a row that is inserted. So do the integer arguments of a function
+ * that a query without tables calls.
  */
 final class SharedStatement {
 
@@ -51,6 +53,9 @@ final class SharedStatement {
   /** Longer lists of IN are seldom as long again. */
   private static final int LISTED_MAX = 32;
 
+  /** More rows of VALUES are seldom as many again, and run faster as constants. */
+  private static final int ROWS_MAX = 16;
+
   /** A literal's value as text. */
   private record Literal(String text, boolean isNumber) {}
 
@@ -60,6 +65,7 @@ final class SharedStatement {
   private final List<Literal> literals = new ArrayList<>();
   private int copied;
   private boolean isOfJoin;
+  private boolean isOfCall;
   private @Nullable PreparableStatement statement;
 
   private SharedStatement(String written, int start) {
@@ -96,6 +102,11 @@ final class SharedStatement {
    */
   boolean isOfJoin() {
     return isOfJoin;
+  }
+
+  /** Whether literals were taken out of a function's arguments. */
+  boolean isOfCall() {
+    return isOfCall;
   }
 
   /** Its text with parameters. */
@@ -182,6 +193,10 @@ final class SharedStatement {
       return select;
     }
     WithClause with = select.with() == null ? null : with(select.with());
+    List<TargetItem> targets =
+        select.isBare() && body.isOnlyTargets()
+            ? body.targets().stream().map(this::target).toList()
+            : body.targets();
     int before = literals.size();
     Expression where = with == null || isOfOneTable(body) ? condition(body.where()) : body.where();
     isOfJoin |= literals.size() > before && !isOfOneTable(body);
@@ -190,7 +205,7 @@ final class SharedStatement {
         with,
         new QueryBody.Select(
             body.distinct(),
-            body.targets(),
+            targets,
             null,
             body.from(),
             where,
@@ -198,6 +213,39 @@ final class SharedStatement {
             body.having(),
             body.windows(),
             body.position()));
+  }
+
+  /** A column of a query that reads no table itself. Its name stays. */
+  private TargetItem target(TargetItem item) {
+    Expression shared =
+        switch (item.expression()) {
+          case Expression.Exists(var query, int position) ->
+              new Expression.Exists(inner(query), position);
+          case Expression.ScalarSubquery(var query, int position) ->
+              new Expression.ScalarSubquery(inner(query), position);
+          case Expression.FunctionCall call when call.orderBy().isEmpty() && call.over() == null ->
+              new Expression.FunctionCall(
+                  call.name(),
+                  call.arguments().stream().map(this::argument).toList(),
+                  call.star(),
+                  call.distinct(),
+                  call.orderBy(),
+                  call.withinGroup(),
+                  call.filter(),
+                  null,
+                  call.position());
+          default -> item.expression();
+        };
+    return new TargetItem(shared, item.alias(), item.position());
+  }
+
+  private Expression.Argument argument(Expression.Argument given) {
+    if (!(given.value() instanceof Expression.IntegerLiteral)) {
+      return given;
+    }
+    isOfCall = true;
+    return new Expression.Argument(
+        given.name(), term(given.value()), given.variadic(), given.position());
   }
 
   private static boolean isOfOneTable(QueryBody.Select body) {
@@ -231,15 +279,15 @@ final class SharedStatement {
         table.position());
   }
 
-  /** One row of values; several are written anew each time, and seldom as many. */
   private SelectStatement inserted(SelectStatement source) {
     if (!(source.body() instanceof QueryBody.Values values)
-        || values.rows().size() > 1
+        || values.rows().size() > ROWS_MAX
         || !source.isBare()) {
       return source;
     }
-    List<Expression> row = values.rows().getFirst().stream().map(this::insertedValue).toList();
-    return withBody(source, null, new QueryBody.Values(List.of(row), values.position()));
+    List<List<Expression>> rows =
+        values.rows().stream().map(row -> row.stream().map(this::insertedValue).toList()).toList();
+    return withBody(source, null, new QueryBody.Values(rows, values.position()));
   }
 
   private static SelectStatement withBody(

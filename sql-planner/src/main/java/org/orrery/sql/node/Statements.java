@@ -22,6 +22,8 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
@@ -34,6 +36,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.routine.CallCommand;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.StatementRunner;
+import org.orrery.storage.api.Snapshot;
 
 /** The session's prepared statements and the plans it remembers. Thread: the session's. */
 final class Statements {
@@ -46,6 +49,9 @@ final class Statements {
 
   /** Longest text whose plan is remembered: long ones are inserts that never come again. */
   static final int PLAN_CHARACTERS_MAX = 8192;
+
+  /** OID of the function that fits an interval to the fields and precision of a column. */
+  private static final int INTERVAL_OF_FIELDS = 1200;
 
   /** Classes of errors that are about what a statement says. */
   private static final Set<String> STATEMENT_ERRORS = Set.of("0A", "22", "42");
@@ -100,6 +106,10 @@ final class Statements {
 
   /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
   private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The {@link ConstantCalls#ofLiterals} of shared plans. */
+  private final IdentityHashMap<PlannedStatement, List<Expr>> literalCalls =
+      new IdentityHashMap<>();
 
   private @Nullable Reading reading;
 
@@ -207,18 +217,58 @@ final class Statements {
   }
 
   private @Nullable SharedPlan share(SharedStatement shared, Supplier<PlannedStatement> planning) {
-    PlannedStatement plan;
     try {
-      plan = planning.get();
+      PlannedStatement plan = planning.get();
+      List<@Nullable Object> values =
+          shared.values(plan.parameterTypes(), session.access().statement().format());
+      if (values == null || (shared.isOfCall() && !literalCalls(plan).isEmpty())) {
+        return null;
+      }
+      return plan.isWriting() && !fit(literalCalls(plan), values)
+          ? null
+          : new SharedPlan(shared, plan, values);
     } catch (OrreryException e) {
       if (STATEMENT_ERRORS.contains(e.state().code().substring(0, 2))) {
         return null;
       }
       throw e;
     }
-    List<@Nullable Object> values =
-        shared.values(plan.parameterTypes(), session.access().statement().format());
-    return values == null ? null : new SharedPlan(shared, plan, values);
+  }
+
+  private List<Expr> literalCalls(PlannedStatement plan) {
+    if (literalCalls.size() > PLANS_MAX) {
+      literalCalls.clear();
+    }
+    return literalCalls.computeIfAbsent(plan, known -> ConstantCalls.ofLiterals(known.plan()));
+  }
+
+  /**
+   * Whether the literals of a write may be parameters. Throws for a literal that is too long for
+   * its column, which must fail before the statement draws a serial number.
+   */
+  private boolean fit(List<Expr> calls, List<@Nullable Object> values) {
+    if (calls.isEmpty()) {
+      return true;
+    }
+    for (Expr each : calls) {
+      if (each instanceof Expr.Call call && call.function().oid() == INTERVAL_OF_FIELDS) {
+        // The column's fields say what a literal such as '1' means.
+        return false;
+      }
+    }
+    RunningSession access = session.access();
+    // These calls read no tables, so the transaction takes no snapshot for them.
+    ConstantCalls.compute(
+        calls,
+        new ExecutionContext(
+            access.statement(),
+            null,
+            null,
+            new Snapshot(0, 0),
+            values.toArray(),
+            session.node().scheduler(),
+            access.memory()));
+    return true;
   }
 
   private boolean isUnchecked(PlannedStatement plan) {
@@ -511,6 +561,7 @@ final class Statements {
   /** Forgets remembered plans. */
   void forgetPlans() {
     plans.clear();
+    literalCalls.clear();
     checked.clear();
   }
 }

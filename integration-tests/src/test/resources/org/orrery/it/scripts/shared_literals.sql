@@ -1,0 +1,72 @@
+-- Statements that differ in literals share a plan, and each answers as if it were planned alone.
+CREATE TABLE t (id serial, v varchar(3), n numeric(3,1), k int UNIQUE, at date, f float4);
+-- A literal that does not fit fails before a serial number is drawn, and without any row.
+INSERT INTO t (v, n) VALUES ('abc', 1) RETURNING id;
+--> (id serial)
+--> 1
+INSERT INTO t (v, n) VALUES ('abcd', 1) RETURNING id;
+--> ERROR | 22001 | value too long for type character varying(3)
+INSERT INTO t (v, n) VALUES ('ab   ', 2.25) RETURNING id, v, n;
+--> (id serial, v varchar, n numeric)
+--> 2 | «ab » | 2.3
+UPDATE t SET v = 'abcd' WHERE k = 5;
+--> ERROR | 22001 | value too long for type character varying(3)
+UPDATE t SET v = 'abc' WHERE k = 5;
+-- Several rows.
+INSERT INTO t (v, k, at) VALUES ('a', 1, '2026-01-01'), ('b', 2, '2026-01-02') RETURNING id, v, k, at;
+--> (id serial, v varchar, k int4, at date)
+--> 3 | a | 1 | 2026-01-01
+--> 4 | b | 2 | 2026-01-02
+INSERT INTO t (v, k, at) VALUES ('c', 3, '2026-01-03'), ('long', 4, '2026-01-04') RETURNING id, v, k, at;
+--> ERROR | 22001 | value too long for type character varying(3)
+INSERT INTO t (v, k, at) VALUES ('c', 3, '2026-01-03'), ('d', 4, 'never') RETURNING id, v, k, at;
+--> ERROR | 22007 | invalid input syntax for type date: "never"
+--> position: 66
+INSERT INTO t (v, k, at) VALUES ('c', 3.5, NULL), (5, '6', DEFAULT) RETURNING id, v, k, at;
+--> (id serial, v varchar, k int4, at date)
+--> 5 | c | 4 | NULL
+--> 6 | 5 | 6 | NULL
+INSERT INTO t (k, f) VALUES (7 + 1, 0.1), (-9, 1e10) RETURNING id, k, f;
+--> (id serial, k int4, f float4)
+--> 7 | 8 | 0.1
+--> 8 | -9 | 1e+10
+INSERT INTO t (k) VALUES (10), (2147483648);
+--> ERROR | 22003 | integer out of range
+INSERT INTO t (k) VALUES (10), (11, 12);
+--> ERROR | 42601 | VALUES lists must all be the same length
+--> position: 33
+-- Calls and subqueries of a query without tables.
+CREATE FUNCTION kind(int) RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 'int ' || $1; END $$;
+CREATE FUNCTION kind(bigint) RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 'bigint ' || $1; END $$;
+SELECT kind(1), kind(2) AS named, pg_typeof(3);
+--> (kind text, named text, pg_typeof regtype)
+--> int 1 | int 2 | integer
+SELECT kind(4), kind(5) AS named, pg_typeof(6);
+--> (kind text, named text, pg_typeof regtype)
+--> int 4 | int 5 | integer
+SELECT kind(5000000000), kind(-1) AS named, pg_typeof(6);
+--> (kind text, named text, pg_typeof regtype)
+--> bigint 5000000000 | int -1 | integer
+SELECT mod(7, 2);
+--> (mod int4)
+--> 1
+SELECT mod(7, 0);
+--> ERROR | 22012 | division by zero
+SELECT EXISTS (SELECT 1 FROM t WHERE k = 2), (SELECT v FROM t WHERE k = 2);
+--> (exists bool, v varchar)
+--> t | b
+SELECT EXISTS (SELECT 1 FROM t WHERE k = 3), (SELECT v FROM t WHERE k = 4);
+--> (exists bool, v varchar)
+--> f | c
+-- The fields of a column say how its literals are read.
+CREATE TABLE span (days interval day, minutes interval minute to second);
+INSERT INTO span VALUES ('1', '1:30') RETURNING *;
+--> (days interval, minutes interval)
+--> 1 day | 00:01:30
+INSERT INTO span VALUES ('2', '2:30'), ('3', '3:30') RETURNING *;
+--> (days interval, minutes interval)
+--> 2 days | 00:02:30
+--> 3 days | 00:03:30
+UPDATE span SET days = '4' WHERE minutes = '0:01:30' RETURNING *;
+--> (days interval, minutes interval)
+--> 4 days | 00:01:30
