@@ -6,6 +6,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.StackRoom;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
@@ -225,8 +226,15 @@ final class Maintenance implements AutoCloseable {
     fatal.accept(error);
   }
 
-  /** Does something between rounds; an error other than a full disk or heap ends the node. */
+  /**
+   * Does something between rounds; an error other than a full disk or heap ends the node.
+   *
+   * @throws OrreryException {@code 54001} for a session whose stack could overflow halfway
+   */
   <T extends @Nullable Object> T exclusively(Supplier<T> action) {
+    if (!StackRoom.isAmple()) {
+      throw OrreryException.of(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
+    }
     round.lock();
     try {
       if (failure != null) {

@@ -16,6 +16,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.actor.StackRoom;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.cluster.SimFollowers.Fault;
 import org.orrery.cluster.TestTables.Row;
@@ -166,6 +169,35 @@ class BulkWritesTest {
               assertThat(segmentFiles(lab.disk(), ".oseg")).isEmpty();
             });
     assertThat(found).isEmpty();
+  }
+
+  @Test
+  void aNearlyFullStackChangesNoManifest() {
+    List<Row> written = new ArrayList<>();
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            lab -> {
+              lab.node().sealAll();
+              assertThatThrownBy(() -> sealDeepInTheStack(lab.node()))
+                  .isInstanceOfSatisfying(
+                      OrreryException.class,
+                      e -> assertThat(e.state()).isEqualTo(SqlState.STATEMENT_TOO_COMPLEX));
+              try (Transaction open = lab.begin()) {
+                written.addAll(append(open, SERIES, 0, 20));
+                open.commit();
+              }
+            });
+    assertSame(found, written);
+  }
+
+  /** Ends only with an error. */
+  @SuppressWarnings("InfiniteRecursion")
+  private static void sealDeepInTheStack(LocalNode node) {
+    if (!StackRoom.isAmple()) {
+      node.sealAll();
+    }
+    sealDeepInTheStack(node);
   }
 
   @Test

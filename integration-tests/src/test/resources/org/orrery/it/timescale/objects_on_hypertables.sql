@@ -56,3 +56,10 @@ SELECT count(*) FROM drop_chunks('history', timestamptz '2020-06-01Z');
 DROP PUBLICATION beside_hypertables;
 --> NOTICE | 00000 | DROP PUBLICATION
 DROP EVENT TRIGGER beside_hypertables;
+
+-- A rule whose action writes in WITH is refused when it is made, not when it fires.
+CREATE TABLE arrivals (time timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'time');
+CREATE TABLE waiting (time timestamptz);
+CREATE RULE renew AS ON INSERT TO arrivals DO ALSO
+  WITH gone AS (DELETE FROM waiting RETURNING time) INSERT INTO waiting SELECT max(time) FROM gone;
+--> ERROR | 0A000 | hypertables do not support rules

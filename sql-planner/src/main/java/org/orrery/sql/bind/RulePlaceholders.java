@@ -42,6 +42,7 @@ public final class RulePlaceholders implements NamesInQuery {
   private static final int NOWHERE = OrreryException.NO_POSITION;
 
   private final StoredNames noted;
+  private final boolean isOfRule;
 
   /** The relations whose columns get placeholders, by the names that qualify those. */
   private final Map<String, Relation> qualifiers = new HashMap<>();
@@ -51,12 +52,14 @@ public final class RulePlaceholders implements NamesInQuery {
 
   RulePlaceholders(StoredNames noted, Relation ruled) {
     this.noted = noted;
+    this.isOfRule = true;
     qualifiers.put(RuleRows.OLD, ruled);
     qualifiers.put(RuleRows.NEW, ruled);
   }
 
   private RulePlaceholders(StoredNames noted) {
     this.noted = noted;
+    this.isOfRule = false;
   }
 
   /**
@@ -73,9 +76,13 @@ public final class RulePlaceholders implements NamesInQuery {
     return Deparser.statement(stored.statement(), stored.names(), Layout.ONE_LINE);
   }
 
-  /** Each write has placeholders of its own. */
+  /** Each write of a routine has placeholders of its own. {@link RuleBinder} runs none. */
   @Override
   public Write inWith(Statement written) {
+    if (isOfRule) {
+      throw OrreryException.notSupported(
+          "data-modifying statements in WITH are not supported in rules");
+    }
     var names = new RulePlaceholders(noted);
     Relation target = noted.target(written);
     return new Write(target == null ? written : names.writing(written, target), names);
