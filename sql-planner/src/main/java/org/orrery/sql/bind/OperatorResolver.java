@@ -323,7 +323,8 @@ final class OperatorResolver {
   }
 
   private static boolean isSortedAs(SqlType type, SqlType sorted) {
-    return (type == BuiltinTypes.VARCHAR && sorted == BuiltinTypes.TEXT)
+    return ((type == BuiltinTypes.VARCHAR || type == BuiltinTypes.PG_NODE_TREE)
+            && sorted == BuiltinTypes.TEXT)
         || (type.isArray() && sorted == BuiltinTypes.ANYARRAY)
         || (type.variety() == SqlType.Variety.ENUM && sorted == BuiltinTypes.ANYENUM)
         || (type.variety() == SqlType.Variety.RANGE && sorted == BuiltinTypes.ANYRANGE)

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,8 +50,17 @@ public final class TextReferences {
    *
    * @param origin the relation's column; null for a column that a query or function computes
    * @param isField whether the name is a type's field, not an alias
+   * @param source the relation's column whose values it passes on, also through queries
    */
-  private record Column(String name, @Nullable ObjectAddress origin, boolean isField) {
+  private record Column(
+      String name,
+      @Nullable ObjectAddress origin,
+      boolean isField,
+      @Nullable ObjectAddress source) {
+    Column(String name, @Nullable ObjectAddress origin, boolean isField) {
+      this(name, origin, isField, origin);
+    }
+
     Column(String name, @Nullable ObjectAddress origin) {
       this(name, origin, false);
     }
@@ -101,6 +111,14 @@ public final class TextReferences {
    */
   public boolean names(Expression expression, ObjectAddress field) {
     return field.equals(fieldNames.get(expression));
+  }
+
+  /** For each result of a stored query, the relation's column that it passes on, if any. */
+  public static List<Optional<ObjectAddress>> sources(Catalog catalog, SelectStatement query) {
+    return new TextReferences(catalog, null)
+        .statement(query, new Scope(null)).stream()
+            .map(each -> Optional.ofNullable(each.source()))
+            .toList();
   }
 
   /** Searches a statement that is already parsed. */
@@ -234,7 +252,7 @@ public final class TextReferences {
       case QueryBody.SetOperation operation -> {
         List<Column> result = body(operation.left(), List.of(), scope);
         body(operation.right(), List.of(), scope);
-        yield result;
+        yield renamed(List.of(), result.stream().map(Column::name).toList());
       }
       case QueryBody.Values values -> {
         values.rows().forEach(row -> row.forEach(value -> visit(value, scope)));
@@ -302,14 +320,16 @@ public final class TextReferences {
       if (target.expression() instanceof Expression.ColumnRef column && column.star()) {
         List<Column> all = all(column.names(), scope);
         use(all);
-        all.forEach(each -> result.add(new Column(each.name(), null)));
+        all.forEach(each -> result.add(new Column(each.name(), null, false, each.source())));
         continue;
       }
-      if (name == null && target.expression() instanceof Expression.ColumnRef column) {
-        name = column.names().getLast();
+      ObjectAddress source = null;
+      if (target.expression() instanceof Expression.ColumnRef column) {
+        name = name == null ? column.names().getLast() : name;
+        source = meant(column.names(), scope).stream().findFirst().map(Column::source).orElse(null);
       }
       visit(target.expression(), scope);
-      result.add(new Column(name == null ? "" : name, null));
+      result.add(new Column(name == null ? "" : name, null, false, source));
     }
     return result;
   }
@@ -382,10 +402,9 @@ public final class TextReferences {
   private static List<Column> renamed(List<Column> columns, List<String> names) {
     var result = new ArrayList<Column>();
     for (int i = 0; i < Math.max(columns.size(), names.size()); i++) {
+      Column own = i < columns.size() ? columns.get(i) : new Column("", null);
       result.add(
-          i < names.size()
-              ? new Column(names.get(i), i < columns.size() ? columns.get(i).origin() : null)
-              : columns.get(i));
+          i < names.size() ? new Column(names.get(i), own.origin(), false, own.source()) : own);
     }
     return result;
   }

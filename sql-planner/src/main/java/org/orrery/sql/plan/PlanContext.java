@@ -144,7 +144,7 @@ final class PlanContext {
 
   /** varchar has no operators of its own: it compares as text; the reg types compare as oid. */
   private static SqlType textual(SqlType type) {
-    if (type == BuiltinTypes.VARCHAR) {
+    if (type == BuiltinTypes.VARCHAR || type == BuiltinTypes.PG_NODE_TREE) {
       return BuiltinTypes.TEXT;
     }
     if (type == BuiltinTypes.CIDR) {

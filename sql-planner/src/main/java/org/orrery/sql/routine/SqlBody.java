@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.SqlType;
@@ -125,24 +124,10 @@ final class SqlBody implements RoutineBody {
           if (result.isShapeless() || (isWhole && result.isComposite())) {
             appendRecords(result, isWhole, columns, batch, rows);
           } else {
-            rows.append(converted(result.shape(), columns, batch));
+            rows.append(Routines.of(session).conversions().fitted(batch, columns, result.shape()));
           }
         });
     return rows;
-  }
-
-  private Batch converted(Row shape, List<ResultColumn> columns, Batch batch) {
-    var vectors = new Vector[shape.types().size()];
-    for (int i = 0; i < vectors.length; i++) {
-      int typmod = shape.typmod(i) == columns.get(i).typmod() ? -1 : shape.typmod(i);
-      vectors[i] =
-          Routines.of(session)
-              .conversions()
-              .convert(batch, i, columns.get(i).type(), shape.types().get(i), typmod);
-    }
-    var converted = new Batch(vectors, batch.rowCount());
-    converted.select(batch.selection(), batch.size());
-    return converted;
   }
 
   /** Rows that come as records, or that the caller takes as records. */

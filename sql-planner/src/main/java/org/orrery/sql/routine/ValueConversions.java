@@ -8,6 +8,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.exec.ExecutionContext;
@@ -123,13 +124,8 @@ public final class ValueConversions {
 
   /** A value as a field of a row takes it, with the field's modifier and domain. */
   public @Nullable Object field(Row shape, int index, @Nullable Object value, SqlType source) {
-    SqlType type = shape.types().get(index);
-    List<SqlType.Attribute> fields = shape.type().attributes();
-    if (index < fields.size() && fields.get(index).declaredOid() != type.oid()) {
-      SqlType domain = session.catalog().type(fields.get(index).declaredOid());
-      return convert(value, source, domain == null ? type : domain, -1);
-    }
-    return convert(value, source, type, shape.typmod(index));
+    SqlType type = declared(shape, index);
+    return convert(value, source, type, type.isConstrained() ? -1 : shape.typmod(index));
   }
 
   /** Whether nothing is to be done. */
@@ -139,13 +135,38 @@ public final class ValueConversions {
         || (source == BuiltinTypes.RECORD && target == BuiltinTypes.RECORD);
   }
 
-  /** A column of a batch in another type, at the same positions. */
-  Vector convert(Batch rows, int column, SqlType source, SqlType target, int typmod) {
-    if (isSame(source, target, typmod)) {
-      return rows.column(column);
+  /** Rows in the types, modifiers and domains of a shape's fields, at the same positions. */
+  public Batch fitted(Batch rows, List<ResultColumn> columns, Row shape) {
+    var vectors = new Vector[shape.types().size()];
+    for (int i = 0; i < vectors.length; i++) {
+      ResultColumn column = columns.get(i);
+      SqlType target = declared(shape, i);
+      int typmod =
+          target.isConstrained() || shape.typmod(i) == column.typmod() ? -1 : shape.typmod(i);
+      boolean isFit =
+          (target.isConstrained() && column.declared().oid() == target.oid())
+              || isSame(column.type(), target, typmod);
+      vectors[i] =
+          isFit
+              ? rows.column(i)
+              : evaluate(
+                  conversion(column.type(), target, typmod),
+                  new Batch(new Vector[] {rows.column(i)}, rows.rowCount()),
+                  rows.selection(),
+                  rows.size());
     }
-    var one = new Batch(new Vector[] {rows.column(column)}, rows.rowCount());
-    return evaluate(conversion(source, target, typmod), one, rows.selection(), rows.size());
+    var fitted = new Batch(vectors, rows.rowCount());
+    fitted.select(rows.selection(), rows.size());
+    return fitted;
+  }
+
+  /** The type that a field was declared with, which may be a domain. */
+  public SqlType declared(Row shape, int index) {
+    SqlType type = shape.types().get(index);
+    List<SqlType.Attribute> fields = shape.type().attributes();
+    boolean isDomain = index < fields.size() && fields.get(index).declaredOid() != type.oid();
+    SqlType domain = isDomain ? session.catalog().type(fields.get(index).declaredOid()) : null;
+    return domain == null ? type : domain;
   }
 
   private Vector evaluate(

@@ -60,6 +60,8 @@ public interface ValueOrder {
     return type == BuiltinTypes.TEXT
         || type == BuiltinTypes.VARCHAR
         || type == BuiltinTypes.NAME
+        || type == BuiltinTypes.PG_NODE_TREE
+        || type == BuiltinTypes.LTREE
         || type == BuiltinTypes.BYTEA
         || type == BuiltinTypes.UUID
         || type == BuiltinTypes.INET

@@ -205,7 +205,9 @@ final class Definitions {
       return null;
     }
     String sql = textAt(arguments, 0, row);
-    return StoredText.shown(context, ExpressionText.definition(sql, isPretty));
+    String shown = StoredText.shown(context, ExpressionText.definition(sql, isPretty));
+    // Without a table, only the condition of a domain has a column.
+    return table == 0 && sql.contains("VALUE") ? StoredText.ofDomain(shown) : shown;
   }
 
   private static @Nullable String constraint(EvaluationContext context, int oid, boolean isPretty) {

@@ -1,9 +1,14 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
+import org.orrery.sql.catalog.TextReferences;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
@@ -16,6 +21,9 @@ import org.orrery.sql.pgcatalog.ViewText;
 /** {@code pg_rewrite} and {@code pg_rules}. The rule of a view has the view's OID. */
 final class RewriteRows {
 
+  /** How PostgreSQL writes an absent part of a tree. */
+  private static final String NO_NODE = "<>";
+
   private RewriteRows() {}
 
   static void addTo(Fillers to) {
@@ -25,14 +33,17 @@ final class RewriteRows {
 
   private static void all(Catalog catalog, RowWriter rows) {
     for (Relation relation : catalog.relations()) {
-      if (ViewText.stored(catalog, relation.oid()) != null) {
+      String sql = ViewText.stored(catalog, relation.oid());
+      if (sql != null && rows.wants("ev_class", relation.oid())) {
         rows.row()
             .set("oid", relation.oid())
             .set("rulename", RuleEntry.OF_VIEW)
             .set("ev_class", relation.oid())
             .set("ev_type", '1')
             .set("ev_enabled", 'O')
-            .set("is_instead", true);
+            .set("is_instead", true)
+            .set("ev_qual", NO_NODE)
+            .set("ev_action", targets(catalog, sql));
       }
     }
     for (RuleEntry rule : catalog.all(RuleEntry.class)) {
@@ -46,8 +57,32 @@ final class RewriteRows {
           .set("ev_class", rule.tableOid())
           .set("ev_type", type)
           .set("ev_enabled", rule.enabled())
-          .set("is_instead", rule.isInstead());
+          .set("is_instead", rule.isInstead())
+          .set("ev_qual", rule.condition() == null ? NO_NODE : rule.condition())
+          .set("ev_action", tree(List.of()));
     }
+  }
+
+  /**
+   * The part of PostgreSQL's query tree that says which columns a view passes on. PostgREST and
+   * other tools read it to find the keys behind a view.
+   */
+  private static String targets(Catalog catalog, String sql) {
+    var entries = new ArrayList<String>();
+    for (Optional<ObjectAddress> source : TextReferences.sources(catalog, ViewText.parse(sql))) {
+      entries.add(
+          "{TARGETENTRY :resno %d :resorigtbl %s :resorigcol %d :resjunk false}"
+              .formatted(
+                  entries.size() + 1,
+                  Integer.toUnsignedString(source.map(ObjectAddress::oid).orElse(0)),
+                  source.map(ObjectAddress::part).orElse(0)));
+    }
+    return tree(entries);
+  }
+
+  private static String tree(List<String> targets) {
+    return "({QUERY :targetList %s :override 0})"
+        .formatted(targets.isEmpty() ? NO_NODE : "(" + String.join(" ", targets) + ")");
   }
 
   private static void shown(EvaluationContext context, RowWriter rows) {

@@ -1,6 +1,8 @@
 package org.orrery.sql.routine.plpgsql;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -15,6 +17,7 @@ import org.orrery.sql.routine.Contexts;
 import org.orrery.sql.routine.RoutineCall;
 import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.Row;
+import org.orrery.sql.routine.ValueConversions;
 
 /** The result of a call: given by RETURN, or row by row. */
 final class Results {
@@ -194,9 +197,18 @@ final class Results {
     } catch (OrreryException e) {
       throw Contexts.add(e, place);
     }
+    ValueConversions conversions = Routines.of(frame.session()).conversions();
+    Row shape = frame.call().result().shape();
+    // A column may have the type that a field's domain is over.
+    boolean hasDomains =
+        IntStream.range(0, shape.types().size())
+            .anyMatch(i -> conversions.declared(shape, i).isConstrained());
     RowStore.Reader reader = result.rows().reader();
     for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
-      rows.append(batch);
+      rows.append(
+          hasDomains
+              ? conversions.fitted(batch, Objects.requireNonNull(result.columns()), shape)
+              : batch);
     }
     frame.rowCount = result.rowCount();
     frame.setFound(result.rowCount() > 0);

@@ -1,0 +1,45 @@
+-- What tools read from the trees of the catalogs.
+
+create table t(a int primary key, b text default 'x' check (b <> '')) partition by range(a);
+create table t1 partition of t for values from (minvalue) to (10);
+create table t2 partition of t default;
+create domain positive as int check (value > 0);
+select pg_get_expr(relpartbound, oid, true) from pg_class where relname in ('t1', 't2') order by 1;
+--> (pg_get_expr text)
+--> DEFAULT
+--> FOR VALUES FROM (MINVALUE) TO (10)
+select pg_get_expr(conbin, conrelid, true) from pg_constraint where contypid = 'positive'::regtype;
+--> (pg_get_expr text)
+--> VALUE > 0
+select count(*) from (select distinct adbin from pg_attrdef where adrelid in ('t1'::regclass, 't2'::regclass) order
+  by adbin) d;
+--> (count int8)
+--> 1
+
+-- The query tree of a view says which columns the view passes on.
+create view v as with w as (select b as c, a from t) select w.c, w.a + 1 as n, x.k from w join (select a from t1)
+  x(k) on k = w.a;
+create view joined as select * from t1 join t2 using (a, b);
+select ev_class::regclass::text as view, m[1] as place, nullif(m[2], '0')::oid::regclass::text as source, m[3] as
+  number from pg_rewrite, regexp_matches(substring(ev_action::text from '.* :targetList (.*)'),
+  ':resno (\d+)[^{}]* :resorigtbl (\d+) :resorigcol (\d+)', 'g') m where ev_class in ('v'::regclass,
+  'joined'::regclass) order by 1, 2;
+--> (view text, place text, source text, number text)
+--> joined | 1 | t1 | 1
+--> joined | 2 | t1 | 2
+--> v | 1 | t | 2
+--> v | 2 | NULL | 0
+--> v | 3 | t1 | 1
+
+-- A function's rows keep the domains of its result's fields.
+create type narrow as (id positive, name text);
+create function rows_of(n int) returns setof narrow language sql as $$select n, 'a'$$;
+select * from rows_of(1);
+--> (id int4, name text)
+--> 1 | a
+select * from rows_of(0);
+--> ERROR | 23514 | value for domain positive violates check constraint "positive_check"
+--> context: SQL function "rows_of" statement 1
+--> schema: what_tools_read
+--> type: positive
+--> constraint: positive_check
