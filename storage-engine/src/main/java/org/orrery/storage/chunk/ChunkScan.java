@@ -209,7 +209,7 @@ final class ChunkScan {
         return few;
       }
       WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
-      if (found != null && found.areFew()) {
+      if (found != null && (found.areFew() || found.areScattered())) {
         WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
         return FoundRowsSource.of(segment, reader, readTimestamp, left);
       }

@@ -8,8 +8,8 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 
 /**
- * The few rows of a segment that a lookup has found and the snapshot sees, as one small block.
- * Operators then work on vectors of as many rows, not of 1,024.
+ * Few or scattered rows of a segment that a lookup has found and the snapshot sees, gathered into
+ * blocks of their own. Operators then work on vectors of as many rows, not of 1,024 for each.
  */
 final class FoundRowsSource extends BlockSource {
 
@@ -24,7 +24,7 @@ final class FoundRowsSource extends BlockSource {
     this.rows = rows;
   }
 
-  /** The committed ones of a few rows that are not deleted; closes {@code reader}. */
+  /** The committed ones of some rows that are not deleted; closes {@code reader}. */
   static FoundRowsSource of(
       SegmentView segment, SealedRows.Reader reader, long readTimestamp, WantedRows found) {
 
@@ -46,7 +46,7 @@ final class FoundRowsSource extends BlockSource {
 
   @Override
   int vectorRows() {
-    return rows.length;
+    return Math.min(rows.length, Batch.ROWS_MAX);
   }
 
   @Override
@@ -73,20 +73,21 @@ final class FoundRowsSource extends BlockSource {
           reader.lookUp(columnId, rows[0] / Batch.ROWS_MAX, only), only.positions()[0], 0);
       return;
     }
-    int count = wanted == null ? rows.length : wanted.count();
+    int first = block * Batch.ROWS_MAX;
+    int count = wanted == null ? rows(block) : wanted.count();
     var places = new int[count];
     for (int i = 0; i < count; i++) {
       places[i] = wanted == null ? i : wanted.positions()[i];
     }
-    if (count < rows.length) {
+    if (count < rows(block)) {
       // What was in their place before may lie outside of the vector's data now.
-      target.setAllNull(rows.length);
+      target.setAllNull(rows(block));
     }
     var positions = new int[count];
     for (int from = 0, end = 0; from < count; from = end) {
-      int number = rows[places[from]] / Batch.ROWS_MAX;
-      for (; end < count && rows[places[end]] / Batch.ROWS_MAX == number; end++) {
-        positions[end - from] = rows[places[end]] % Batch.ROWS_MAX;
+      int number = rows[first + places[from]] / Batch.ROWS_MAX;
+      for (; end < count && rows[first + places[end]] / Batch.ROWS_MAX == number; end++) {
+        positions[end - from] = rows[first + places[end]] % Batch.ROWS_MAX;
       }
       Vector values = reader.lookUp(columnId, number, new RowSelection(positions, end - from));
       for (int i = from; i < end; i++) {
@@ -98,8 +99,8 @@ final class FoundRowsSource extends BlockSource {
   @Override
   void rowIds(int block, long[] target) {
     long first = RowIds.sealed(segment.file().container(), 0);
-    for (int i = 0; i < rows.length; i++) {
-      target[i] = first + rows[i];
+    for (int i = 0; i < rows(block); i++) {
+      target[i] = first + rows[block * Batch.ROWS_MAX + i];
     }
   }
 

@@ -126,6 +126,11 @@ record KeyRanges(
     return isOne(ranges.getLast());
   }
 
+  /** Whether all ranges are single values or lists of them. */
+  boolean isOfValues() {
+    return isOneKey() || ranges.getLast().anyOf() != null;
+  }
+
   /** Whether a row of an index's columns is wanted. */
   boolean wants(Vector[] keys, int row) {
     for (int i = 0; i < keys.length; i++) {

@@ -27,6 +27,9 @@ final class RowLookup {
   /** Candidates for each block of a segment above which it is scanned. */
   private static final int PER_BLOCK = 2;
 
+  /** The limit for single values and lists, whose rows statistics of blocks seldom find. */
+  private static final int PER_BLOCK_OF_VALUES = 12;
+
   /** The same of a hot table, of which only the candidates are read. */
   private static final int PER_HOT_BLOCK = 128;
 
@@ -119,7 +122,9 @@ final class RowLookup {
       return null;
     }
     try {
-      return index.find(wanted, limit(rows.rowCount()));
+      return index.find(
+          wanted,
+          (wanted.isOfValues() ? PER_BLOCK_OF_VALUES : PER_BLOCK) * blocks(rows.rowCount()));
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
@@ -191,9 +196,5 @@ final class RowLookup {
 
   private static int blocks(int rowCount) {
     return (rowCount + Batch.ROWS_MAX - 1) / Batch.ROWS_MAX;
-  }
-
-  private static int limit(int rowCount) {
-    return PER_BLOCK * blocks(rowCount);
   }
 }

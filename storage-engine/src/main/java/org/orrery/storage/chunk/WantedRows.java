@@ -10,6 +10,9 @@ final class WantedRows {
 
   static final int FEW = 64;
 
+  /** With more rows in a block, decoding into a reused vector beats copying single values. */
+  private static final int SCATTERED_PER_BLOCK = 16;
+
   private final int[] rows;
   private int position;
 
@@ -47,6 +50,15 @@ final class WantedRows {
   /** Whether they are few enough to be looked at one by one. */
   boolean areFew() {
     return rows.length <= FEW;
+  }
+
+  /** Whether the blocks that have any of the rows have only a few each, on average. */
+  boolean areScattered() {
+    long blocks = 0;
+    for (int i = 0; i < rows.length; i++) {
+      blocks += i == 0 || rows[i] / Batch.ROWS_MAX != rows[i - 1] / Batch.ROWS_MAX ? 1 : 0;
+    }
+    return rows.length <= SCATTERED_PER_BLOCK * blocks;
   }
 
   /** The same without the rows that a test rejects. */

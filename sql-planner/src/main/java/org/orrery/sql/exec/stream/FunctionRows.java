@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
@@ -118,6 +120,27 @@ final class FunctionRows {
     }
     hasRow = batch != null;
     return hasRow;
+  }
+
+  /** Whether the batches of a call have just the columns that are wanted. */
+  boolean givesColumns() {
+    return arguments != null && !hasRecords && !makesRecords;
+  }
+
+  /** The call's next rows, for a reader that never {@link #advance}s; null at their end. */
+  @Nullable Batch nextBatch() {
+    while (batch != null && (hasRow || batch.size() == 0)) {
+      batch = Objects.requireNonNull(rows).next();
+      hasRow = false;
+      context.checkCancelled();
+    }
+    hasRow = true;
+    if (batch == null) {
+      return null;
+    }
+    var given = new Batch(Arrays.copyOf(batch.columns(), types.size()), batch.rowCount());
+    given.select(batch.selection(), batch.size());
+    return given;
   }
 
   /** Copies the current row, or NULLs when there is none, to columns from {@code first} on. */

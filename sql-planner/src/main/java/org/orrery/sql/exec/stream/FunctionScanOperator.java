@@ -52,6 +52,9 @@ public final class FunctionScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    if (calls.size() == 1 && !scan.withOrdinality() && calls.getFirst().givesColumns()) {
+      return calls.getFirst().nextBatch();
+    }
     if (isDone) {
       return null;
     }
