@@ -57,9 +57,18 @@ DROP PUBLICATION beside_hypertables;
 --> NOTICE | 00000 | DROP PUBLICATION
 DROP EVENT TRIGGER beside_hypertables;
 
--- A rule whose action writes in WITH is refused when it is made, not when it fires.
-CREATE TABLE arrivals (time timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'time');
+-- An action that writes in WITH must run alone, and fire no further rule.
+CREATE TABLE arrivals (time timestamptz);
 CREATE TABLE waiting (time timestamptz);
-CREATE RULE renew AS ON INSERT TO arrivals DO ALSO
-  WITH gone AS (DELETE FROM waiting RETURNING time) INSERT INTO waiting SELECT max(time) FROM gone;
---> ERROR | 0A000 | hypertables do not support rules
+CREATE TABLE served (time timestamptz);
+CREATE RULE serve AS ON INSERT TO arrivals DO ALSO
+  WITH gone AS (DELETE FROM waiting RETURNING time) INSERT INTO served SELECT max(time) FROM gone;
+INSERT INTO arrivals VALUES (NULL);
+--> ERROR | 0A000 | data-modifying statements in WITH are supported only in a rule's action that runs alone
+CREATE OR REPLACE RULE serve AS ON INSERT TO arrivals DO INSTEAD
+  WITH gone AS (DELETE FROM waiting RETURNING time) INSERT INTO served SELECT max(time) FROM gone;
+INSERT INTO arrivals VALUES (NULL);
+--> 1 rows
+CREATE RULE requeue AS ON INSERT TO served DO INSTEAD INSERT INTO waiting VALUES (NEW.time);
+INSERT INTO arrivals VALUES (NULL);
+--> ERROR | 0A000 | data-modifying statements in WITH are supported only in a rule's action that runs alone

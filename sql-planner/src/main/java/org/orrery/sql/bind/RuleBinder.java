@@ -35,6 +35,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.ast.UtilityStatement;
+import org.orrery.sql.parser.ast.WithClause;
 import org.orrery.sql.pgcatalog.UpdatableViews;
 import org.orrery.sql.pgcatalog.ViewText;
 import org.orrery.sql.privilege.RowReader;
@@ -243,6 +244,19 @@ final class RuleBinder {
     if (outer != null && query.firing() == null) {
       rules.forEach(RuleBinder::checkInWith);
     }
+    if (!rules.isEmpty()) {
+      refuseWritesInWith(query);
+    }
+  }
+
+  /** An action may write in its WITH only if it is bound once, and runs alone. */
+  private static void refuseWritesInWith(Query query) {
+    WithClause with = RuleActions.with(query.statement());
+    if (query.firing() != null && with != null && with.isWriting()) {
+      throw OrreryException.notSupported(
+          "data-modifying statements in WITH are supported only in a rule's action that runs"
+              + " alone");
+    }
   }
 
   private static void checkInWith(RuleEntry rule) {
@@ -368,6 +382,7 @@ final class RuleBinder {
         throw OrreryException.notSupported(
             "WITH cannot be used in a query that is rewritten by rules into multiple queries");
       }
+      steps.forEach(step -> refuseWritesInWith(step.query()));
       analysis.areWritesInTurn = true;
     }
     List<Step> counting = counting(steps, event(query));

@@ -42,7 +42,6 @@ public final class RulePlaceholders implements NamesInQuery {
   private static final int NOWHERE = OrreryException.NO_POSITION;
 
   private final StoredNames noted;
-  private final boolean isOfRule;
 
   /** The relations whose columns get placeholders, by the names that qualify those. */
   private final Map<String, Relation> qualifiers = new HashMap<>();
@@ -52,14 +51,12 @@ public final class RulePlaceholders implements NamesInQuery {
 
   RulePlaceholders(StoredNames noted, Relation ruled) {
     this.noted = noted;
-    this.isOfRule = true;
     qualifiers.put(RuleRows.OLD, ruled);
     qualifiers.put(RuleRows.NEW, ruled);
   }
 
   private RulePlaceholders(StoredNames noted) {
     this.noted = noted;
-    this.isOfRule = false;
   }
 
   /**
@@ -76,13 +73,9 @@ public final class RulePlaceholders implements NamesInQuery {
     return Deparser.statement(stored.statement(), stored.names(), Layout.ONE_LINE);
   }
 
-  /** Each write of a routine has placeholders of its own. {@link RuleBinder} runs none. */
+  /** Each write has placeholders of its own. */
   @Override
   public Write inWith(Statement written) {
-    if (isOfRule) {
-      throw OrreryException.notSupported(
-          "data-modifying statements in WITH are not supported in rules");
-    }
     var names = new RulePlaceholders(noted);
     Relation target = noted.target(written);
     return new Write(target == null ? written : names.writing(written, target), names);
