@@ -86,3 +86,5 @@ select array['1'::xid] < array['1'::xid];
 select array['1'::xid] = array['1'::xid];
 --> (?column? bool)
 --> t
+select width_bucket(5, '{1,NULL,2,3}'::int[]);
+--> ERROR | 22004 | thresholds array must not contain NULLs

@@ -59,3 +59,12 @@ select 'a=>1'::hstore #<# 'b=>1', 'a=>1'::hstore #<=# 'a=>1', 'a=>1'::hstore #>#
 select array_agg(distinct h)::text from (values ('b=>1'::hstore), ('a=>1'), ('b=>1')) v(h);
 --> (array_agg text)
 --> {"\"a\"=>\"1\"","\"b\"=>\"1\""}
+
+-- Only dates and timestamps themselves are ISO 8601 in JSON.
+create function in_german(d date) returns json language sql set datestyle = german
+  as $$select json_build_array(d, daterange(d, null))$$;
+select in_german('2024-02-01');
+--> (in_german json)
+--> ["2024-02-01", "[01.02.2024,)"]
+select * from jsonb_populate_recordset('a'::text, '[]');
+--> ERROR | 42804 | first argument of jsonb_populate_recordset must be a row type

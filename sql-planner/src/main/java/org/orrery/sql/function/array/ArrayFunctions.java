@@ -370,14 +370,16 @@ public final class ArrayFunctions {
       throw OrreryException.of(
           SqlState.ARRAY_SUBSCRIPT_ERROR, "thresholds must be one-dimensional array");
     }
+    for (int i = 0; thresholds.elements().mayHaveNulls() && i < thresholds.count(); i++) {
+      if (thresholds.elements().isNull(i)) {
+        throw OrreryException.of(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "thresholds array must not contain NULLs");
+      }
+    }
     int low = 0;
     int high = thresholds.count();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (thresholds.elements().isNull(middle)) {
-        throw OrreryException.of(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "thresholds array must not contain NULLs");
-      }
       boolean isBelow =
           TypeOrder.compare(thresholds.elementType(), a[0], row, thresholds.elements(), middle) < 0;
       high = isBelow ? middle : high;

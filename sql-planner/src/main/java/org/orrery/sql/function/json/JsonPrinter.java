@@ -25,14 +25,19 @@ final class JsonPrinter {
 
   private final FormatSettings settings;
 
-  private JsonPrinter(FormatSettings settings) {
+  /** The session's settings, but with ISO 8601 for dates and times. */
+  private final FormatSettings iso;
+
+  private JsonPrinter(FormatSettings settings, FormatSettings iso) {
     this.settings = settings;
+    this.iso = iso;
   }
 
   /** A printer for values of a session: dates and times are ISO 8601 whatever the date style. */
   static JsonPrinter of(EvaluationContext context) {
     FormatSettings format = context.format();
     return new JsonPrinter(
+        format,
         new FormatSettings(
             format.timeZone(),
             format.zoneAbbreviations(),
@@ -104,7 +109,7 @@ final class JsonPrinter {
 
   private String text(SqlType type, Vector vector, int row) {
     var sink = new ByteSink(32);
-    type.codec().formatText(vector, row, settings, sink);
+    type.codec().formatText(vector, row, type.category() == 'D' ? iso : settings, sink);
     String text = sink.toString();
     if (type == BuiltinTypes.TIMESTAMP) {
       return text.replaceFirst(" (?!BC)", "T");

@@ -126,14 +126,14 @@ final class JsonRecords {
     @Override
     public Rows call(
         EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
+      if (json > 0 && argumentTypes[0] != BuiltinTypes.RECORD) {
+        var _ = columnsOf(name, argumentTypes[0]);
+      }
       byte[] text = (byte[]) arguments[json];
       RecordValue base =
           json > 0 && arguments[0] instanceof byte[] bytes
               ? RecordValue.read(vector(bytes), 0)
               : null;
-      if (json > 0 && argumentTypes[0] != BuiltinTypes.RECORD) {
-        var _ = columnsOf(name, argumentTypes[0]);
-      }
       if (columns == null && base == null) {
         throw undetermined(name);
       }

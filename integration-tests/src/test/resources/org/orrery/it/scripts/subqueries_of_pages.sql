@@ -1,0 +1,40 @@
+-- A subquery in the select list runs only for the rows that LIMIT keeps.
+create table posts as select i as id, i % 3 as kind from generate_series(1, 40) i;
+--> 40 rows
+create table tags as select i / 2 + 1 as post, case when i < 8 then i::text else 'none' end as tag from generate_series(1, 60) i;
+--> 60 rows
+select id, (select tag from tags where post = id) from posts order by id + 0 limit 1;
+--> (id int4, tag text)
+--> 1 | 1
+select id, (select sum(tag::int) from tags where post = id) + kind from posts order by id limit 2 offset 1;
+--> (id int4, ?column? int8)
+--> 2 | 7
+--> 3 | 9
+select (select sum(tag::int) from tags where post = id) from posts limit 2;
+--> (sum int8)
+--> 1
+--> 5
+select kind, count(*), (select max(tag::int) from tags where post = min(id) * 2) from posts group by kind order by min(id) limit 2;
+--> (kind int4, count int8, max int4)
+--> 1 | 14 | 3
+--> 2 | 13 | 7
+select id, rank() over (order by id), array(select tag::int from tags where post = id order by 1) from posts order by 2 fetch first 2 rows with ties;
+--> (id int4, rank int8, array _int4)
+--> 1 | 1 | {1}
+--> 2 | 2 | {2,3}
+select id, (select count(*) from tags where post = id) as n, (select min(tag::int) from tags where post = id) from posts where id < 9 order by id, n limit 2;
+--> (id int4, n int8, min int4)
+--> 1 | 1 | 1
+--> 2 | 2 | 2
+select p.id, (select (select max(tag::int) + p.kind from tags where post = q.id) from posts q where q.id >= p.id order by q.id limit 1)
+  from posts p order by p.id limit 2;
+--> (id int4, ?column? int4)
+--> 1 | 2
+--> 2 | 5
+select id, (select sum(tag::int) from tags where post = id) from posts order by id limit 1 for update;
+--> (id int4, sum int8)
+--> 1 | 1
+select id, generate_series(1, 2) as n, exists (select from tags where post = id and tag::int > 1) from posts order by 1, 2 limit 3;
+--> ERROR | 22P02 | invalid input syntax for type integer: "none"
+select id, (select tag from tags where post = id) from posts order by id limit 2;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
