@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,13 +26,23 @@ import org.orrery.storage.api.ClusterAccess;
 import org.orrery.storage.api.NodeStatus;
 
 /**
- * A prepared statement about one row allocates no more than its budget, from Bind to the end of its
- * commit, even before the JVM has compiled it. One vector of 1,024 rows would take 8 kB.
+ * A short prepared statement allocates no more than its budget, from Bind to the end of its commit,
+ * even before the JVM has compiled it. One vector of 1,024 rows would take 8 kB.
  */
 class AllocationBudgetTest {
   private static final int RUNS = 101;
   private static final int ROWS = 5_000;
   private static final short[] TEXT = {};
+
+  /** Fifty devices in twenty chunks. */
+  private static final String SERIES =
+      """
+      CREATE TABLE devices AS SELECT id FROM generate_series(0, 49) id;
+      CREATE TABLE series (time int NOT NULL, device int, value float8);
+      SELECT create_hypertable('series', 'time', chunk_time_interval => 50);
+      CREATE INDEX ON series (device, time DESC);
+      INSERT INTO series SELECT t, id, t % 7 FROM generate_series(0, 999) t, devices
+      """;
 
   private static final List<String> FIGURES = new CopyOnWriteArrayList<>();
 
@@ -64,26 +75,56 @@ class AllocationBudgetTest {
               + ") g",
           new NoRows());
       session.simpleQuery("CHECKPOINT", new NoRows());
-      session.parse("kept", sql, new int[0]);
-      session.sync();
 
-      var bytes = new long[RUNS];
-      for (int run = 0; run < RUNS; run++) {
-        bytes[run] = allocated(session, 1 + run * (ROWS / RUNS));
-      }
-
-      // The median leaves out the runs that load classes, decode a block or let an array grow.
-      Arrays.sort(bytes);
-      FIGURES.add(String.format(Locale.ROOT, "%,9d bytes  %s", bytes[RUNS / 2], sql));
-      assertThat(bytes[RUNS / 2]).isLessThan(bytesMax);
+      assertThat(medianBytes(session, sql)).isLessThan(bytesMax);
     }
   }
 
-  private long allocated(SqlSession session, int key) {
+  @Test
+  void theQueriesOfADashboardStayWithinTheirBytes(@TempDir Path directory) throws IOException {
+    try (var engine = new TestEngine(directory, new NoCluster());
+        SqlSession session = engine.sql().open(Map.of("user", "postgres"), new SilentClient())) {
+      session.simpleQuery(SERIES, new NoRows());
+      session.simpleQuery("CHECKPOINT", new NoRows());
+
+      assertThat(
+              medianBytes(
+                  session,
+                  "SELECT time_bucket(10, time), max(value) FROM series WHERE device = $1::int % 50"
+                      + " AND time >= 900 GROUP BY 1 ORDER BY 1"))
+          .isLessThan(200_000);
+      assertThat(
+              medianBytes(
+                  session,
+                  "SELECT DISTINCT ON (device) *, $1::int FROM series ORDER BY device, time DESC"))
+          .isLessThan(90_000);
+      assertThat(
+              medianBytes(
+                  session,
+                  "SELECT s.*, $1::int FROM devices d, LATERAL (SELECT * FROM series WHERE device ="
+                      + " d.id ORDER BY time DESC LIMIT 1) s"))
+          .isLessThan(125_000);
+    }
+  }
+
+  /** The median leaves out the runs that load classes, decode a block or let an array grow. */
+  private long medianBytes(SqlSession session, String sql) {
+    session.parse(sql, sql, new int[0]);
+    session.sync();
+    var bytes = new long[RUNS];
+    for (int run = 0; run < RUNS; run++) {
+      bytes[run] = allocated(session, sql, 1 + run * (ROWS / RUNS));
+    }
+    Arrays.sort(bytes);
+    FIGURES.add(String.format(Locale.ROOT, "%,9d bytes  %s", bytes[RUNS / 2], sql));
+    return bytes[RUNS / 2];
+  }
+
+  private long allocated(SqlSession session, String statement, int key) {
     byte[] value = Integer.toString(key).getBytes(UTF_8);
     var rows = new NoRows();
     long before = threads.getCurrentThreadAllocatedBytes();
-    session.bind("", "kept", TEXT, Collections.singletonList(value), TEXT);
+    session.bind("", statement, TEXT, Collections.singletonList(value), TEXT);
     session.execute("", 0, rows);
     session.sync();
     return threads.getCurrentThreadAllocatedBytes() - before;

@@ -28,7 +28,13 @@ final class BetterRows {
    * @param before stands for the segments that were met before; null for none
    * @param after stands for those segments and this one
    */
-  record Rest(@Nullable Object before, Object after, FirstRows rows, Compared compared) {}
+  record Rest(@Nullable Object before, Object after, FirstRows rows, Compared compared) {
+    long retainedBytes() {
+      return rows.retainedBytes()
+          + compared.times().retainedBytes()
+          + compared.keys().stream().mapToLong(Vector::retainedBytes).sum();
+    }
+  }
 
   /** The values that rows are compared by. */
   record Compared(List<Vector> keys, LongVector times) {}

@@ -111,6 +111,18 @@ final class FirstRows {
     rests = Stream.concat(Stream.of(rest), rests.stream()).limit(RESTS_MAX).toList();
   }
 
+  /** Bytes of heap held, roughly. */
+  long retainedBytes() {
+    long bytes = (long) Integer.BYTES * rows.length;
+    for (Vector values : columns.values()) {
+      bytes += values.retainedBytes();
+    }
+    for (BetterRows.Rest rest : rests) {
+      bytes += rest.rows().count() == count() ? 0 : rest.retainedBytes();
+    }
+    return bytes;
+  }
+
   int count() {
     return rows.length;
   }

@@ -19,7 +19,7 @@ import org.orrery.storage.mvcc.DeletedRows;
 final class FirstRowsSearch {
 
   /** A segment has at least so many rows for each that is kept. */
-  private static final int SHARE_MIN = 32;
+  private static final int SHARE_MIN = 8;
 
   private static final int ROWS_MAX = 1 << 16;
 

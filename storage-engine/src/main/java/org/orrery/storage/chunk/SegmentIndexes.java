@@ -109,7 +109,12 @@ public final class SegmentIndexes {
     return firstRows;
   }
 
-  /** The same up to an edge. */
+  /** Bytes of heap that the first rows of keys hold, roughly. */
+  long retainedBytes() {
+    return firstRows.values().stream().mapToLong(FirstRows::retainedBytes).sum();
+  }
+
+  /** The first rows of keys up to an edge. */
   FirstRowsWithin.Kept firstRowsWithin() {
     return firstRowsWithin;
   }

@@ -179,7 +179,7 @@ final class SegmentRows implements SealedRows {
 
   /** Bytes of heap held, roughly. */
   long retainedBytes() {
-    return segment.retainedBytes();
+    return segment.retainedBytes() + indexes.retainedBytes();
   }
 
   /** Lets go of sums and of pages of the file that were kept. */

@@ -45,7 +45,7 @@ class FirstRowsScanTest {
   void olderChunksGiveOnlyTheKeysThatHaveStopped() {
     for (int chunk = 0; chunk < CHUNKS; chunk++) {
       List<Row> rows = new ArrayList<>();
-      for (int time = 0; time < 100; time++) {
+      for (int time = 0; time < 24; time++) {
         for (int tag = chunk < 2 ? 0 : 1; tag < TAGS; tag++) {
           rows.add(new Row(chunk * CHUNK_TIME + time, "tag" + tag, 0.0));
         }
@@ -57,8 +57,20 @@ class FirstRowsScanTest {
     for (int run = 0; run < 2; run++) {
       assertThat(firstRows(shards.reversed(), new Snapshot(csn, 0), true))
           .hasSize(TAGS)
-          .contains(new Row(CHUNK_TIME + 99, "tag0", 0.0));
+          .contains(new Row(CHUNK_TIME + 23, "tag0", 0.0));
     }
+  }
+
+  @Test
+  void keptRowsCountAsHeapOfTheirSegment() {
+    addSegment(shards.getFirst());
+    var segment = (OnDemandRows) shards.getFirst().chunk.version().segments()[0].rows();
+    Tables.rows(shards.getFirst().chunk, new Snapshot(csn, 0));
+    long before = segment.retainedBytes();
+
+    firstRows(shards, new Snapshot(csn, 0), true);
+
+    assertThat(segment.retainedBytes()).isGreaterThan(before);
   }
 
   @Test
