@@ -43,3 +43,18 @@ select * from rows_of(0);
 --> schema: what_tools_read
 --> type: positive
 --> constraint: positive_check
+
+-- Lists of argument types name users' types too.
+create schema hidden;
+create type hidden.mood as enum ('a');
+create function takes(narrow, positive[], hidden.mood, t, bpchar, bit, timestamptz) returns int return 1;
+select oidvectortypes(proargtypes), oidvectortypes('0 1') from pg_proc where proname = 'takes';
+--> (oidvectortypes text, oidvectortypes text)
+--> narrow, positive[], hidden.mood, t, character, bit, timestamp with time zone | -, ???
+
+create procedure gives(p positive, out q int) language sql as 'select 1';
+select 'takes'::regproc::regprocedure::text, 'gives'::regproc::regprocedure::text,
+  'gives(positive)'::regprocedure::regproc::text, to_regprocedure('gives(int)')::text,
+  has_function_privilege('gives(positive)', 'execute');
+--> (text text, text text, text text, to_regprocedure text, has_function_privilege bool)
+--> takes(narrow,positive[],hidden.mood,t,character,bit,timestamp with time zone) | gives(positive) | gives | NULL | t

@@ -312,6 +312,12 @@ public interface Catalog {
     return all(RoutineEntry.class);
   }
 
+  /** The types that a function's signature lists: its inputs as declared, which may be domains. */
+  default List<SqlType> signature(FunctionDef function) {
+    RoutineEntry routine = routine(function.oid());
+    return routine == null ? function.argumentTypes() : routine.inputTypes();
+  }
+
   /** A function or procedure of a user by OID, or null. */
   default @Nullable RoutineEntry routine(int oid) {
     return find(RoutineEntry.class, oid);

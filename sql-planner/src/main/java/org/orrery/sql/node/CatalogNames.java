@@ -143,7 +143,9 @@ final class CatalogNames implements ObjectNames {
           : Deparser.identifier(function.name());
     }
     List<String> types =
-        function.argumentTypes().stream().map(t -> SqlNames.type(catalog, paths.get(), t)).toList();
+        catalog.signature(function).stream()
+            .map(t -> SqlNames.type(catalog, paths.get(), t))
+            .toList();
     String schema =
         isVisible(catalog, function) ? "" : Deparser.identifier(function.schema()) + ".";
     return schema + Deparser.identifier(function.name()) + "(" + String.join(",", types) + ")";
@@ -324,7 +326,7 @@ final class CatalogNames implements ObjectNames {
     }
     for (FunctionDef function : catalog.functionsNamed(parts.getLast())) {
       if (isMeant(catalog, parts, function)
-          && function.argumentTypes().stream().map(SqlType::oid).toList().equals(types)) {
+          && catalog.signature(function).stream().map(SqlType::oid).toList().equals(types)) {
         return Integer.toUnsignedLong(function.oid());
       }
     }

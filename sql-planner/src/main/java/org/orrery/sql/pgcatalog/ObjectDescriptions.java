@@ -17,7 +17,6 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.ObjectEntry;
 import org.orrery.sql.catalog.ObjectNaming;
 import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RowSecurityEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchDictionaryEntry;
@@ -175,17 +174,15 @@ public final class ObjectDescriptions implements ObjectNaming {
 
   /** PostgreSQL calls procedures and aggregates functions, too. */
   private String function(FunctionDef function) {
-    RoutineEntry routine = catalog.routine(function.oid());
-    return (routine == null ? function.argumentTypes() : routine.inputTypes())
-        .stream()
-            .map(this::type)
-            .collect(
-                Collectors.joining(
-                    ",",
-                    "function "
-                        + Deparser.qualifiedName(SqlNames.function(catalog, path, function))
-                        + "(",
-                    ")"));
+    return catalog.signature(function).stream()
+        .map(this::type)
+        .collect(
+            Collectors.joining(
+                ",",
+                "function "
+                    + Deparser.qualifiedName(SqlNames.function(catalog, path, function))
+                    + "(",
+                ")"));
   }
 
   private @Nullable String relation(ObjectAddress object, @Nullable CatalogEntry holder) {

@@ -221,6 +221,7 @@ final class StandardSettings {
     builder.declare(
         Setting.text("default_with_oids", SettingContext.USER, "off", CLIENT, "")
             .withCheck(TextChecks::withoutOids)
+            .with(Flag.KEPT)
             .with(Flag.HIDDEN));
     builder.declare(
         Setting.bool("is_superuser", SettingContext.INTERNAL, true, CLIENT, "")

@@ -59,7 +59,9 @@ final class FunctionTexts {
               ? definition(SessionInfo.of(context), function)
               : new RoutineTexts(context).definition(routine);
         });
-    to.text("oidvectortypes(oidvector)", (_, a, row) -> types((BytesVector) a[0], row));
+    to.text(
+        "oidvectortypes(oidvector)",
+        (context, a, row) -> types(SessionInfo.of(context), (BytesVector) a[0], row));
     to.text(
         "nameconcatoid(name,oid)",
         (_, a, row) ->
@@ -183,11 +185,16 @@ final class FunctionTexts {
         + SqlNames.type(session.catalog(), session.searchPath(), function.returnType());
   }
 
-  private static String types(BytesVector vector, int row) {
+  private static String types(SessionInfo session, BytesVector vector, int row) {
     ArrayValue oids = ArrayValue.read(BuiltinTypes.OID, vector, row);
     var names = new ArrayList<String>();
     for (int i = 0; i < oids.count(); i++) {
-      names.add(TypeNames.formatType((int) ((LongVector) oids.elements()).getLong(i), null));
+      int oid = (int) ((LongVector) oids.elements()).getLong(i);
+      SqlType type = session.catalog().type(oid);
+      names.add(
+          type == null
+              ? TypeNames.formatType(oid, null)
+              : SqlNames.type(session.catalog(), session.searchPath(), type));
     }
     return String.join(", ", names);
   }
