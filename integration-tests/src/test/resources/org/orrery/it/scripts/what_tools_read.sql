@@ -58,3 +58,25 @@ select 'takes'::regproc::regprocedure::text, 'gives'::regproc::regprocedure::tex
   has_function_privilege('gives(positive)', 'execute');
 --> (text text, text text, text text, to_regprocedure text, has_function_privilege bool)
 --> takes(narrow,positive[],hidden.mood,t,character,bit,timestamp with time zone) | gives(positive) | gives | NULL | t
+
+revoke all on function takes(narrow, positive[], hidden.mood, t, bpchar, bit, timestamptz) from public;
+revoke all on procedure gives(in p positive, out q int) from public;
+grant execute on procedure gives(positive) to pg_monitor;
+grant execute on routine gives(positive, int) to pg_signal_backend;
+grant execute on procedure gives(int) to public;
+--> ERROR | 42883 | procedure gives(integer) does not exist
+select proacl::text from pg_proc where proname in ('takes', 'gives') order by proname;
+--> (proacl text)
+--> {postgres=X/postgres,pg_monitor=X/postgres,pg_signal_backend=X/postgres}
+--> {postgres=X/postgres}
+create function named(positive) returns narrow return row($1, 'a')::narrow;
+create cast (positive as narrow) with function named(positive);
+--> WARNING | 42809 | cast will be ignored because the source data type is a domain
+
+-- A stored call names the overload for a domain again when it is read back.
+create function named(int) returns narrow return null::narrow;
+create table counted(n positive);
+create view called as select named(n) as of_domain, named(n + 1) as of_base from counted;
+select pg_get_viewdef('called');
+--> (pg_get_viewdef text)
+--> « SELECT named(counted.n) AS of_domain,¶    named(((counted.n)::integer + 1)) AS of_base¶   FROM counted;»

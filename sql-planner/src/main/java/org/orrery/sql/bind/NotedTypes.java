@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.parser.ast.Expression;
 
 /** The types that the binder has found in a text that is to be stored or shown. */
@@ -58,15 +59,25 @@ final class NotedTypes {
     var taken = new ArrayList<>(resolved.givenTypes(given));
     List<SqlType> declared = match.givenTypes(given);
     for (int i = 0; i < Math.min(given, call.arguments().size()); i++) {
-      // A value stays of its domain where any element will do.
+      // A value stays of its domain where any element will do, or where that domain is declared.
       SqlType own = declared(call.arguments().get(i).value());
       boolean takesAny =
           declared.get(i) == BuiltinTypes.ANYELEMENT || declared.get(i) == BuiltinTypes.ANYNONARRAY;
-      if (takesAny && own != null && own.isConstrained()) {
+      if (own != null && own.isConstrained() && (takesAny || isDeclared(match, i, own))) {
         taken.set(i, own);
       }
     }
     calls.put(call, new Arguments(taken, match.variadicFrom()));
+  }
+
+  /** Whether a routine declares a type for the parameter that an argument of its call goes to. */
+  private boolean isDeclared(FunctionResolver.Match match, int argument, SqlType type) {
+    RoutineEntry routine = analysis.catalog.routine(match.function().oid());
+    int parameter = match.arguments().indexOf(argument);
+    return routine != null
+        && parameter >= 0
+        && parameter < routine.arguments().size()
+        && routine.arguments().get(parameter).type().oid() == type.oid();
   }
 
   private static boolean isLiteral(Expression expression) {

@@ -273,7 +273,7 @@ final class NamedObjects {
           name.schema() == null
               ? SqlNames.isVisible(session.catalog(), session.searchPath(), each)
               : each.schema().equals(name.schema());
-      if (isNamed && each.argumentTypes().equals(types)) {
+      if (isNamed && session.catalog().signature(each).equals(types)) {
         return each;
       }
     }

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SequenceEntry;
@@ -256,7 +257,7 @@ final class GrantTargets {
       for (TypeName each : written) {
         types.add(session.planner().type(each, session.planning()).type());
       }
-      named.removeIf(each -> !each.argumentTypes().equals(types));
+      named.removeIf(each -> !takes(each, types));
     }
     String signature =
         types.stream()
@@ -288,5 +289,12 @@ final class GrantTargets {
             name.display())
         : OrreryException.of(
             SqlState.UNDEFINED_FUNCTION, "%s %s does not exist", kind.display(), signature);
+  }
+
+  /** Whether types are a function's inputs as declared, or all parameters of a procedure. */
+  private boolean takes(FunctionDef function, List<SqlType> types) {
+    RoutineEntry routine = session.catalog().routine(function.oid());
+    return session.catalog().signature(function).equals(types)
+        || (routine != null && routine.argumentTypes().equals(types));
   }
 }

@@ -20,7 +20,6 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.OperatorEntry;
-import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
@@ -191,10 +190,7 @@ public final class OperatorCommands {
           schema == null
               ? SqlNames.isVisible(session.catalog(), session.searchPath().withoutTemporary(), each)
               : each.schema().equals(schema);
-      RoutineEntry routine = session.catalog().routine(each.oid());
-      if (isMeant
-          && each.kind() != 'p'
-          && (routine == null ? each.argumentTypes() : routine.inputTypes()).equals(types)) {
+      if (isMeant && each.kind() != 'p' && session.catalog().signature(each).equals(types)) {
         return each;
       }
     }

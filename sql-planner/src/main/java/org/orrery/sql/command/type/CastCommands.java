@@ -10,6 +10,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.drop.MissingParts;
@@ -46,6 +47,13 @@ public final class CastCommands {
     requireOwner(source, target);
     TypeFinder.use(session, source);
     TypeFinder.use(session, target);
+    if (source.variety() == SqlType.Variety.DOMAIN || target.variety() == SqlType.Variety.DOMAIN) {
+      String side = source.variety() == SqlType.Variety.DOMAIN ? "source" : "target";
+      session.notice(
+          Notice.warning(
+              SqlState.WRONG_OBJECT_TYPE,
+              "cast will be ignored because the " + side + " data type is a domain"));
+    }
     ObjectReference called = create.function();
     FunctionDef function = called == null ? null : function(called, source, target);
     if (create.method() == Method.BINARY) {
@@ -137,7 +145,7 @@ public final class CastCommands {
     FunctionDef found = null;
     for (FunctionDef each : session.catalog().functionsNamed(called.name().name())) {
       boolean isMeant =
-          (written == null || each.argumentTypes().equals(types))
+          (written == null || session.catalog().signature(each).equals(types))
               && (called.name().schema() == null
                   ? SqlNames.isVisible(
                       session.catalog(), session.searchPath().withoutTemporary(), each)
@@ -170,11 +178,12 @@ public final class CastCommands {
     if (found.argumentTypes().isEmpty() || found.argumentTypes().size() > ARGUMENTS_MAX) {
       throw invalid("cast function must take one to three arguments");
     }
-    if (!isAlike(source, found.argumentTypes().getFirst())) {
+    if (!isAlike(source, session.catalog().signature(found).getFirst())) {
       throw invalid(
           "argument of cast function must match or be binary-coercible from source data type");
     }
-    if (!isAlike(found.returnType(), target)) {
+    RoutineEntry routine = session.catalog().routine(found.oid());
+    if (!isAlike(routine == null ? found.returnType() : routine.returnType(), target)) {
       throw invalid(
           "return data type of cast function must match or be binary-coercible to target data"
               + " type");
