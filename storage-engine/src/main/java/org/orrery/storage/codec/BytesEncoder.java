@@ -2,6 +2,7 @@ package org.orrery.storage.codec;
 
 import com.github.luben.zstd.Zstd;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -71,7 +72,7 @@ final class BytesEncoder {
           rows,
           BlockLimits.BLOCK_BYTES_MAX);
     }
-    if (vector.hasPacked() && hasLongValue(rows)) {
+    if (vector.hasPacked() && hasDistinctFrames(vector, from, rows)) {
       writeFrames(vector, from, rows, nulls, target);
       return BlockCodec.ZSTD;
     }
@@ -110,6 +111,19 @@ final class BytesEncoder {
       total += lengths[i];
     }
     return total;
+  }
+
+  /** Whether rows have packed values, of which too few repeat for a dictionary to pay. */
+  private boolean hasDistinctFrames(BytesVector vector, int from, int rows) {
+    var checksums = new HashSet<Long>();
+    int count = 0;
+    for (int i = 0; i < rows; i++) {
+      if (lengths[i] > 0 && vector.packed(from + i) instanceof StringFrame frame) {
+        checksums.add(frame.checksum(crc));
+        count++;
+      }
+    }
+    return 2 * checksums.size() > count;
   }
 
   private boolean hasLongValue(int rows) {

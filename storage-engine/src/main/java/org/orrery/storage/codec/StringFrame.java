@@ -2,6 +2,7 @@ package org.orrery.storage.codec;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import java.util.zip.CRC32C;
 import org.orrery.data.PackedBytes;
 
 /**
@@ -35,6 +36,13 @@ final class StringFrame implements PackedBytes {
     } else {
       decompress(frame, frame.length, target, at, length);
     }
+  }
+
+  /** A number that equal frames share, computed with {@code crc}. */
+  long checksum(CRC32C crc) {
+    crc.reset();
+    crc.update(frame);
+    return crc.getValue();
   }
 
   /** Appends the frame and returns its length. */

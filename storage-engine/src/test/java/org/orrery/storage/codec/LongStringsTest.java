@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.data.BytesVector;
@@ -26,7 +27,7 @@ class LongStringsTest {
     var shuffled = new BytesVector(ROWS);
     byte[] @Nullable [] expected = new byte[ROWS] @Nullable [];
     for (int row = 0; row < ROWS; row++) {
-      int from = random.nextInt(ROWS);
+      int from = row * 7 % ROWS;
       shuffled.copyFrom(decoded, from, row);
       expected[row] = values[from];
     }
@@ -71,6 +72,21 @@ class LongStringsTest {
               copy.copyFrom(shared, row, 0);
               assertThat(row % 10 == 9 ? shared.get(row) : copy.get(0)).isEqualTo(values[row]);
             });
+  }
+
+  @Test
+  void equalValuesThatCamePackedOneByOneAreStoredOnce() {
+    var value = new byte[StringFrame.BYTES_MIN];
+    new Random(1).nextBytes(value);
+    var vector = new BytesVector(ROWS);
+    for (int row = 0; row < ROWS; row++) {
+      vector.setPacked(row, new StringFrame(value.clone(), value.length));
+    }
+    var block = new EncodeBuffer(0);
+
+    new ColumnEncoder().encode(vector, 0, ROWS, block);
+
+    assertThat(block.size()).isLessThan(2 * value.length);
   }
 
   /** NULLs and empty, short, compressible long and incompressible long values. */
