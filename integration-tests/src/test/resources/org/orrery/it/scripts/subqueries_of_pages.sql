@@ -31,10 +31,44 @@ select p.id, (select (select max(tag::int) + p.kind from tags where post = q.id)
 --> (id int4, ?column? int4)
 --> 1 | 2
 --> 2 | 5
-select id, (select sum(tag::int) from tags where post = id) from posts order by id limit 1 for update;
---> (id int4, sum int8)
---> 1 | 1
-select id, generate_series(1, 2) as n, exists (select from tags where post = id and tag::int > 1) from posts order by 1, 2 limit 3;
---> ERROR | 22P02 | invalid input syntax for type integer: "none"
 select id, (select tag from tags where post = id) from posts order by id limit 2;
 --> ERROR | 21000 | more than one row returned by a subquery used as an expression
+
+-- The same for the subqueries of a view, and for conditions on its other columns.
+create view totals as select id, kind + 1 as kind, (select sum(tag::int) from tags where post = id) as total from posts;
+select * from totals where id = 2;
+--> (id int4, kind int4, total int8)
+--> 2 | 3 | 5
+select * from totals where kind = 2 and id < 4 and total > 0;
+--> (id int4, kind int4, total int8)
+--> 1 | 2 | 1
+select total, id from totals order by id limit 2;
+--> (total int8, id int4)
+--> 1 | 1
+--> 5 | 2
+select total + id from totals order by -id desc limit 2;
+--> (?column? int8)
+--> 2
+--> 7
+select count(*), sum(case when id < 3 then total end) from totals;
+--> (count int8, sum numeric)
+--> 40 | 6
+select * from (select * from totals union all select 0, 0, 0) both_parts where id < 3 order by id;
+--> (id int4, kind int4, total int8)
+--> 0 | 0 | 0
+--> 1 | 2 | 1
+--> 2 | 3 | 5
+select p.id, t.total from posts p, lateral (select total from totals where id = p.id offset 0) t where p.id < 3 order by 1;
+--> (id int4, total int8)
+--> 1 | 1
+--> 2 | 5
+select * from totals order by total limit 1;
+--> ERROR | 22P02 | invalid input syntax for type integer: "none"
+
+-- The key of a subquery may itself be a subquery over the outer row.
+select sum((select count(*) from tags where post = (select max(q.id) from posts q where q.kind = p.kind and q.id < 9))) from posts p;
+--> (sum numeric)
+--> 80
+select count(*) from posts p where exists (select from tags where post = (select min(q.id) from posts q where q.id > p.id));
+--> (count int8)
+--> 30

@@ -4,27 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Columns of a query that are computed above its ORDER BY and LIMIT: conversions that may fail, and
  * calls of volatile functions, as {@code SELECT compress_chunk(c) FROM show_chunks('t') AS c ORDER
- * BY c LIMIT 1}, and subqueries that read the row. What they are computed from goes up as further
- * columns.
+ * BY c LIMIT 1}. What they are computed from goes up as further columns.
  *
- * <p>A subquery names the row's columns by their positions. So the whole row goes up for it, and is
- * put in front again; lowering leaves out the columns that nothing reads.
- *
- * @param values the columns by position, over the rows that {@link #above} gives
+ * @param values the columns by position, over the further columns
  * @param inputs the further columns
- * @param hasRow whether the further columns are the whole row
  */
-record LateColumns(Map<Integer, RexNode> values, List<RexNode> inputs, boolean hasRow) {
+record LateColumns(Map<Integer, RexNode> values, List<RexNode> inputs) {
 
   /** Says which columns are late. */
   @FunctionalInterface
@@ -32,20 +26,15 @@ record LateColumns(Map<Integer, RexNode> values, List<RexNode> inputs, boolean h
     boolean isLate(int column, RexNode value);
   }
 
-  static LateColumns of(RelNode rows, List<RexNode> columns, Choice choice) {
+  static LateColumns of(List<RexNode> columns, Choice choice) {
     var inputs = new ArrayList<RexNode>();
     var values = new TreeMap<Integer, RexNode>();
     for (int i = 0; i < columns.size(); i++) {
       if (choice.isLate(i, columns.get(i))) {
-        values.put(i, columns.get(i));
+        values.put(i, moved(columns.get(i), columns.size(), inputs));
       }
     }
-    if (values.values().stream().anyMatch(QueryBinder::hasSubquery)) {
-      inputs.addAll(rows.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
-      return new LateColumns(values, inputs, true);
-    }
-    values.replaceAll((_, value) -> moved(value, columns.size(), inputs));
-    return new LateColumns(values, inputs, false);
+    return new LateColumns(values, inputs);
   }
 
   private static RexNode moved(RexNode value, int firstInput, List<RexNode> inputs) {
@@ -67,24 +56,9 @@ record LateColumns(Map<Integer, RexNode> values, List<RexNode> inputs, boolean h
     return values.isEmpty();
   }
 
-  /** The sorted and limited rows as the late columns read them. */
-  RelNode above(RelNode rows, int columnCount) {
-    if (!hasRow) {
-      return rows;
-    }
-    var all = rows.getCluster().getRexBuilder().identityProjects(rows.getRowType());
-    var columns = new ArrayList<RexNode>(all.subList(columnCount, columnCount + inputs.size()));
-    columns.addAll(all.subList(0, columnCount));
-    return Relations.project(
-        rows, columns, IntStream.range(0, columns.size()).mapToObj(i -> "$" + i).toList());
-  }
-
-  /** A column of the query, late or not, over the rows that {@link #above} gives. */
-  RexNode value(RelNode above, int column) {
-    RexNode late = values.get(column);
-    return late != null
-        ? late
-        : RexInputRef.of((hasRow ? inputs.size() : 0) + column, above.getRowType());
+  /** A late column over the others; null for one that is not late. */
+  @Nullable RexNode value(int column) {
+    return values.get(column);
   }
 
   /**

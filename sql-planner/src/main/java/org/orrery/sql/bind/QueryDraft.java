@@ -140,10 +140,9 @@ final class QueryDraft {
         && !isDistinct
         && distinctOn.isEmpty()
         && sort.stream().noneMatch(each -> each.getFieldIndex() == column)
-        && (QueryBinder.hasSubquery(value)
-            ? fetch != null && !correlations.isEmpty()
-            : Volatility.isVolatile(value)
-                || (fetch != null && !sort.isEmpty() && Failures.needsGuard(value)));
+        && (Volatility.isVolatile(value)
+            || (fetch != null && !sort.isEmpty() && Failures.needsGuard(value)))
+        && !QueryBinder.hasSubquery(value);
   }
 
   /** Builds the query; columns that are still unknown become text. */
@@ -156,7 +155,7 @@ final class QueryDraft {
       expressions.add(value.rex());
       names.add(targets.get(i).name());
     }
-    LateColumns late = LateColumns.of(input, expressions, this::isComputedLate);
+    LateColumns late = LateColumns.of(expressions, this::isComputedLate);
     RelNode rel =
         Relations.project(
             input, late.early(expressions, analysis.rex), late.names(names), correlations);
@@ -169,19 +168,19 @@ final class QueryDraft {
       rel = new Rels.Limit(rel, offset, fetch, withTies);
     }
     if (visible < targets.size() || !late.isEmpty() || rel.getRowType().getFieldCount() > width) {
-      rel = late.above(rel, targets.size());
       var kept = new ArrayList<RexNode>();
       for (int i = 0; i < visible; i++) {
-        kept.add(late.value(rel, i));
+        RexNode value = late.value(i);
+        kept.add(value == null ? analysis.rex.makeInputRef(rel, i) : value);
       }
       var keptNames = new ArrayList<>(names.subList(0, visible));
       for (RowNameColumns each : rowNames) {
         for (int column = each.column(); column < each.column() + 2; column++) {
-          kept.add(late.value(rel, column));
+          kept.add(analysis.rex.makeInputRef(rel, column));
           keptNames.add("$" + kept.size());
         }
       }
-      rel = Relations.project(rel, kept, keptNames, correlations);
+      rel = Relations.project(rel, kept, keptNames);
     }
     return new BoundQuery(rel, Relations.references(analysis, rel, columns()));
   }

@@ -12,6 +12,7 @@ import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
@@ -48,7 +49,9 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows) {
       boolean isFirst = OuterValues.isReadBy(a, OuterValues.OF_ANY);
       RexNode value = isFirst ? a : b;
       RexNode ofRow = isFirst ? b : a;
+      // Keys are computed for a batch of rows around; a subquery would need them bound one by one.
       if (!CorrelatedRows.read(List.of(value)).isEmpty()
+          || SubqueryFinder.hasSubquery(value)
           || OuterValues.isReadBy(ofRow, OuterValues.OF_ANY)
           || !HashKeys.areComparable(
               PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -20,9 +21,9 @@ import org.orrery.sql.algebra.Rels;
 
 /**
  * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
- * the same: below a sort, below windows and DISTINCT ON if they read only the keys, and below a
- * {@link Rels.Barrier} if they can tell nobody of the rows they see, because only leakproof
- * functions read columns.
+ * the same: below a sort, below windows and DISTINCT ON if they read only the keys, below a
+ * projection whose subqueries they do not read, and below a {@link Rels.Barrier} if they can tell
+ * nobody of the rows they see, because only leakproof functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
  */
@@ -49,6 +50,9 @@ final class Barriers extends PlanShuttle {
       return visited;
     }
     RexBuilder rex = node.getCluster().getRexBuilder();
+    if (input instanceof LogicalProject project) {
+      admitted = RelOptUtil.pushPastProject(admitted, project);
+    }
     RelNode filtered =
         LogicalFilter.create(input.getInput(0), RexUtil.composeConjunction(rex, admitted));
     RelNode below = input.copy(input.getTraitSet(), List.of(filtered));
@@ -60,6 +64,11 @@ final class Barriers extends PlanShuttle {
   private static boolean isAdmitted(RexNode condition, RelNode node) {
     return switch (node) {
       case Rels.Barrier _ -> isLeakproof(condition);
+      case LogicalProject project ->
+          LateSubqueries.isMovable(project)
+              && Reevaluation.isRepeatable(condition)
+              && !RelOptUtil.InputFinder.bits(condition)
+                  .intersects(LateSubqueries.columns(project));
       case LogicalSort _ -> Reevaluation.isRepeatable(condition);
       case Rels.Window window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
       case Rels.DistinctOn distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
