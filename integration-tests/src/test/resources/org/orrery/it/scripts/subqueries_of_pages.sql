@@ -72,3 +72,27 @@ select sum((select count(*) from tags where post = (select max(q.id) from posts 
 select count(*) from posts p where exists (select from tags where post = (select min(q.id) from posts q where q.id > p.id));
 --> (count int8)
 --> 30
+
+-- Joins and conditions with subqueries of their own come first too; so do conditions beside volatile calls.
+select * from totals where id = (select 2);
+--> (id int4, kind int4, total int8)
+--> 2 | 3 | 5
+select id, total from posts join totals using (id) order by id limit 2;
+--> (id int4, total int8)
+--> 1 | 1
+--> 2 | 5
+select p.id, t.total from (values (1), (2), (99)) p(id) left join (select * from totals where id < 3) t using (id) order by 1;
+--> (id int4, total int8)
+--> 1 | 1
+--> 2 | 5
+--> 99 | NULL
+create sequence counter;
+select * from (select id, nextval('counter') as n from posts) numbered where id = 5;
+--> (id int4, n int8)
+--> 5 | 1
+select count(*) from (select id, nextval('counter') as n from posts) numbered where n < 4;
+--> (count int8)
+--> 2
+select currval('counter');
+--> (currval int8)
+--> 41

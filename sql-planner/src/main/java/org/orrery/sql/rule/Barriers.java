@@ -22,8 +22,8 @@ import org.orrery.sql.algebra.Rels;
 /**
  * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
  * the same: below a sort, below windows and DISTINCT ON if they read only the keys, below a
- * projection whose subqueries they do not read, and below a {@link Rels.Barrier} if they can tell
- * nobody of the rows they see, because only leakproof functions read columns.
+ * projection whose subqueries and volatile calls they do not read, and below a {@link Rels.Barrier}
+ * if they can tell nobody of the rows they see, because only leakproof functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
  */
@@ -65,10 +65,11 @@ final class Barriers extends PlanShuttle {
     return switch (node) {
       case Rels.Barrier _ -> isLeakproof(condition);
       case LogicalProject project ->
-          LateSubqueries.isMovable(project)
-              && Reevaluation.isRepeatable(condition)
-              && !RelOptUtil.InputFinder.bits(condition)
-                  .intersects(LateSubqueries.columns(project));
+          !Reevaluation.isRepeatable(project)
+              && RexUtil.isDeterministic(condition)
+              && RelOptUtil.InputFinder.bits(condition).asList().stream()
+                  .map(project.getProjects()::get)
+                  .allMatch(Reevaluation::isRepeatable);
       case LogicalSort _ -> Reevaluation.isRepeatable(condition);
       case Rels.Window window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
       case Rels.DistinctOn distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));

@@ -20,8 +20,9 @@ import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
 
 /**
- * Moves a projection above a join when one of its columns {@link Failures#needsGuard} and the join
- * does not read that column. A view's cast is then computed only for the rows that find a partner.
+ * Moves a projection above a join when one of its columns {@link Failures#needsGuard} or has a
+ * subquery, and the join does not read that column. A view's cast is then computed only for the
+ * rows that find a partner.
  */
 final class LateProjections extends PlanShuttle {
 
@@ -73,8 +74,14 @@ final class LateProjections extends PlanShuttle {
 
   /** An input as a projection that is to be moved; its columns begin at {@code first}. */
   private static @Nullable LogicalProject late(RelNode input, ImmutableBitSet read, int first) {
-    if (!(input instanceof LogicalProject project) || !Reevaluation.isRepeatable(project)) {
+    if (!(input instanceof LogicalProject project)) {
       return null;
+    }
+    if (!Reevaluation.isRepeatable(project)) {
+      return LateSubqueries.isMovable(project)
+              && !LateSubqueries.columns(project).shift(first).intersects(read)
+          ? project
+          : null;
     }
     List<RexNode> columns = project.getProjects();
     return IntStream.range(0, columns.size())
