@@ -34,7 +34,7 @@ enum CLibrary {
   TAN,
   TANH;
 
-  /** What linking costs is not paid by a server that only declares the functions. */
+  /** A class of its own, so that declaring the functions links none. */
   private static final class Linked {
     static final MethodHandle UNARY = handle(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_DOUBLE));
     static final MethodHandle BINARY =
@@ -58,7 +58,7 @@ enum CLibrary {
     try {
       return (double) Linked.UNARY.invokeExact(Linked.ADDRESSES[ordinal()], a);
     } catch (Throwable e) {
-      throw new IllegalStateException("cannot call " + this + " of the C library", e);
+      throw failure(e);
     }
   }
 
@@ -67,7 +67,15 @@ enum CLibrary {
     try {
       return (double) Linked.BINARY.invokeExact(Linked.ADDRESSES[ordinal()], a, b);
     } catch (Throwable e) {
-      throw new IllegalStateException("cannot call " + this + " of the C library", e);
+      throw failure(e);
     }
+  }
+
+  /** A lack of stack or memory stays what it is; anything else is a fault of the machine. */
+  private RuntimeException failure(Throwable cause) {
+    if (cause instanceof VirtualMachineError error) {
+      throw error;
+    }
+    return new IllegalStateException("cannot call " + this + " of the C library", cause);
   }
 }
