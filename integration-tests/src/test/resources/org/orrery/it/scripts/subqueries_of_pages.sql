@@ -96,3 +96,9 @@ select count(*) from (select id, nextval('counter') as n from posts) numbered wh
 select currval('counter');
 --> (currval int8)
 --> 41
+
+-- A volatile call inside a subquery gives a row one value, however many partners the row has.
+select count(distinct n) from (select i, (select nextval('counter') + i) as n from generate_series(1, 2) i) numbered
+  join (values (1), (1), (2), (2)) partners (i) using (i);
+--> (count int8)
+--> 2

@@ -1,7 +1,10 @@
 package org.orrery.sql.algebra;
 
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 
 /**
@@ -20,5 +23,28 @@ public final class Reevaluation {
   /** Whether all expressions of a projection are repeatable. */
   public static boolean isRepeatable(Project project) {
     return project.getProjects().stream().allMatch(Reevaluation::isRepeatable);
+  }
+
+  /** Whether a node's own expressions call a volatile function, also inside their subqueries. */
+  public static boolean hasVolatileCall(RelNode node) {
+    var found = new boolean[1];
+    RelNode _ =
+        node.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                found[0] |=
+                    !call.getOperator().isDeterministic()
+                        || (call.getOperator() instanceof PgForm form
+                            && form.form() instanceof PgForm.Subquery subquery
+                            && isVolatile(subquery.plan()));
+                return super.visitCall(call);
+              }
+            });
+    return found[0];
+  }
+
+  private static boolean isVolatile(RelNode plan) {
+    return hasVolatileCall(plan) || plan.getInputs().stream().anyMatch(Reevaluation::isVolatile);
   }
 }

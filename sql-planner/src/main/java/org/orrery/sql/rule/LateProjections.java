@@ -78,7 +78,9 @@ final class LateProjections extends PlanShuttle {
       return null;
     }
     if (!Reevaluation.isRepeatable(project)) {
+      // A row with several partners runs its subqueries for each.
       return LateSubqueries.isMovable(project)
+              && !Reevaluation.hasVolatileCall(project)
               && !LateSubqueries.columns(project).shift(first).intersects(read)
           ? project
           : null;
