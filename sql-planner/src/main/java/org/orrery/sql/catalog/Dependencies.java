@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -72,15 +73,28 @@ public final class Dependencies {
     byDependent = before.byDependent;
     byReferenced = before.byReferenced;
     List<CatalogObject.Key> changed = before.entries.differing(now);
-    changed.forEach(this::remove);
+    Set<Dependency> former = new HashSet<>();
+    Set<Dependency> present = new HashSet<>();
+    changed.forEach(key -> former.addAll(remove(key)));
     for (CatalogObject.Key key : changed) {
       CatalogValue.Stored stored = now.get(key);
       if (stored != null) {
-        add(catalog, stored.entry());
+        present.addAll(add(catalog, stored.entry()));
       }
     }
     if (before == NONE) {
-      add(catalog, ExtensionEntry.PLPGSQL);
+      present.addAll(add(catalog, ExtensionEntry.PLPGSQL));
+    }
+    // A changed entry keeps most of its edges, and a wide table has many.
+    for (Dependency edge : former) {
+      if (!present.remove(edge)) {
+        byDependent = byDependent.minus(edge.dependent(), edge);
+        byReferenced = byReferenced.minus(edge.referenced(), edge);
+      }
+    }
+    for (Dependency edge : present) {
+      byDependent = byDependent.plus(edge.dependent(), edge);
+      byReferenced = byReferenced.plus(edge.referenced(), edge);
     }
   }
 
@@ -90,32 +104,28 @@ public final class Dependencies {
     return entries == now ? this : new Dependencies(this, catalog, now);
   }
 
-  private void add(Catalog catalog, CatalogEntry entry) {
+  /** Notes an entry and its objects; returns its edges. */
+  private List<Dependency> add(Catalog catalog, CatalogEntry entry) {
     Edges edges = EntryEdges.of(catalog, entry);
     var added = new Derived(entry, edges.objects(), edges.edges());
     derived = derived.plus(CatalogKeys.of(entry), added);
     for (ObjectAddress object : added.objects()) {
       holders = holders.plus(object, entry);
     }
-    for (Dependency edge : added.edges()) {
-      byDependent = byDependent.plus(edge.dependent(), edge);
-      byReferenced = byReferenced.plus(edge.referenced(), edge);
-    }
+    return added.edges();
   }
 
-  private void remove(CatalogObject.Key key) {
+  /** Forgets an entry and its objects; returns the edges that it had. */
+  private List<Dependency> remove(CatalogObject.Key key) {
     Derived removed = derived.get(key);
     if (removed == null) {
-      return;
+      return List.of();
     }
     derived = derived.minus(key);
     for (ObjectAddress object : removed.objects()) {
       holders = holders.minus(object);
     }
-    for (Dependency edge : removed.edges()) {
-      byDependent = byDependent.minus(edge.dependent(), edge);
-      byReferenced = byReferenced.minus(edge.referenced(), edge);
-    }
+    return removed.edges();
   }
 
   /** The entry that holds an object or a column; null for what is built in or gone. */

@@ -104,7 +104,8 @@ public final class Edges {
   /** The object needs what a stored expression over the columns of a relation names. */
   @CanIgnoreReturnValue
   public Edges onExpression(@Nullable String sql, @Nullable Relation over) {
-    return on(references(over).expression(sql).found(), Kind.NORMAL);
+    boolean namesNothing = sql == null || sql.chars().allMatch(Character::isDigit);
+    return namesNothing ? this : on(references(over).expression(sql).found(), Kind.NORMAL);
   }
 
   /** The object needs what stored queries or other statements name. */
