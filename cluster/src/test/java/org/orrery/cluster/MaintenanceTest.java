@@ -12,6 +12,7 @@ import static org.orrery.cluster.TestTables.segmentFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -21,6 +22,7 @@ import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
@@ -46,6 +48,30 @@ class MaintenanceTest {
             pass(clock);
             assertThat(segmentFiles(disk, ".map")).isEmpty();
             assertThat(rows(node.tables(), SERIES)).hasSize(1000);
+            return true;
+          }
+        });
+  }
+
+  @Test
+  void aChunkThatIsDroppedRightAfterAWriteGivesItsMemoryBack() {
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          try (LocalNode node =
+              LocalNode.open(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+            insert(node.tables(), SERIES, range(0, 1000, "a"));
+            assertThat(node.usage().hotBytes()).isPositive();
+            try (Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
+              long chunkId =
+                  node.tables().chunks(SERIES.storageId(), open.snapshot()).getFirst().chunkId();
+              open.change(
+                  new CatalogEdit(
+                      List.of(), List.of(), Map.of(), List.of(), List.of(), List.of(chunkId)));
+              open.commit();
+            }
+            pass(clock);
+            assertThat(node.usage().hotBytes()).isZero();
             return true;
           }
         });

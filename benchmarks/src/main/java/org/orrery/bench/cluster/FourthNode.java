@@ -66,12 +66,15 @@ final class FourthNode {
     }
   }
 
-  private void makeChunks() throws SQLException {
+  private void makeChunks() throws SQLException, InterruptedException {
     Clients.execute(
         leader,
         "CREATE TABLE later (time int NOT NULL)",
         "SELECT create_hypertable('later', 'time', chunk_time_interval => 1)",
         "INSERT INTO later SELECT generate_series(1, " + NEW_CHUNKS + ")");
+    // The leader looks at its nodes four times a second.
+    Clients.await(
+        "the node keeps a new chunk", () -> count("later", "reader = '" + NAME + "'") > 0);
     table.put(Setup.THREE, "fourth node: new chunks that it keeps / reads", "%s", shares("later"));
   }
 

@@ -226,6 +226,10 @@ public final class ShardSealer {
   private boolean isFull(ShardChunk entry) {
     shard.lock.lock();
     try {
+      if (!shard.isPresent(entry)) {
+        // Its memory was given back, and must not be counted again.
+        return false;
+      }
       // Reads make indexes of hot rows, which nobody else counts.
       entry.count();
       return !entry.frozen.isEmpty() || hasFullTable(entry, this::isFull);
