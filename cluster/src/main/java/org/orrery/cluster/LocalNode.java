@@ -438,7 +438,7 @@ public final class LocalNode implements AutoCloseable {
   }
 
   /** Stops as a crash would: the next start replays the log. Idempotent. */
-  public void abandon() {
+  void abandon() {
     giveUp();
     close();
   }

@@ -53,7 +53,7 @@ final class KeeperPlan {
   }
 
   /** Null for a chunk that all nodes keep. */
-  @Nullable KeeperSet of(long chunkId) {
+  private @Nullable KeeperSet of(long chunkId) {
     KeeperSet changed = unwritten.get(chunkId);
     KeeperSet known = changed != null ? changed : file.of(chunkId);
     return known == null || known.keepers().isEmpty() ? null : known;

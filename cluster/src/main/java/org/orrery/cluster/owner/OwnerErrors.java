@@ -51,7 +51,7 @@ public final class OwnerErrors {
   }
 
   /** The table's name without its schema. */
-  public static String relationName(TableSchema schema) {
+  private static String relationName(TableSchema schema) {
     String name = schema.qualifiedName();
     return name.substring(name.lastIndexOf('.') + 1);
   }

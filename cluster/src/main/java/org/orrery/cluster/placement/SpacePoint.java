@@ -13,7 +13,7 @@ public record SpacePoint(long[] dimensionIds, long[] coordinates) {
   public static final SpacePoint NONE = new SpacePoint(new long[0], new long[0]);
 
   /** How many dimensions there are. */
-  public int size() {
+  int size() {
     return coordinates.length;
   }
 }

@@ -72,7 +72,7 @@ final class Feed {
   }
 
   /** Whether the node gets entries as they are made. */
-  boolean keepsUp() {
+  private boolean keepsUp() {
     return !isProbing && seat.journal().bytesAfter(durableIndex) <= 2 * WINDOW_BYTES;
   }
 

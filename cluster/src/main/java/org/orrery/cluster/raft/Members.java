@@ -54,7 +54,7 @@ public record Members(List<Member> all) {
   }
 
   /** The greatest value that most voters have reached. There must be a voter. */
-  public long ofMajority(ToLongFunction<Member> value) {
+  long ofMajority(ToLongFunction<Member> value) {
     var values = new long[all.size()];
     int count = 0;
     for (Member member : all) {

@@ -125,7 +125,7 @@ public final class SerialTransaction implements ReadWatch {
   private static final int NO_COLUMN = -1;
 
   /** The columns, by position in the schema, that {@link #deleted} wants to see. */
-  public int[] keyColumns(TableSchema schema) {
+  private int[] keyColumns(TableSchema schema) {
     return writes.columnIds(schema).stream().mapToInt(schema::indexOf).toArray();
   }
 
@@ -143,7 +143,7 @@ public final class SerialTransaction implements ReadWatch {
   }
 
   /** Notes rows before they are deleted; they have {@link #keyColumns}. */
-  public void deleted(TableSchema schema, Batch rows) {
+  private void deleted(TableSchema schema, Batch rows) {
     if (!isOwn(schema)) {
       writes.addRows(schema, writes.columnIds(schema), rows);
       hasUncheckedWrites = true;
@@ -151,7 +151,7 @@ public final class SerialTransaction implements ReadWatch {
   }
 
   /** Notes that many rows of a chunk are deleted. */
-  public void deletedMany(TableSchema schema, Slice time) {
+  private void deletedMany(TableSchema schema, Slice time) {
     if (!isOwn(schema)) {
       writes.addTimes(schema, time);
       hasUncheckedWrites = true;
@@ -180,7 +180,7 @@ public final class SerialTransaction implements ReadWatch {
   }
 
   /** Notes that all rows of a table change. */
-  public void wroteTable(long storageId) {
+  private void wroteTable(long storageId) {
     writes.addTable(storageId);
     hasUncheckedWrites = true;
   }

@@ -237,7 +237,7 @@ final class CommitProtocol {
   }
 
   /** Has the owners drop chunks that the meta group does not know any more. */
-  void dropChunks(Collection<ChunkPlace> chunks) {
+  private void dropChunks(Collection<ChunkPlace> chunks) {
     Map<Integer, List<Long>> byShard = new LinkedHashMap<>();
     for (ChunkPlace each : chunks) {
       byShard.computeIfAbsent(each.shard(), _ -> new ArrayList<>()).add(each.info().chunkId());

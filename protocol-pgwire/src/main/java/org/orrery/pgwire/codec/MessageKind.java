@@ -56,7 +56,7 @@ public enum MessageKind {
   }
 
   /** The kind that begins with {@code tag}, or null when there is none. */
-  public static @Nullable MessageKind ofTag(int tag) {
+  static @Nullable MessageKind ofTag(int tag) {
     return BY_TAG[tag & 0xff];
   }
 }

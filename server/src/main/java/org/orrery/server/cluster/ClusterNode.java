@@ -366,7 +366,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   }
 
   /** Waits for a time; false when this node closes before. */
-  boolean pause(long nanos) {
+  private boolean pause(long nanos) {
     return !signal.await(nanos, () -> isClosing);
   }
 

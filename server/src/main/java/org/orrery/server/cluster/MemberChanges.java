@@ -77,7 +77,7 @@ final class MemberChanges {
   }
 
   /** Asks nodes that are to be added whether they can be. */
-  List<Answer> examine(List<Peer> newcomers) {
+  private List<Answer> examine(List<Peer> newcomers) {
     node.requireReachable(newcomers, UNFIT);
     long deadline = clock.nanos() + FIRST_ANSWER_NANOS;
     Survey survey = node.survey(newcomers);

@@ -54,7 +54,7 @@ public final class Peers {
    *
    * @param state of the error when it is none, or names a node or an address twice
    */
-  public static List<Peer> parse(String list, SqlState state) {
+  static List<Peer> parse(String list, SqlState state) {
     List<Peer> peers = new ArrayList<>();
     for (String each : list.split(",", -1)) {
       Matcher match = PEER.matcher(each);

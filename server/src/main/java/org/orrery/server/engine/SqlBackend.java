@@ -23,7 +23,7 @@ public final class SqlBackend implements SessionBackend {
    *
    * @param loginSecret what makes the answers to unknown users
    */
-  public SqlBackend(SqlNode node, byte[] loginSecret) {
+  SqlBackend(SqlNode node, byte[] loginSecret) {
     this.node = node;
     this.loginSecret = loginSecret.clone();
   }

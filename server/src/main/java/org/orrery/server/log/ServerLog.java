@@ -34,7 +34,7 @@ public final class ServerLog implements ILoggerFactory {
   }
 
   /** Writes what the server's classes say from this level on. */
-  static void setLevel(Level least) {
+  private static void setLevel(Level least) {
     if (LoggerFactory.getILoggerFactory() instanceof ServerLog log) {
       log.least = least;
     }

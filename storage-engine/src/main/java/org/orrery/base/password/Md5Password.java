@@ -27,7 +27,7 @@ public final class Md5Password {
   }
 
   /** The hash of a role's password. */
-  public static String of(String password, String role) {
+  static String of(String password, String role) {
     return hash(password + role, new byte[0]);
   }
 

@@ -116,7 +116,7 @@ public final class IdentifierList {
   /**
    * The name as an identifier of SQL, in quotes unless it is plain. Key words are not looked up.
    */
-  public static String quote(String name) {
+  static String quote(String name) {
     return PLAIN.matcher(name).matches() ? name : "\"" + name.replace("\"", "\"\"") + "\"";
   }
 }

@@ -22,7 +22,7 @@ public record ServerFacts(String orreryVersion, String timeZone, String socketDi
   }
 
   /** {@code server_version}; clients read what stands before the blank. */
-  public String serverVersion() {
+  String serverVersion() {
     return POSTGRES_VERSION + " (Orrery " + orreryVersion + ")";
   }
 }

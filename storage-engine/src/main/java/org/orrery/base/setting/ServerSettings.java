@@ -133,7 +133,7 @@ public final class ServerSettings implements SettingView {
    *
    * @return names whose new value waits for a restart
    */
-  public synchronized List<String> reload(Map<String, String> file, Map<String, String> system) {
+  synchronized List<String> reload(Map<String, String> file, Map<String, String> system) {
     Map<SettingSource, Map<String, String>> layers = new EnumMap<>(snapshot.layers);
     layers.put(SettingSource.FILE, Map.copyOf(file));
     layers.put(SettingSource.SYSTEM_FILE, Map.copyOf(system));
@@ -166,7 +166,7 @@ public final class ServerSettings implements SettingView {
    * @param written what it has written until now
    * @param value null for RESET
    */
-  public Map<String, String> afterAlterSystem(
+  Map<String, String> afterAlterSystem(
       Map<String, String> written, String name, @Nullable String value) {
     Setting setting = registry.find(name);
     if (setting == null) {

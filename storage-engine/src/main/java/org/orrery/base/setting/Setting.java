@@ -87,20 +87,20 @@ public record Setting(
   static final Check ANY = (value, _) -> value;
 
   /** A text setting. */
-  public static Setting text(
+  static Setting text(
       String name, SettingContext context, String builtIn, String category, String description) {
     return numeric(name, SettingType.STRING, null, context, 0, 0, builtIn, category, description);
   }
 
   /** A switch. */
-  public static Setting bool(
+  static Setting bool(
       String name, SettingContext context, boolean builtIn, String category, String description) {
     return numeric(
         name, SettingType.BOOL, null, context, 0, 0, builtIn ? "on" : "off", category, description);
   }
 
   /** A whole number, limits included. */
-  public static Setting integer(
+  static Setting integer(
       String name,
       @Nullable SettingUnit unit,
       SettingContext context,
@@ -171,19 +171,19 @@ public record Setting(
   }
 
   /** The same setting with another default. */
-  public Setting withBuiltIn(String newBuiltIn) {
+  Setting withBuiltIn(String newBuiltIn) {
     return copy(newBuiltIn, enumAliases, flags, check);
   }
 
   /** The same setting with a further flag. */
-  public Setting with(Flag flag) {
+  Setting with(Flag flag) {
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
     return copy(builtIn, enumAliases, more, check);
   }
 
   /** The same setting with a check. */
-  public Setting withCheck(Check newCheck) {
+  Setting withCheck(Check newCheck) {
     return copy(builtIn, enumAliases, flags, newCheck);
   }
 

@@ -40,7 +40,7 @@ public final class SettingsRegistry {
   }
 
   /** Starts an empty registry. */
-  public static Builder builder() {
+  private static Builder builder() {
     return new Builder();
   }
 
@@ -89,13 +89,13 @@ public final class SettingsRegistry {
   }
 
   /** {@code 42704 unrecognized configuration parameter "x"}. */
-  public static OrreryException unrecognized(String name) {
+  static OrreryException unrecognized(String name) {
     return OrreryException.of(
         SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"%s\"", name);
   }
 
   /** The names of settings whose changes clients are told of. */
-  public List<Setting> reported() {
+  List<Setting> reported() {
     return reported;
   }
 

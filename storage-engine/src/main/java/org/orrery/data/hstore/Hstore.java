@@ -112,7 +112,7 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
   }
 
   /** Appends the bytes of the value. */
-  public void write(ByteSink sink) {
+  void write(ByteSink sink) {
     sink.writeInt(pairs.size());
     for (Map.Entry<String, @Nullable String> pair : pairs.entrySet()) {
       write(pair.getKey(), sink);
@@ -130,7 +130,7 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
   }
 
   /** Reads {@code "a"=>"1", b=>NULL}; of equal keys the first counts. */
-  public static Hstore parse(String text) {
+  static Hstore parse(String text) {
     return new Parser(text).parse();
   }
 

@@ -254,7 +254,7 @@ final class JsonLexer {
     return unit;
   }
 
-  OrreryException invalidToken() {
+  private OrreryException invalidToken() {
     return error("Token \"" + text() + "\" is invalid.");
   }
 

@@ -47,7 +47,7 @@ public final class JsonParser {
    *
    * @throws OrreryException {@code 22P02}
    */
-  public static void validate(String text) {
+  static void validate(String text) {
     new JsonParser(text, false).document();
   }
 
@@ -173,7 +173,7 @@ public final class JsonParser {
   }
 
   /** jsonb's order of keys: by length in bytes, then by bytes. */
-  public static int compareKeys(String a, String b) {
+  static int compareKeys(String a, String b) {
     int order = Integer.compare(utf8Length(a), utf8Length(b));
     for (int i = 0; order == 0 && i < a.length() && i < b.length(); i++) {
       // UTF-8 is in the order of code points, UTF-16 is not.

@@ -32,7 +32,7 @@ public record InetValue(int bits, byte[] address) {
   }
 
   /** The first bits of an address, the others 0. */
-  static byte[] masked(byte[] address, int bits) {
+  private static byte[] masked(byte[] address, int bits) {
     byte[] masked = Arrays.copyOf(address, address.length);
     for (int i = 0; i < masked.length; i++) {
       int left = Math.max(0, Math.min(8, bits - 8 * i));

@@ -181,7 +181,7 @@ public final class NumericText {
    *
    * @throws OrreryException {@code 22003} when it has more digits than numeric allows
    */
-  public static Numeric checked(BigDecimal value) {
+  static Numeric checked(BigDecimal value) {
     if ((long) value.precision() - value.scale() > INTEGER_DIGITS_MAX
         || value.scale() > SCALE_MAX) {
       throw overflow();
@@ -189,7 +189,7 @@ public final class NumericText {
     return Numeric.of(value);
   }
 
-  static OrreryException overflow() {
+  private static OrreryException overflow() {
     return OrreryException.of(
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
   }

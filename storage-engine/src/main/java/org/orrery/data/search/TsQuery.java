@@ -104,7 +104,7 @@ public record TsQuery(@Nullable Node root) {
    *
    * @throws OrreryException {@code 42601}
    */
-  public static TsQuery parse(String text) {
+  static TsQuery parse(String text) {
     return new TsQuery(new TsQueryParser(text, QueryPart::of).parse().node());
   }
 

@@ -62,7 +62,7 @@ public record TsVector(List<Lexeme> lexemes) {
    *
    * @throws OrreryException {@code 42601}
    */
-  public static TsVector parse(String text) {
+  static TsVector parse(String text) {
     var reader = new WordReader(text, "tsvector", false);
     var builder = new Builder();
     while (reader.next()) {

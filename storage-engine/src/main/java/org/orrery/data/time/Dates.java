@@ -103,7 +103,7 @@ public final class Dates {
   }
 
   /** Whether a year has 366 days. */
-  public static boolean isLeapYear(long year) {
+  private static boolean isLeapYear(long year) {
     return (year & 3) == 0 && (year % 100 != 0 || year % 400 == 0);
   }
 
@@ -164,7 +164,7 @@ public final class Dates {
   }
 
   /** Whether a date is neither of the infinities. */
-  public static boolean isFiniteDate(long days) {
+  static boolean isFiniteDate(long days) {
     return days != DATE_INFINITY && days != DATE_NEGATIVE_INFINITY;
   }
 

@@ -4,7 +4,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.form.FormatSettings;
 
 /** Writes dates and times in the styles of {@code DateStyle}. ISO output allocates nothing. */
-public final class DatetimeText {
+final class DatetimeText {
 
   private DatetimeText() {}
 

@@ -20,7 +20,7 @@ final class IntervalSum {
     Math.toIntExact(months);
   }
 
-  void addDays(long count) {
+  private void addDays(long count) {
     days = Math.addExact(days, count);
     Math.toIntExact(days);
   }

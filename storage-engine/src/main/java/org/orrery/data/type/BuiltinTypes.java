@@ -684,7 +684,7 @@ public final class BuiltinTypes {
   }
 
   /** All types in the order of declaration. */
-  public static Collection<SqlType> all() {
+  static Collection<SqlType> all() {
     return Collections.unmodifiableCollection(TypeRegistry.BY_OID.values());
   }
 

@@ -202,7 +202,7 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
   }
 
   /** Appends the binary form. */
-  void write(SqlType subtype, ByteSink sink) {
+  private void write(SqlType subtype, ByteSink sink) {
     sink.writeByte(flags());
     if (!isEmpty) {
       write(subtype, lower.value(), sink);

@@ -14,7 +14,7 @@ public final class RecordShapes {
   private RecordShapes() {}
 
   /** Whether values of one type can stand in a record for values of another. */
-  public static boolean isSame(SqlType a, SqlType b) {
+  private static boolean isSame(SqlType a, SqlType b) {
     return a.base().oid() == b.base().oid() || a == b.recorded() || b == a.recorded();
   }
 

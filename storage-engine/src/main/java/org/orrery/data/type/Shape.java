@@ -86,7 +86,7 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
   }
 
   /** A shape that is no open path. */
-  public static Shape of(Kind kind, double... numbers) {
+  private static Shape of(Kind kind, double... numbers) {
     var list = new ArrayList<Double>();
     for (double number : numbers) {
       list.add(number == 0 ? 0.0 : number);
@@ -110,7 +110,7 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
   }
 
   /** The line through two points. */
-  public static Shape line(double x1, double y1, double x2, double y2) {
+  private static Shape line(double x1, double y1, double x2, double y2) {
     if (x1 == x2) {
       return of(Kind.LINE, -1, 0, x1);
     }
@@ -185,7 +185,7 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
     return read(kind, bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
   }
 
-  static Shape read(Kind kind, byte[] bytes, int offset, int length) {
+  private static Shape read(Kind kind, byte[] bytes, int offset, int length) {
     int at = offset;
     int end = offset + length;
     boolean isClosed = kind != Kind.PATH || (length > 0 && bytes[at++] != 0);

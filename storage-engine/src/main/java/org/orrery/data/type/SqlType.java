@@ -288,7 +288,7 @@ public final class SqlType implements NamedType {
    * themselves what is in them: {@code text} for enums and users' ranges and base types, {@code
    * record} for composites, the base type for domains, and arrays of these.
    */
-  public SqlType recorded() {
+  SqlType recorded() {
     SqlType type = base();
     if (!type.isDefined()) {
       return type;

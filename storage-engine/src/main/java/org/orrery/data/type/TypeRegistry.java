@@ -48,7 +48,7 @@ final class TypeRegistry {
     return ranged(oid, name, SqlType.Variety.MULTIRANGE, range, codec);
   }
 
-  static SqlType ranged(
+  private static SqlType ranged(
       int oid, String name, SqlType.Variety variety, SqlType over, TypeCodec codec) {
     return register(
         new SqlType(
@@ -94,7 +94,7 @@ final class TypeRegistry {
             element));
   }
 
-  static SqlType register(SqlType type) {
+  private static SqlType register(SqlType type) {
     BY_OID.put(type.oid(), type);
     BY_NAME.put(type.name(), type);
     return type;

@@ -24,7 +24,7 @@ public final class KeyConflicts {
   }
 
   /** The row {@code rowId} of a chunk has a key of the {@code index}th selected row. */
-  public void set(int index, long chunkId, long rowId) {
+  private void set(int index, long chunkId, long rowId) {
     chunkIds[index] = chunkId;
     rowIds[index] = rowId;
     count++;

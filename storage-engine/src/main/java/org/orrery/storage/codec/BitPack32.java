@@ -24,7 +24,7 @@ public final class BitPack32 {
   private BitPack32() {}
 
   /** Packed words of {@code count} values of {@code width} bits. */
-  public static int wordCount(int count, int width) {
+  static int wordCount(int count, int width) {
     int rows = (count + LANES - 1) / LANES;
     return (rows * width + 31) / 32 * LANES;
   }
@@ -33,7 +33,7 @@ public final class BitPack32 {
    * Packs {@code count} values that fit in {@code width} bits. {@code values} must be zero from
    * {@code count} to the next multiple of 32.
    */
-  public static void pack(int[] values, int count, int width, int[] words) {
+  static void pack(int[] values, int count, int width, int[] words) {
     Arrays.fill(words, 0, wordCount(count, width), 0);
     if (width == 0) {
       return;
@@ -66,7 +66,7 @@ public final class BitPack32 {
    * Unpacks {@code count} values as unsigned ints; {@code values} is overwritten up to the next
    * multiple of 32.
    */
-  public static void unpack(int[] words, int count, int width, int[] values) {
+  static void unpack(int[] words, int count, int width, int[] values) {
     int rows = (count + LANES - 1) / LANES;
     if (width == 0) {
       Arrays.fill(values, 0, rows * LANES, 0);

@@ -14,7 +14,7 @@ public final class BitPack64 {
   private BitPack64() {}
 
   /** Packed words of {@code count} values of {@code width} bits. */
-  public static int wordCount(int count, int width) {
+  static int wordCount(int count, int width) {
     int rows = (count + LANES - 1) / LANES;
     return (rows * width + 63) / 64 * LANES;
   }
@@ -23,7 +23,7 @@ public final class BitPack64 {
    * Packs {@code count} values that fit in {@code width} bits. {@code values} must be zero from
    * {@code count} to the next multiple of 16.
    */
-  public static void pack(long[] values, int count, int width, long[] words) {
+  static void pack(long[] values, int count, int width, long[] words) {
     Arrays.fill(words, 0, wordCount(count, width), 0L);
     if (width == 0) {
       return;
@@ -56,7 +56,7 @@ public final class BitPack64 {
    * Unpacks {@code count} values as unsigned longs; {@code values} is overwritten up to the next
    * multiple of 16.
    */
-  public static void unpack(long[] words, int count, int width, long[] values) {
+  static void unpack(long[] words, int count, int width, long[] values) {
     int rows = (count + LANES - 1) / LANES;
     if (width == 0) {
       Arrays.fill(values, 0, rows * LANES, 0L);

@@ -97,7 +97,7 @@ public final class Decimalizer {
   }
 
   /** Whether {@code value} is an integer divided by {@code power}, bit for bit. */
-  static boolean isExact(double value, double power) {
+  private static boolean isExact(double value, double power) {
     double mantissa = Math.rint(value * power);
     return Math.abs(mantissa) <= MANTISSA_MAX
         && Double.doubleToRawLongBits((long) mantissa / power) == Double.doubleToRawLongBits(value);

@@ -41,7 +41,7 @@ public final class DecodeCursor {
   }
 
   /** Starts over at bytes of a source that has them all. */
-  public void open(RemoteBytes newSource, long offset, long length) {
+  void open(RemoteBytes newSource, long offset, long length) {
     source = MemorySegment.NULL;
     remote = newSource;
     start(offset, length);
@@ -137,7 +137,7 @@ public final class DecodeCursor {
   }
 
   /** An unsigned LEB128 number. */
-  public long getVarint() {
+  long getVarint() {
     int first = getByte();
     // Most values have one byte, so their readers are compiled without the loop.
     return first < 0x80 ? first : getLongVarint(first & 0x7F);
@@ -173,7 +173,7 @@ public final class DecodeCursor {
     goOn();
   }
 
-  public void getInts(int[] target, int count) {
+  void getInts(int[] target, int count) {
     long from = take(4L * count);
     RemoteBytes elsewhere = remote;
     if (elsewhere == null) {
@@ -185,7 +185,7 @@ public final class DecodeCursor {
     goOn();
   }
 
-  public void getLongs(long[] target, int at, int count) {
+  void getLongs(long[] target, int at, int count) {
     long from = take(8L * count);
     RemoteBytes elsewhere = remote;
     if (elsewhere == null) {

@@ -67,7 +67,7 @@ public final class EncodeBuffer {
   }
 
   /** Makes room for {@code more} bytes. */
-  public void reserve(int more) {
+  void reserve(int more) {
     int needed = Math.addExact(size, more);
     if (needed > bytes.length) {
       int doubled = (int) Math.min(Integer.MAX_VALUE - 16L, bytes.length * 2L);
@@ -76,7 +76,7 @@ public final class EncodeBuffer {
   }
 
   /** Moves the end forward over {@code count} bytes that the caller wrote into {@link #array}. */
-  public void advance(int count) {
+  void advance(int count) {
     size += count;
   }
 
@@ -104,7 +104,7 @@ public final class EncodeBuffer {
   }
 
   /** Appends the low {@code count} (0 to 8) bytes of a value. */
-  public void putTruncated(long value, int count) {
+  void putTruncated(long value, int count) {
     reserve(8);
     LONGS.set(bytes, size, value);
     size += count;
@@ -132,13 +132,13 @@ public final class EncodeBuffer {
     size += count;
   }
 
-  public void putInts(int[] source, int count) {
+  void putInts(int[] source, int count) {
     reserve(Math.multiplyExact(count, 4));
     MemorySegment.copy(source, 0, MemorySegment.ofArray(bytes), INT, size, count);
     size += count * 4;
   }
 
-  public void putLongs(long[] source, int from, int count) {
+  void putLongs(long[] source, int from, int count) {
     reserve(Math.multiplyExact(count, 8));
     MemorySegment.copy(source, from, MemorySegment.ofArray(bytes), LONG, size, count);
     size += count * 8;

@@ -22,7 +22,7 @@ public enum IntegerCodec {
   }
 
   /** The byte that names this codec on disk. */
-  public int code() {
+  int code() {
     return code;
   }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The NULL bitmap of a block on disk: one mode byte, then for {@link #BITS} one bit a row (set =
  * NULL) in {@code ceil(rows / 8)} bytes, row 0 lowest.
  */
-public final class NullMask {
+final class NullMask {
 
   /** No row is NULL. */
   public static final int ALL_VALID = 0;
@@ -23,7 +23,7 @@ public final class NullMask {
   private NullMask() {}
 
   /** Copies {@code rows} bits from bit {@code from} on to bit 0; clears the last word's rest. */
-  public static void copy(long[] source, int from, int rows, long[] target) {
+  static void copy(long[] source, int from, int rows, long[] target) {
     int shift = from & 63;
     int first = from >> 6;
     int words = (rows + 63) >> 6;
@@ -40,7 +40,7 @@ public final class NullMask {
   }
 
   /** Set bits among the first {@code rows}; bits beyond them must be clear. */
-  public static int count(long[] mask, int rows) {
+  private static int count(long[] mask, int rows) {
     int count = 0;
     for (int i = 0; i < (rows + 63) >> 6; i++) {
       count += Long.bitCount(mask[i]);
@@ -49,7 +49,7 @@ public final class NullMask {
   }
 
   /** Whether a row's bit is set; no mask means no NULLs. */
-  public static boolean isNull(long @Nullable [] mask, int row) {
+  static boolean isNull(long @Nullable [] mask, int row) {
     return mask != null && (mask[row >> 6] & (1L << row)) != 0;
   }
 

@@ -16,7 +16,7 @@ import org.orrery.data.Vector;
  * lie back to back. The int of a row is its code, or where its bytes end in the slab's. Large
  * values lie elsewhere and are empty here.
  */
-public final class BytesColumn extends HotColumn {
+final class BytesColumn extends HotColumn {
 
   /** A slab that starts with more distinct values than this is not coded. */
   static final int DISTINCT_MAX = 8192;

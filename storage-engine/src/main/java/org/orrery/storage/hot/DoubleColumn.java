@@ -6,7 +6,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 
 /** Floating-point numbers. */
-public final class DoubleColumn extends HotColumn {
+final class DoubleColumn extends HotColumn {
 
   private final DoubleSlabs values = new DoubleSlabs();
 
@@ -39,7 +39,7 @@ public final class DoubleColumn extends HotColumn {
   }
 
   /** The value of a row that is not NULL. */
-  public double getDouble(int row) {
+  private double getDouble(int row) {
     return values.get(row);
   }
 

@@ -30,7 +30,7 @@ public abstract sealed class HotColumn
   }
 
   /** The column's number in its table. */
-  public final int columnId() {
+  final int columnId() {
     return columnId;
   }
 

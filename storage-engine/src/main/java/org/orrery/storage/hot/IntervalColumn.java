@@ -6,7 +6,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 
 /** Intervals as three columns. */
-public final class IntervalColumn extends HotColumn {
+final class IntervalColumn extends HotColumn {
 
   private final IntSlabs months = new IntSlabs();
   private final IntSlabs days = new IntSlabs();

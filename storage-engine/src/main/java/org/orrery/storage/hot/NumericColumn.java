@@ -8,7 +8,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 
 /** Decimal numbers; those beyond 64 bits, NaN and infinities are objects in slabs of their own. */
-public final class NumericColumn extends HotColumn {
+final class NumericColumn extends HotColumn {
 
   private final LongSlabs mantissas = new LongSlabs();
   private final IntSlabs scales = new IntSlabs();

@@ -43,7 +43,7 @@ public final class SeriesDictionary {
   }
 
   /** Values so far. */
-  public int size() {
+  int size() {
     return size;
   }
 

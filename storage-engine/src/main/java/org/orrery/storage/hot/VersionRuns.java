@@ -74,7 +74,7 @@ public final class VersionRuns {
   }
 
   /** The run that holds {@code row}. */
-  public int runOf(int row) {
+  private int runOf(int row) {
     int low = 0;
     int high = count - 1;
     while (low < high) {

@@ -26,7 +26,7 @@ public final class WideSum {
   }
 
   /** The sum. */
-  public BigInteger toBigInteger() {
+  BigInteger toBigInteger() {
     return BigInteger.valueOf(high)
         .shiftLeft(Long.SIZE)
         .or(BigInteger.valueOf(low >>> 1).shiftLeft(1))

@@ -134,7 +134,7 @@ public final class StagedDeletes {
   /**
    * Without the deletes that sub-transactions from {@code firstSub} on staged before {@code index}.
    */
-  public StagedDeletes hide(int firstSub, long index) {
+  StagedDeletes hide(int firstSub, long index) {
     return of(
         Arrays.stream(layers)
             .filter(layer -> layer.sub < firstSub || layer.index >= index)
@@ -142,7 +142,7 @@ public final class StagedDeletes {
   }
 
   /** Gives {@code sub} the deletes that later sub-transactions staged before {@code index}. */
-  public StagedDeletes join(int sub, long index) {
+  StagedDeletes join(int sub, long index) {
     var next = new ArrayList<Layer>(layers.length);
     for (Layer layer : layers) {
       boolean isJoined = layer.sub > sub && layer.index < index;

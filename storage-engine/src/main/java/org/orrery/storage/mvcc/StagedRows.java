@@ -148,7 +148,7 @@ public final class StagedRows {
   }
 
   /** The same rows with other deletes. */
-  public StagedRows withDeletes(StagedDeletes newDeletes) {
+  private StagedRows withDeletes(StagedDeletes newDeletes) {
     return new StagedRows(transactionId, numbers, sealedRows, sealedIndex, parts, runs, newDeletes);
   }
 

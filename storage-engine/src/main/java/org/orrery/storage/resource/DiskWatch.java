@@ -72,7 +72,7 @@ public final class DiskWatch {
   }
 
   /** Bytes free at the last look, without the place of the reserve. */
-  public long freeBytes() {
+  private long freeBytes() {
     Reading reading = last;
     if (clock.nanos() - reading.atNanos >= POLL_NANOS) {
       reading = read();

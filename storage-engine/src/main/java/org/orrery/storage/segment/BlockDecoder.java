@@ -33,7 +33,7 @@ public final class BlockDecoder {
   }
 
   /** A decoder that fails with {@code 53200} when the heap has no room for a huge block. */
-  public static BlockDecoder guarded() {
+  static BlockDecoder guarded() {
     return new BlockDecoder(ColumnDecoder.guarded());
   }
 

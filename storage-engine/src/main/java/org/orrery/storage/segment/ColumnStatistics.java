@@ -69,17 +69,17 @@ public final class ColumnStatistics {
   }
 
   /** Byte in the file at which a block begins. */
-  public long offset(int entry) {
+  long offset(int entry) {
     return offsets.getLong(entry);
   }
 
   /** Bytes of a block without its padding. */
-  public long length(int entry) {
+  long length(int entry) {
     return lengths.getLong(entry);
   }
 
   /** How a block's values are stored. */
-  public BlockCodec codec(int entry) {
+  BlockCodec codec(int entry) {
     return BlockCodec.ofCode(codecs.getLong(entry));
   }
 
@@ -89,12 +89,12 @@ public final class ColumnStatistics {
   }
 
   /** Values of each block's first row; NULL also when too long to be kept. */
-  public Vector firsts() {
+  Vector firsts() {
     return firsts;
   }
 
   /** Values of each block's last row; NULL also when too long to be kept. */
-  public Vector lasts() {
+  Vector lasts() {
     return lasts;
   }
 
@@ -140,7 +140,7 @@ public final class ColumnStatistics {
   }
 
   /** The sum of a block. */
-  public Sum sum(int entry) {
+  Sum sum(int entry) {
     var numeric =
         numericSums == null || numericSums.isNull(entry) ? null : numericSums.getNumeric(entry);
     return new Sum(

@@ -132,7 +132,7 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /** The block that holds the row with an ordinal. */
-  public int blockOf(long ordinal) {
+  int blockOf(long ordinal) {
     return contents.directory().blockOf(ordinal);
   }
 
@@ -160,7 +160,7 @@ public final class SegmentReader implements AutoCloseable {
    * The statistics of blocks [page × 1,024, (page + 1) × 1,024) as arrays, for hot paths; block
    * {@code b} is entry {@code b % 1024}.
    */
-  public ColumnStatistics statistics(int column, int page) {
+  ColumnStatistics statistics(int column, int page) {
     try {
       return contents.directory().statistics(column, page);
     } catch (OrreryException e) {
@@ -179,7 +179,7 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /** The statistics of one block, as objects. */
-  public BlockStats stats(int column, int block) {
+  BlockStats stats(int column, int block) {
     return pageOf(column, block).toBlockStats(entryOf(block), blockRows(block));
   }
 

@@ -27,7 +27,7 @@ public record Sum(int exponent, long high, long low, @Nullable Numeric numeric) 
   }
 
   /** A sum of exact parts; inexact when it does not fit 128 bits. */
-  static Sum ofInteger(BigInteger value, int exponent) {
+  private static Sum ofInteger(BigInteger value, int exponent) {
     if (value.bitLength() >= 2 * Long.SIZE) {
       return ofDouble(new BigDecimal(value, exponent).doubleValue());
     }
@@ -35,24 +35,24 @@ public record Sum(int exponent, long high, long low, @Nullable Numeric numeric) 
   }
 
   /** Whether {@link #toBigDecimal} is the true sum. */
-  public boolean isExact() {
+  boolean isExact() {
     return exponent >= 0;
   }
 
   /** The integer of an exact sum. */
-  public BigInteger integer() {
+  private BigInteger integer() {
     BigInteger unsignedLow =
         BigInteger.valueOf(low >>> 1).shiftLeft(1).or(BigInteger.valueOf(low & 1));
     return BigInteger.valueOf(high).shiftLeft(Long.SIZE).or(unsignedLow);
   }
 
   /** An exact sum. */
-  public BigDecimal toBigDecimal() {
+  BigDecimal toBigDecimal() {
     return new BigDecimal(integer(), exponent);
   }
 
   /** An exact sum rounded once, or the compensated one. */
-  public double toDouble() {
+  private double toDouble() {
     return exponent == INEXACT ? Double.longBitsToDouble(low) : toBigDecimal().doubleValue();
   }
 

@@ -152,7 +152,7 @@ public record ChunkVersion(
   }
 
   /** Committed csn that deleted a row that is not staged; null when there is no such row. */
-  @Nullable Long deletedAt(long rowId) {
+  private @Nullable Long deletedAt(long rowId) {
     if (RowIds.isHot(rowId)) {
       long arrival = RowIds.arrival(rowId);
       for (HotView table : hot) {

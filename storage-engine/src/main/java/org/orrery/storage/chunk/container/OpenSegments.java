@@ -126,7 +126,7 @@ public final class OpenSegments {
   }
 
   /** How many segments are open. */
-  public int count() {
+  int count() {
     lock.lock();
     try {
       return open.size();

@@ -39,7 +39,7 @@ public final class ChunkScan {
    *
    * @param lookup finds rows by an index; null for none
    */
-  public static @Nullable ScanCursor open(
+  static @Nullable ScanCursor open(
       ChunkVersion version, ScanRequest request, @Nullable RowLookup lookup) {
     return open(version, request, lookup, null, List.of());
   }
@@ -175,7 +175,7 @@ public final class ChunkScan {
   }
 
   /** All rows of a segment that a snapshot does not see; null for none. */
-  public static @Nullable DeletedRows hidden(
+  static @Nullable DeletedRows hidden(
       ChunkVersion version, SegmentView segment, Snapshot snapshot) {
     StagedRows own = version.stagedOf(snapshot);
     long readTimestamp = snapshot.readTimestamp();

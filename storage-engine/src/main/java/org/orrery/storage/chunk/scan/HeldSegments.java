@@ -50,8 +50,7 @@ public final class HeldSegments implements HeldScan {
   }
 
   /** The sealed rows that cursors over a version have not begun; null when they keep them. */
-  public static @Nullable HeldScan ofUnread(
-      ChunkVersion version, ScanRequest request, Stripes stripes) {
+  static @Nullable HeldScan ofUnread(ChunkVersion version, ScanRequest request, Stripes stripes) {
     var scan = new HeldSegments(version, request, false);
     if (!scan.hold()) {
       return null;

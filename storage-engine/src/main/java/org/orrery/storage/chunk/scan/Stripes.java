@@ -8,7 +8,7 @@ import org.orrery.storage.api.SealedPiece;
  * Deals the blocks of a chunk out to the cursors that read it together, {@value #BLOCKS} of one
  * container at a time, in the order in which they ask. Any thread.
  */
-public final class Stripes {
+final class Stripes {
 
   static final int BLOCKS = SealedPiece.STRIPE_BLOCKS;
 
@@ -47,7 +47,7 @@ public final class Stripes {
   }
 
   /** Takes all that are left before {@code end}; returns the first stripe that was not taken. */
-  public int takeUpTo(int end) {
+  int takeUpTo(int end) {
     return taken.getAndAccumulate(end, Math::max);
   }
 }
