@@ -253,15 +253,9 @@ final class Maintenance implements AutoCloseable {
   /** {@link #exclusively} for a statement, which can be cancelled while a round is long. */
   void betweenRounds(Runnable action, Runnable checkCancel) {
     requireStack();
-    try {
-      while (!round.tryLock()) {
-        checkCancel.run();
-        clock.sleepUntil(clock.nanos() + TURN_POLL_NANOS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw OrreryException.of(SqlState.QUERY_CANCELED, "canceled while waiting for housekeeping")
-          .causedBy(e);
+    while (!round.tryLock()) {
+      checkCancel.run();
+      clock.pause(TURN_POLL_NANOS, "canceled while waiting for housekeeping");
     }
     try {
       exclusively(

@@ -82,4 +82,20 @@ public final class Batch {
     selection = positions;
     selectedCount = positions == null ? rowCount : count;
   }
+
+  /** A view of the rows at the first {@code count} of some ascending positions. Shares vectors. */
+  public Batch at(int[] positions, int count) {
+    var view = new Batch(columns, rowCount);
+    view.select(positions, count);
+    return view;
+  }
+
+  /** A view of the selected rows from index {@code from} to before index {@code to}. */
+  public Batch range(int from, int to) {
+    var positions = new int[to - from];
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = position(from + i);
+    }
+    return at(positions, positions.length);
+  }
 }

@@ -56,13 +56,7 @@ final class Moves {
 
   private void pause(long nanos) {
     checkCancel.run();
-    try {
-      clock.sleepUntil(clock.nanos() + nanos);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw OrreryException.of(SqlState.QUERY_CANCELED, "canceling statement due to user request")
-          .causedBy(e);
-    }
+    clock.pause(nanos, "canceling statement due to user request");
   }
 
   /** The files among {@code paths} of which a node has a copy, or may have one. */

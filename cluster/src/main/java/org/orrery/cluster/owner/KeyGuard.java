@@ -269,8 +269,7 @@ final class KeyGuard implements AutoCloseable {
       inFlight.clear();
     }
     if (suspects.count > 0) {
-      var suspected = new Batch(batch.columns(), batch.rowCount());
-      suspected.select(suspects.rows, suspects.count);
+      Batch suspected = batch.at(suspects.rows, suspects.count);
       judgeTaken(suspected, key, transactionId, conflicts);
     }
     return suspects.hasTwins;

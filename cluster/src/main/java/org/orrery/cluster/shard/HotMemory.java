@@ -67,19 +67,13 @@ public final class HotMemory {
       return;
     }
     long deadline = clock.nanos() + WAIT_NANOS_MAX;
-    try {
-      while (!hasRoom()) {
-        checkCancel.run();
-        if (clock.nanos() - deadline >= 0) {
-          throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
-              .withDetail("Rows come faster than they can be sealed.");
-        }
-        clock.sleepUntil(clock.nanos() + POLL_NANOS);
+    while (!hasRoom()) {
+      checkCancel.run();
+      if (clock.nanos() - deadline >= 0) {
+        throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of memory")
+            .withDetail("Rows come faster than they can be sealed.");
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw OrreryException.of(SqlState.QUERY_CANCELED, "canceled while waiting for memory")
-          .causedBy(e);
+      clock.pause(POLL_NANOS, "canceled while waiting for memory");
     }
   }
 }

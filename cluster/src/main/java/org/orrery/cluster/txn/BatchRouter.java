@@ -155,9 +155,7 @@ final class BatchRouter {
       return;
     }
     for (Share each : shares(coordinates, rows, first)) {
-      var part = new Batch(rows.columns(), rows.rowCount());
-      part.select(each.positions, each.count);
-      target.accept(each.place, part);
+      target.accept(each.place, rows.at(each.positions, each.count));
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.owner.ShardOwners;
@@ -70,13 +69,7 @@ public record ClusterContext(
     DiskWatch watch = disk;
     long pauseNanos = watch == null ? 0 : watch.requireRoom(rows);
     if (pauseNanos >= PAUSE_NANOS_MIN) {
-      try {
-        clock.sleepUntil(clock.nanos() + pauseNanos);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw OrreryException.of(SqlState.QUERY_CANCELED, "canceled while waiting for disk space")
-            .causedBy(e);
-      }
+      clock.pause(pauseNanos, "canceled while waiting for disk space");
     }
     awaitMemory(session);
   }

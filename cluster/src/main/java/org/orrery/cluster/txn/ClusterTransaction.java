@@ -435,8 +435,7 @@ public final class ClusterTransaction implements Transaction {
       boolean[] isThere) {
     long transaction = id();
     ShardOwners owners = lockedShards.add(place.shard(), wanted.size());
-    var part = new Batch(keys.columns(), keys.rowCount());
-    part.select(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
+    Batch part = keys.at(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
     long[] ids = waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, sub));
     Chunk chunk = chunk(place.info().chunkId());
     var oldest = new Snapshot(snapshots.oldest(), transaction);

@@ -90,8 +90,8 @@ final class OwnerBuffer {
       decodedBytes += decoded;
     } else if (rows.size() > 1) {
       int half = rows.size() / 2;
-      add(part(rows, 0, half), full);
-      add(part(rows, half, rows.size()), full);
+      add(rows.range(0, half), full);
+      add(rows.range(half, rows.size()), full);
     } else {
       HeapGuard.require(COPIES * decoded);
       writer.add(rows);
@@ -107,14 +107,6 @@ final class OwnerBuffer {
             ROW_BYTES_MAX);
       }
     }
-  }
-
-  private static Batch part(Batch rows, int from, int to) {
-    int[] positions = new int[to - from];
-    Arrays.setAll(positions, i -> rows.position(from + i));
-    var part = new Batch(rows.columns(), rows.rowCount());
-    part.select(positions, positions.length);
-    return part;
   }
 
   /** Gives the encoder back; the buffer must not be used any more. */

@@ -57,13 +57,7 @@ final class MemberChanges {
 
   private void pause() {
     checkCancel.run();
-    try {
-      clock.sleepUntil(clock.nanos() + POLL_NANOS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw OrreryException.of(SqlState.QUERY_CANCELED, "canceling statement due to user request")
-          .causedBy(e);
-    }
+    clock.pause(POLL_NANOS, "canceling statement due to user request");
   }
 
   /** Waits for something that only this term can bring. */

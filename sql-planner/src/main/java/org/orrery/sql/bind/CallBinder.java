@@ -450,7 +450,7 @@ final class CallBinder {
           .at(call.position());
     }
     RexNode rex = analysis.call(resolved.function(), resolved.type(), resolved.arguments());
-    boolean isVolatile = resolved.function().volatility() == FunctionDef.Volatility.VOLATILE;
+    boolean isVolatile = resolved.function().isVolatile();
     RexNode column = collector.add(rex, isVolatile, call.position());
     analysis.collations.result(column, resolved.arguments());
     SqlType domain = resolved.domain();

@@ -57,15 +57,6 @@ public final class CatalogExpressions {
    * the same whoever reads it.
    */
   static <T> T ofCatalog(Analysis analysis, Supplier<T> binding) {
-    return analysis.ofCatalog(() -> withoutPlaces(binding));
-  }
-
-  /** Takes the places off errors: they point into a text that nobody sent. */
-  static <T> T withoutPlaces(Supplier<T> binding) {
-    try {
-      return binding.get();
-    } catch (OrreryException e) {
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    return analysis.ofCatalog(() -> OrreryException.withoutPosition(binding));
   }
 }

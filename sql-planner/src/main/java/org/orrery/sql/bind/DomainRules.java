@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
@@ -175,7 +176,7 @@ final class DomainRules {
             .sorted(Comparator.comparing(TableEntry.CheckEntry::name))
             .toList()) {
       RexNode condition =
-          CatalogExpressions.withoutPlaces(
+          OrreryException.withoutPosition(
               () ->
                   analysis.coercion.condition(
                       CatalogExpressions.bind(

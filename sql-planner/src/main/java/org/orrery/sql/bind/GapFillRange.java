@@ -26,7 +26,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.function.CastDef.Context;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.OperatorName;
 
 /**
@@ -197,7 +196,7 @@ final class GapFillRange {
           public @Nullable Void visitCall(RexCall call) {
             isFree[0] &=
                 !(call.getOperator() instanceof PgOperator operator)
-                    || operator.function().volatility() != FunctionDef.Volatility.VOLATILE;
+                    || !operator.function().isVolatile();
             return super.visitCall(call);
           }
         });

@@ -50,7 +50,7 @@ public final class RowConditions {
     var analysis = new Analysis(context.withoutParameters());
     return lowered(
         analysis,
-        CatalogExpressions.withoutPlaces(
+        OrreryException.withoutPosition(
             () -> ofTrigger(analysis, table).condition(ExpressionSql.parse(sql), "WHEN")));
   }
 

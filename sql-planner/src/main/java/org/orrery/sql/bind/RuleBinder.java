@@ -435,12 +435,11 @@ final class RuleBinder {
 
   /** Binds text of a rule: with its own names, and with the rights of the relation's owner. */
   private <T> T ofRule(Relation relation, Supplier<T> binding) {
-    try {
-      return analysis.accesses.as(
-          SecuredObject.of(analysis.catalog, relation).owner(), () -> analysis.ofCatalog(binding));
-    } catch (OrreryException e) {
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    return OrreryException.withoutPosition(
+        () ->
+            analysis.accesses.as(
+                SecuredObject.of(analysis.catalog, relation).owner(),
+                () -> analysis.ofCatalog(binding)));
   }
 
   private <T> T inContext(@Nullable Firing firing, Supplier<T> binding) {

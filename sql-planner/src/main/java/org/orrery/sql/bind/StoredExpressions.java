@@ -105,7 +105,7 @@ public final class StoredExpressions {
    */
   private <T> T named(boolean isWritten, Supplier<T> binding) {
     return isWritten
-        ? CatalogExpressions.withoutPlaces(binding)
+        ? OrreryException.withoutPosition(binding)
         : CatalogExpressions.ofCatalog(binder.analysis, binding);
   }
 
@@ -153,7 +153,7 @@ public final class StoredExpressions {
         ExpressionBinder.plain(CatalogExpressions.over(analysis, table), Clause.PARTITION_KEY);
     var stored = new StoredExpressions(binder);
     RexNode value =
-        CatalogExpressions.withoutPlaces(() -> analysis.coercion.value(binder.bind(written)).rex());
+        OrreryException.withoutPosition(() -> analysis.coercion.value(binder.bind(written)).rex());
     for (int column : RelOptUtil.InputFinder.bits(value)) {
       ColumnEntry read = table.columns().get(column);
       if (read.isGenerated()) {

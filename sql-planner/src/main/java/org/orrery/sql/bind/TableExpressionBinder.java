@@ -275,7 +275,7 @@ public final class TableExpressionBinder {
     for (TableEntry.CheckEntry check : table.checks()) {
       Scope scope = CatalogExpressions.over(analysis, table);
       checks.add(
-          CatalogExpressions.withoutPlaces(
+          OrreryException.withoutPosition(
               () ->
                   convertCheck(
                       analysis,

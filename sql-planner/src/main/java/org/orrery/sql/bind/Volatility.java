@@ -86,7 +86,7 @@ final class Volatility {
           public RexNode visitCall(RexCall call) {
             found |=
                 call.getOperator() instanceof PgOperator operator
-                    && operator.function().volatility() == FunctionDef.Volatility.VOLATILE;
+                    && operator.function().isVolatile();
             return super.visitCall(call);
           }
 

@@ -154,16 +154,13 @@ final class Buckets {
   }
 
   private static boolean isConstant(Expr expression) {
-    boolean[] is = {true};
-    Exprs.visit(
+    return Exprs.all(
         expression,
         each ->
-            is[0] &=
-                each instanceof Expr.Constant
-                    || each instanceof Expr.Relabel
-                    || (each instanceof Expr.Call part
-                        && part.function().volatility() == FunctionDef.Volatility.IMMUTABLE));
-    return is[0];
+            each instanceof Expr.Constant
+                || each instanceof Expr.Relabel
+                || (each instanceof Expr.Call part
+                    && part.function().volatility() == FunctionDef.Volatility.IMMUTABLE));
   }
 
   private static Expr.Call bound(PhysicalPlan plan) {

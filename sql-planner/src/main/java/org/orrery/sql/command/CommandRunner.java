@@ -2,7 +2,6 @@ package org.orrery.sql.command;
 
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -142,17 +141,17 @@ public final class CommandRunner {
       case DdlStatement.DropCast drop -> new CastCommands(session).drop(drop);
       case DdlStatement.CreateStatistics create -> new StatisticsCommands(session).create(create);
       case DdlStatement.CreateEnum create ->
-          createType(() -> new EnumCommands(session).create(create));
+          OrreryException.withoutPosition(() -> new EnumCommands(session).create(create));
       case DdlStatement.CreateCompositeType create ->
-          createType(() -> new TypeCommands(session).create(create));
+          OrreryException.withoutPosition(() -> new TypeCommands(session).create(create));
       case DdlStatement.DefineType create ->
-          createType(
+          OrreryException.withoutPosition(
               () ->
                   create.isRange()
                       ? new RangeCommands(session).create(create)
                       : new BaseTypeCommands(session).create(create));
       case DdlStatement.CreateDomain create ->
-          createType(() -> new DomainCommands(session).create(create));
+          OrreryException.withoutPosition(() -> new DomainCommands(session).create(create));
       case DdlStatement.RefreshMaterializedView refresh -> materializedViews.refresh(refresh);
       case DdlStatement.DropDatabase drop -> new DatabaseCommands(session).drop(drop, isBlock);
       case DdlStatement.SecurityLabel other -> throw noProvider(other.provider());
@@ -275,15 +274,6 @@ public final class CommandRunner {
       case OPERATOR -> new OperatorCommands(session).drop(drop);
       default -> drops.drop(drop, isBlock);
     };
-  }
-
-  /** PostgreSQL has no places for what is wrong with a new type. */
-  private String createType(Supplier<String> command) {
-    try {
-      return command.get();
-    } catch (OrreryException e) {
-      throw e.at(OrreryException.NO_POSITION);
-    }
   }
 
   private static boolean isType(ObjectKind kind) {

@@ -209,6 +209,11 @@ public record FunctionDef(
     return implementation instanceof Implementation.SetReturning;
   }
 
+  /** Whether two calls with equal arguments may give different results within one statement. */
+  public boolean isVolatile() {
+    return volatility == Volatility.VOLATILE;
+  }
+
   /** Whether it runs statements of its session, as users' functions do. */
   public boolean runsStatements() {
     return implementation instanceof Implementation.Scalar(ScalarKernel kernel)

@@ -38,7 +38,6 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.Volatility;
 
 /** Lowers scans: prunes columns, takes filters into table scans, and derives bounds from them. */
 final class ScanLowering {
@@ -319,17 +318,14 @@ final class ScanLowering {
 
   /** Whether an expression has one value for a whole execution. */
   static boolean isKnownAtStart(Expr expression) {
-    var isKnown = new boolean[] {true};
-    Exprs.visit(
+    return Exprs.all(
         expression,
         node ->
-            isKnown[0] &=
-                switch (node) {
-                  case Expr.Input _ -> false;
-                  case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
-                  case Expr.Call call -> call.function().volatility() != Volatility.VOLATILE;
-                  default -> true;
-                });
-    return isKnown[0];
+            switch (node) {
+              case Expr.Input _ -> false;
+              case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
+              case Expr.Call call -> !call.function().isVolatile();
+              default -> true;
+            });
   }
 }

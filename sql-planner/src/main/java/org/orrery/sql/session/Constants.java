@@ -14,7 +14,6 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.function.FunctionDef.Volatility;
 
 /** The default of a column as one value for all rows of its table. */
 public final class Constants {
@@ -24,16 +23,7 @@ public final class Constants {
   /** Whether a column's default may be another for each row. */
   public static boolean isVolatile(PlanningAccess session, TableEntry table, ColumnEntry column) {
     Expr expression = session.planner().columnDefault(table, column, session.planning());
-    var isVolatile = new boolean[1];
-    if (expression != null) {
-      Exprs.visit(
-          expression,
-          node ->
-              isVolatile[0] |=
-                  node instanceof Expr.Call call
-                      && call.function().volatility() == Volatility.VOLATILE);
-    }
-    return isVolatile[0];
+    return expression != null && Exprs.isVolatile(expression);
   }
 
   /** The text form of a column's default, which is the same for all rows; null for NULL. */

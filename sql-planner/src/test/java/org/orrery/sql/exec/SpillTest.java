@@ -287,8 +287,7 @@ class SpillTest {
           lab.context(),
           batch -> {
             int[] odd = IntStream.range(0, batch.size() / 2).map(i -> 2 * i + 1).toArray();
-            var some = new Batch(batch.columns(), batch.rowCount());
-            some.select(odd, odd.length);
+            Batch some = batch.at(odd, odd.length);
             written.addAll(Lab.text(some, TYPES));
             file.append(some);
           });

@@ -3,6 +3,7 @@ package org.orrery.base.error;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +131,18 @@ public final class OrreryException extends RuntimeException implements Cloneable
     OrreryException copy = copy();
     copy.position = offset;
     return copy;
+  }
+
+  /**
+   * Runs a step whose errors point at no place: its text is not the client's, or PostgreSQL gives
+   * no place for such an error.
+   */
+  public static <T> T withoutPosition(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (OrreryException e) {
+      throw e.at(NO_POSITION);
+    }
   }
 
   /** The same error pointing at a place in a statement that a routine runs. */

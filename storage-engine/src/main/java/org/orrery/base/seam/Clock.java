@@ -1,5 +1,8 @@
 package org.orrery.base.seam;
 
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+
 /** Time. Monotonic time orders and measures; wall time is only ever shown or stored as data. */
 public interface Clock {
 
@@ -15,4 +18,19 @@ public interface Clock {
    * @throws InterruptedException when the thread is interrupted while it waits
    */
   void sleepUntil(long deadlineNanos) throws InterruptedException;
+
+  /**
+   * Blocks a statement's thread for a while.
+   *
+   * @param interrupted the message of the error
+   * @throws OrreryException {@code 57014} when the thread is interrupted while it waits
+   */
+  default void pause(long nanos, String interrupted) {
+    try {
+      sleepUntil(nanos() + nanos);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw OrreryException.of(SqlState.QUERY_CANCELED, "%s", interrupted).causedBy(e);
+    }
+  }
 }

@@ -322,11 +322,8 @@ final class OperatorClassCommands {
   }
 
   private SqlType type(TypeName name) {
-    try {
-      return session.planner().type(name, session.planning()).type();
-    } catch (OrreryException e) {
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    return OrreryException.withoutPosition(
+        () -> session.planner().type(name, session.planning()).type());
   }
 
   private List<SqlType> associated(List<TypeName> written) {

@@ -241,12 +241,8 @@ public final class PolicyCommands {
             List.of(SqlNames.schema(session.catalog(), table.schemaOid()), table.name()), place);
     var from = new TableRef.Relation(name, false, null, null, place);
     var query = SelectStatement.of(QueryBody.Select.of(List.of(), List.of(from), condition, place));
-    try {
-      return stored(table, condition, query);
-    } catch (OrreryException e) {
-      // PostgreSQL has no places for what is wrong with a policy.
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    // PostgreSQL has no places for what is wrong with a policy.
+    return OrreryException.withoutPosition(() -> stored(table, condition, query));
   }
 
   private String stored(TableEntry table, Expression condition, SelectStatement query) {

@@ -141,12 +141,10 @@ final class ColumnTypeChange {
   }
 
   private int collation(AlterColumnType alter, SqlType type) {
-    try {
-      return ColumnCollations.declared(
-          session.catalog(), session.searchPath(), type, alter.collation());
-    } catch (OrreryException e) {
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    return OrreryException.withoutPosition(
+        () ->
+            ColumnCollations.declared(
+                session.catalog(), session.searchPath(), type, alter.collation()));
   }
 
   private TypeReference type(AlterColumnType alter) {

@@ -90,12 +90,9 @@ public final class CastCommands {
   }
 
   private SqlType type(TypeName name) {
-    try {
-      return session.planner().type(name, session.planning()).type();
-    } catch (OrreryException e) {
-      // PostgreSQL has no places for what is wrong with a cast.
-      throw e.at(OrreryException.NO_POSITION);
-    }
+    // PostgreSQL has no places for what is wrong with a cast.
+    return OrreryException.withoutPosition(
+        () -> session.planner().type(name, session.planning()).type());
   }
 
   private void requireOwner(SqlType... types) {

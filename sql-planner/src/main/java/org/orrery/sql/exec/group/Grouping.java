@@ -147,12 +147,8 @@ public final class Grouping {
         otherRows[otherCount++] = batch.position(i);
       }
     }
-    var rest = new Batch(batch.columns(), batch.rowCount());
-    rest.select(otherRows, otherCount);
-    others.add(rest);
-    var admitted = new Batch(batch.columns(), batch.rowCount());
-    admitted.select(knownRows, knownCount);
-    return admitted;
+    others.add(batch.at(otherRows, otherCount));
+    return batch.at(knownRows, knownCount);
   }
 
   private void aggregate(Batch batch, KeyTable table) {

@@ -160,9 +160,7 @@ public final class SetOperationOperator implements Operator {
         unknown[count++] = batch.position(i);
       }
     }
-    var rest = new Batch(batch.columns(), batch.rowCount());
-    rest.select(unknown, count);
-    others.add(rest);
+    others.add(batch.at(unknown, count));
   }
 
   /** Says what is held, and sees to it that it does not grow when memory is short. */

@@ -70,17 +70,14 @@ final class UniqueRows implements AutoCloseable {
         kept[count++] = batch.position(i);
       }
     }
-    var chosen = new Batch(batch.columns(), batch.rowCount());
-    chosen.select(kept, count);
+    Batch chosen = batch.at(kept, count);
     if (others == null) {
       count();
       return chosen;
     }
     others.add(chosen);
     count();
-    var none = new Batch(batch.columns(), batch.rowCount());
-    none.select(new int[0], 0);
-    return none;
+    return batch.at(new int[0], 0);
   }
 
   private void look(Batch batch, boolean isAdding) {

@@ -210,9 +210,7 @@ public final class JoinPairs {
     if (kept == 0) {
       return null;
     }
-    var rows = new Batch(left.columns(), left.rowCount());
-    rows.select(selection, kept);
-    return rows;
+    return left.at(selection, kept);
   }
 
   private @Nullable Batch padRight(@Nullable Batch left) {

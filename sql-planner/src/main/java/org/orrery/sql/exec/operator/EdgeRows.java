@@ -146,7 +146,7 @@ final class EdgeRows implements Operator {
       try (Operator order = orders.get(next++)) {
         Batch batch = order.next();
         if (batch != null) {
-          return OrderedScanOperator.part(batch, 0, 1);
+          return batch.range(0, 1);
         }
       }
     }

@@ -107,9 +107,7 @@ final class LockRowsOperator implements Operator {
         positions[count++] = batch.position(from + i);
       }
     }
-    var part = new Batch(batch.columns(), batch.rowCount());
-    part.select(positions, count);
-    return part;
+    return batch.at(positions, count);
   }
 
   @Override

@@ -256,9 +256,9 @@ final class TopByKeys implements Operator {
           @Override
           public @Nullable Batch next() {
             for (Batch batch = input.next(); batch != null; batch = input.next()) {
-              var kept = new Batch(batch.columns(), batch.rowCount());
-              kept.select(
-                  selection, filter.select(batch, batch.selection(), batch.size(), selection));
+              Batch kept =
+                  batch.at(
+                      selection, filter.select(batch, batch.selection(), batch.size(), selection));
               if (kept.size() > 0) {
                 return kept;
               }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
@@ -28,15 +29,12 @@ public final class Exprs {
     if (isLeaf(expression)) {
       return false;
     }
-    var found = new boolean[1];
-    visit(
+    return has(
         expression,
         node ->
-            found[0] |=
-                node instanceof Expr.Call call
-                    && call.function().runsStatements()
-                    && call.function().volatility() == FunctionDef.Volatility.VOLATILE);
-    return found[0];
+            node instanceof Expr.Call call
+                && call.function().runsStatements()
+                && call.function().isVolatile());
   }
 
   /** Indexes of the input columns an expression reads, ascending. All of them when unknown. */
@@ -54,15 +52,7 @@ public final class Exprs {
 
   /** Whether an expression has the same value for all rows of its input. */
   public static boolean isSameForAllRows(Expr expression) {
-    var isSame = new boolean[] {true};
-    visit(
-        expression,
-        node ->
-            isSame[0] &=
-                !(node instanceof Expr.Input)
-                    && !(node instanceof Expr.Call call
-                        && call.function().volatility() == FunctionDef.Volatility.VOLATILE));
-    return isSame[0];
+    return !has(expression, node -> node instanceof Expr.Input || isVolatileCall(node));
   }
 
   /** The conditions that all hold when a condition does. */
@@ -72,9 +62,7 @@ public final class Exprs {
 
   /** Whether a subquery is somewhere in the expression. */
   public static boolean hasSubquery(Expr expression) {
-    var found = new boolean[1];
-    visit(expression, node -> found[0] |= node instanceof Expr.Subquery);
-    return found[0];
+    return has(expression, node -> node instanceof Expr.Subquery);
   }
 
   /**
@@ -95,6 +83,22 @@ public final class Exprs {
     } else if (expression instanceof Expr.ArrayCast cast) {
       visitPart(cast.element(), action);
     }
+  }
+
+  /** Whether any node that {@link #visit} reaches passes a test. */
+  public static boolean has(Expr expression, Predicate<Expr> test) {
+    var found = new boolean[1];
+    visit(expression, node -> found[0] = found[0] || test.test(node));
+    return found[0];
+  }
+
+  /** Whether every node that {@link #visit} reaches passes a test. */
+  public static boolean all(Expr expression, Predicate<Expr> test) {
+    return !has(expression, test.negate());
+  }
+
+  static boolean isVolatileCall(Expr node) {
+    return node instanceof Expr.Call call && call.function().isVolatile();
   }
 
   /**
@@ -168,26 +172,16 @@ public final class Exprs {
    * function with effects.
    */
   public static boolean hasEffects(Expr expression) {
-    var found = new boolean[1];
-    visit(
+    return has(
         expression,
         node ->
-            found[0] |=
-                node instanceof Expr.Call(FunctionDef function, var _, var _)
-                    && (function.runsStatements() || function.hasEffects()));
-    return found[0];
+            node instanceof Expr.Call(FunctionDef function, var _, var _)
+                && (function.runsStatements() || function.hasEffects()));
   }
 
   /** Whether an expression calls a volatile function, apart from the plans of its subqueries. */
   public static boolean isVolatile(Expr expression) {
-    var found = new boolean[1];
-    visit(
-        expression,
-        node ->
-            found[0] |=
-                node instanceof Expr.Call call
-                    && call.function().volatility() == FunctionDef.Volatility.VOLATILE);
-    return found[0];
+    return has(expression, Exprs::isVolatileCall);
   }
 
   /** Whether an expression gives the same value whenever it is computed for equal rows. */

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -172,18 +173,28 @@ public final class Plans {
     visit(plan, node -> expressions(node).forEach(expression -> Exprs.visit(expression, action)));
   }
 
+  /** Whether any node of a plan passes a test, subqueries' plans included. */
+  public static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
+    var found = new boolean[1];
+    visit(plan, node -> found[0] = found[0] || test.test(node));
+    return found[0];
+  }
+
+  /** Whether any part of any expression of a plan passes a test, subqueries' plans included. */
+  private static boolean hasExpression(PhysicalPlan plan, Predicate<Expr> test) {
+    var found = new boolean[1];
+    visitExpressions(plan, node -> found[0] = found[0] || test.test(node));
+    return found[0];
+  }
+
   /** Whether expressions of a plan have subqueries. */
   public static boolean hasSubqueries(PhysicalPlan plan) {
-    var has = new boolean[1];
-    visitExpressions(plan, node -> has[0] |= node instanceof Expr.Subquery);
-    return has[0];
+    return hasExpression(plan, node -> node instanceof Expr.Subquery);
   }
 
   /** Whether it matters for how many rows a plan runs; see {@link Exprs#hasEffects}. */
   public static boolean hasEffects(PhysicalPlan plan) {
-    var has = new boolean[1];
-    visit(plan, node -> has[0] |= expressions(node).stream().anyMatch(Exprs::hasEffects));
-    return has[0];
+    return has(plan, node -> expressions(node).stream().anyMatch(Exprs::hasEffects));
   }
 
   /**
@@ -213,15 +224,8 @@ public final class Plans {
 
   /** Whether running a plan again over the same outer values gives the same rows. */
   public static boolean isRepeatable(PhysicalPlan plan) {
-    var isRepeatable = new boolean[] {true};
-    visit(plan, node -> isRepeatable[0] &= !(node instanceof PhysicalPlan.Modify));
-    visitExpressions(
-        plan,
-        node ->
-            isRepeatable[0] &=
-                !(node instanceof Expr.Call call
-                    && call.function().volatility() == Volatility.VOLATILE));
-    return isRepeatable[0];
+    return !has(plan, node -> node instanceof PhysicalPlan.Modify)
+        && !hasExpression(plan, Exprs::isVolatileCall);
   }
 
   /** Whether a plan's rows follow from the statement's text alone. */
@@ -230,21 +234,16 @@ public final class Plans {
     while (below instanceof PhysicalPlan.Project project) {
       below = project.input();
     }
-    if (!(below instanceof PhysicalPlan.Values)) {
-      return false;
-    }
-    var isConstant = new boolean[] {true};
-    visitExpressions(
-        plan,
-        node ->
-            isConstant[0] &=
+    return below instanceof PhysicalPlan.Values
+        && !hasExpression(
+            plan,
+            node ->
                 switch (node) {
-                  case Expr.Call call -> call.function().volatility() == Volatility.IMMUTABLE;
+                  case Expr.Call call -> call.function().volatility() != Volatility.IMMUTABLE;
                   // A domain's checks may change before the statement runs.
-                  case Expr.Constrained _, Expr.Subquery _ -> false;
-                  default -> true;
+                  case Expr.Constrained _, Expr.Subquery _ -> true;
+                  default -> false;
                 });
-    return isConstant[0];
   }
 
   /**
@@ -265,17 +264,14 @@ public final class Plans {
 
   /** Whether nothing but outer columns can make a plan give other rows later in an execution. */
   public static boolean isSameThroughout(PhysicalPlan plan) {
-    var isSame = new boolean[] {variantSpools(plan).length == 0};
-    visit(plan, node -> isSame[0] &= !(node instanceof PhysicalPlan.WorkTable));
-    return isSame[0];
+    return variantSpools(plan).length == 0
+        && !has(plan, node -> node instanceof PhysicalPlan.WorkTable);
   }
 
   /** Whether a plan reads outer columns or the last round of a recursion. */
   public static boolean readsAround(PhysicalPlan plan) {
-    var reads = new boolean[1];
-    visit(plan, node -> reads[0] |= node instanceof PhysicalPlan.WorkTable);
-    visitExpressions(plan, node -> reads[0] |= node instanceof Expr.Outer);
-    return reads[0];
+    return has(plan, node -> node instanceof PhysicalPlan.WorkTable)
+        || hasExpression(plan, node -> node instanceof Expr.Outer);
   }
 
   /** Whether no row of a table that a plan scans can come out of it twice. */
@@ -296,9 +292,7 @@ public final class Plans {
 
   /** Whether a plan reads any table of users. */
   public static boolean scansStorage(PhysicalPlan plan) {
-    var scans = new boolean[1];
-    visit(plan, node -> scans[0] |= node instanceof PhysicalPlan.TableScan);
-    return scans[0];
+    return has(plan, node -> node instanceof PhysicalPlan.TableScan);
   }
 
   /** The one expression that a plan without input computes for its one row, or null. */
@@ -350,11 +344,8 @@ public final class Plans {
             read.add(table.number());
           }
         });
-    if (own.isEmpty() || !own.containsAll(read)) {
-      return false;
-    }
-    var readsOuter = new boolean[1];
-    visitExpressions(plan, node -> readsOuter[0] |= node instanceof Expr.Outer);
-    return !readsOuter[0];
+    return !own.isEmpty()
+        && own.containsAll(read)
+        && !hasExpression(plan, node -> node instanceof Expr.Outer);
   }
 }

@@ -44,11 +44,10 @@ public record WriteTraits(
     if (tree != null) {
       tree.parts().forEach(part -> written.add(part.target().schema().storageId()));
     }
-    var readsTarget = new boolean[1];
-    Plans.visit(
-        input,
-        node ->
-            readsTarget[0] |=
+    boolean readsTarget =
+        Plans.has(
+            input,
+            node ->
                 node instanceof PhysicalPlan.TableScan scan
                     && written.contains(scan.table().storageId()));
     var called = new ArrayList<FunctionDef>();
@@ -62,7 +61,7 @@ public record WriteTraits(
           }
         });
     return new WriteTraits(
-        readsTarget[0],
+        readsTarget,
         Plans.givesRowsOnce(input),
         called.stream().anyMatch(each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
             || Plans.expressions(write).stream().anyMatch(Exprs::hasSubquery),

@@ -53,8 +53,7 @@ public final class SpillPartitions implements AutoCloseable {
     }
     for (int partition = 0; partition < COUNT; partition++) {
       if (counts[partition] > 0) {
-        var part = new Batch(batch.columns(), batch.rowCount());
-        part.select(selections[partition], counts[partition]);
+        Batch part = batch.at(selections[partition], counts[partition]);
         counts[partition] = 0;
         pending[partition].append(part);
         if (pending[partition].rowCount() >= Batch.ROWS_MAX) {

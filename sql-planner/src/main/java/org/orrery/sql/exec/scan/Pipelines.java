@@ -18,7 +18,6 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Chains of filters and projections over one table scan, which several threads may run at once. */
@@ -120,19 +119,13 @@ public final class Pipelines {
 
   /** Whether threads of the compute pool may compute an expression. */
   public static boolean isParallelSafe(Expr expression) {
-    var isSafe = new boolean[] {true};
-    Exprs.visit(
+    return !Exprs.has(
         expression,
-        node -> {
-          boolean isUnsafe =
-              node instanceof Expr.Subquery
-                  || node instanceof Expr.Outer
-                  || (node instanceof Expr.Call call
-                      && (call.function().volatility() == Volatility.VOLATILE
-                          || call.function().runsStatements()));
-          isSafe[0] &= !isUnsafe;
-        });
-    return isSafe[0];
+        node ->
+            node instanceof Expr.Subquery
+                || node instanceof Expr.Outer
+                || (node instanceof Expr.Call call
+                    && (call.function().isVolatile() || call.function().runsStatements())));
   }
 
   /** Operators of a chain over shared splits. */

@@ -149,9 +149,7 @@ public final class TableScanOperator implements Operator {
   public static @Nullable List<Split> chunks(PhysicalPlan.TableScan scan, Operators factory) {
     var known = new ArrayList<PhysicalPlan.TableScan.Bound>();
     for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
-      boolean[] isOuter = new boolean[1];
-      Exprs.visit(bound.value(), each -> isOuter[0] |= each instanceof Expr.Outer);
-      if (isOuter[0]) {
+      if (Exprs.has(bound.value(), each -> each instanceof Expr.Outer)) {
         return null;
       }
       if (!Exprs.hasSubquery(bound.value())) {

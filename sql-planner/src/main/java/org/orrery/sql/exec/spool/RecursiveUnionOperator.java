@@ -95,9 +95,7 @@ public final class RecursiveUnionOperator implements Operator {
         selection[kept++] = batch.position(i);
       }
     }
-    var result = new Batch(batch.columns(), batch.rowCount());
-    result.select(selection, kept);
-    return result;
+    return batch.at(selection, kept);
   }
 
   @Override

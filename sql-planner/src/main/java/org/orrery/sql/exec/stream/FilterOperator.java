@@ -43,9 +43,7 @@ public final class FilterOperator implements Operator {
         kept = filter(late.rowsBefore(e, batch, this::filter));
       }
       if (kept > 0) {
-        var filtered = new Batch(batch.columns(), batch.rowCount());
-        filtered.select(selection, kept);
-        return filtered;
+        return batch.at(selection, kept);
       }
     }
   }

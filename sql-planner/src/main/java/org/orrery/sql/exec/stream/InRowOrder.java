@@ -51,13 +51,9 @@ final class InRowOrder {
 
   /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
   private static boolean readsSetting(Expr expression) {
-    var found = new boolean[1];
-    Exprs.visit(
+    return Exprs.has(
         expression,
-        node ->
-            found[0] |=
-                node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
-    return found[0];
+        node -> node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
   }
 
   private static int callsWithEffects(Expr expression, ExpressionCompiler compiler) {

@@ -131,9 +131,7 @@ public final class LimitOperator implements Operator {
     for (int i = 0; i < kept; i++) {
       selection[i] = batch.position(first + i);
     }
-    var result = new Batch(batch.columns(), batch.rowCount());
-    result.select(selection, kept);
-    return result;
+    return batch.at(selection, kept);
   }
 
   @Override

@@ -35,9 +35,7 @@ public final class SliceOperator implements Operator {
     for (int i = 0; i < count; i++) {
       selection[i] = batch.position(passed++);
     }
-    var slice = new Batch(batch.columns(), batch.rowCount());
-    slice.select(selection, count);
-    return slice;
+    return batch.at(selection, count);
   }
 
   @Override

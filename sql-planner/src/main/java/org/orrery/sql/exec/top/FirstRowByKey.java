@@ -116,9 +116,7 @@ public final class FirstRowByKey {
       }
     }
     if (kept > 0) {
-      var winners = new Batch(batch.columns(), batch.rowCount());
-      winners.select(selection, kept);
-      rows.append(winners);
+      rows.append(batch.at(selection, kept));
     }
     if (rows.rowCount() > table.count() + Math.max(table.count(), REPLACED_ROWS_MAX)) {
       compact();

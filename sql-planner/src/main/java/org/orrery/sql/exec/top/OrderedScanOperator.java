@@ -283,9 +283,9 @@ public final class OrderedScanOperator implements Operator {
       }
       int end = isComplete ? batch.size() : endOfComplete(batch, complete);
       if (end >= 0 && complete.rowCount() + end >= wanted) {
-        complete.append(part(batch, 0, end));
+        complete.append(batch.range(0, end));
         rows = new RowStore(sort.types());
-        rows.append(part(batch, end, batch.size()));
+        rows.append(batch.range(end, batch.size()));
         break;
       }
       complete.append(batch);
@@ -334,7 +334,7 @@ public final class OrderedScanOperator implements Operator {
     while (first < batch.size() && isOfGroup(batch.columns(), batch.position(first))) {
       first++;
     }
-    return first == 0 ? batch : part(batch, first, batch.size());
+    return first == 0 ? batch : batch.range(first, batch.size());
   }
 
   private boolean isOfGroup(Vector[] columns, int position) {
@@ -359,17 +359,6 @@ public final class OrderedScanOperator implements Operator {
     return prefix.compare(before.pageOf(row), RowStore.positionOf(row), columns, last) == 0
         ? -1
         : 0;
-  }
-
-  /** The selected rows {@code [from, to)} of a batch. */
-  public static Batch part(Batch batch, int from, int to) {
-    var positions = new int[to - from];
-    for (int i = from; i < to; i++) {
-      positions[i - from] = batch.position(i);
-    }
-    var part = new Batch(batch.columns(), batch.rowCount());
-    part.select(positions, positions.length);
-    return part;
   }
 
   private void closeGroup() {

@@ -29,7 +29,6 @@ import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.stream.LimitOperator;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
 
@@ -121,9 +120,7 @@ public final class RepeatedOrder {
   }
 
   private static boolean readsAround(Expr expression) {
-    boolean[] isFound = new boolean[1];
-    Exprs.visit(expression, each -> isFound[0] |= each instanceof Expr.Outer);
-    return isFound[0];
+    return Exprs.has(expression, each -> each instanceof Expr.Outer);
   }
 
   private static boolean isFixed(@Nullable Expr expression) {
@@ -145,20 +142,16 @@ public final class RepeatedOrder {
   }
 
   private static boolean isPlain(Expr expression) {
-    boolean[] isPlain = {true};
-    Exprs.visit(
+    return Exprs.all(
         expression,
         each ->
-            isPlain[0] &=
-                switch (each) {
-                  case Expr.Input _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> true;
-                  case Expr.Relabel _, Expr.And _, Expr.Or _, Expr.Not _, Expr.IsNull _ -> true;
-                  case Expr.Call call ->
-                      call.function().volatility() != Volatility.VOLATILE
-                          && !call.function().runsStatements();
-                  default -> false;
-                });
-    return isPlain[0];
+            switch (each) {
+              case Expr.Input _, Expr.Constant _, Expr.Parameter _, Expr.Outer _ -> true;
+              case Expr.Relabel _, Expr.And _, Expr.Or _, Expr.Not _, Expr.IsNull _ -> true;
+              case Expr.Call call ->
+                  !call.function().isVolatile() && !call.function().runsStatements();
+              default -> false;
+            });
   }
 
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
@@ -480,7 +473,7 @@ public final class RepeatedOrder {
         skipped += from;
         given += Math.max(0, to - from);
         if (to > from) {
-          return OrderedScanOperator.part(batch, from, to);
+          return batch.range(from, to);
         }
       }
       return null;

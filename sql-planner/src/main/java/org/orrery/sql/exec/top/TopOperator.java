@@ -108,9 +108,7 @@ public final class TopOperator implements Operator {
       }
     }
     if (kept > 0) {
-      var better = new Batch(batch.columns(), batch.rowCount());
-      better.select(selection, kept);
-      buffer.append(better);
+      buffer.append(batch.at(selection, kept));
     }
   }
 

@@ -21,21 +21,9 @@ public final class BatchViews {
     return view;
   }
 
-  /** The rows at the first {@code count} of some ascending positions. */
-  public static Batch at(Batch rows, int[] positions, int count) {
-    var view = new Batch(rows.columns(), rows.rowCount());
-    view.select(positions, count);
-    return view;
-  }
-
   /** The selected rows from index {@code from} to before index {@code to}. */
   static Batch range(Batch rows, int from, int to) {
-    if (to - from == rows.size()) {
-      return rows;
-    }
-    int[] positions = new int[to - from];
-    Arrays.setAll(positions, i -> rows.position(from + i));
-    return at(rows, positions, positions.length);
+    return to - from == rows.size() ? rows : rows.range(from, to);
   }
 
   /** The selected rows whose positions pass a test. */
@@ -47,7 +35,7 @@ public final class BatchViews {
         positions[count++] = rows.position(i);
       }
     }
-    return count == rows.size() ? rows : at(rows, positions, count);
+    return count == rows.size() ? rows : rows.at(positions, count);
   }
 
   /** The selected rows for which a condition is true. */
@@ -97,6 +85,6 @@ public final class BatchViews {
   private static Batch at(Batch rows, long[] keys, int from, int to) {
     int[] positions = new int[to - from];
     Arrays.setAll(positions, i -> (int) keys[from + i]);
-    return at(rows, positions, positions.length);
+    return rows.at(positions, positions.length);
   }
 }

@@ -158,12 +158,12 @@ final class KeyWatch implements AutoCloseable {
       if (count == 0) {
         return;
       }
-      Batch changed = BatchViews.at(rows, kept, count);
+      Batch changed = rows.at(kept, count);
       if (added != null) {
         added(changed);
         return;
       }
-      before.append(keys(BatchViews.at(old, keptOld, count)));
+      before.append(keys(old.at(keptOld, count)));
       after.append(keys(changed));
     }
 

@@ -319,7 +319,7 @@ final class TableWriter implements AutoCloseable {
       Batch passed = write.before(triggers, Kind.DELETE, null, former(given), null);
       int[] positions = new int[passed.size()];
       Arrays.setAll(positions, i -> given.position(passed.position(i)));
-      rows = BatchViews.at(given, positions, positions.length);
+      rows = given.at(positions, positions.length);
     }
     if (rows.size() == 0) {
       return;

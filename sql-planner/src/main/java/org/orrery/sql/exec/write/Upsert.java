@@ -270,7 +270,7 @@ final class Upsert implements AutoCloseable {
         }
       }
       if (count > 0) {
-        propose(BatchViews.at(rows, positions, count), part, numbers);
+        propose(rows.at(positions, count), part, numbers);
       }
     }
   }

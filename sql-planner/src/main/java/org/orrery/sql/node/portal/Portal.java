@@ -193,16 +193,7 @@ public final class Portal implements AutoCloseable {
   }
 
   private static Batch slice(Batch batch, int first, int count) {
-    if (first == 0 && count == batch.size()) {
-      return batch;
-    }
-    var positions = new int[count];
-    for (int i = 0; i < count; i++) {
-      positions[i] = batch.position(first + i);
-    }
-    var part = new Batch(batch.columns(), batch.rowCount());
-    part.select(positions, count);
-    return part;
+    return first == 0 && count == batch.size() ? batch : batch.range(first, first + count);
   }
 
   /** Runs to the end and keeps the rows, so that nothing of the transaction is needed any more. */

@@ -14,7 +14,6 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Expression;
@@ -349,8 +348,7 @@ final class SqlFragment {
             isSimple[0] &= !(node instanceof Expr.Subquery);
             isPure[0] &=
                 !(node instanceof Expr.Call call
-                    && (call.function().runsStatements()
-                        || call.function().volatility() == Volatility.VOLATILE));
+                    && (call.function().runsStatements() || call.function().isVolatile()));
           });
       isPure[0] &= isSimple[0];
     }

@@ -437,7 +437,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     }
     int[] positions = wanted.stream().toArray();
     int from = rows.pairs.rowCount();
-    rows.pairs.append(BatchViews.at(pairs, positions, positions.length));
+    rows.pairs.append(pairs.at(positions, positions.length));
     chosen.forEach(
         (trigger, some) -> {
           BitSet numbers = rows.byTrigger.computeIfAbsent(trigger.oid(), _ -> new BitSet());
