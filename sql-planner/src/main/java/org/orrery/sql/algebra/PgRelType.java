@@ -15,7 +15,7 @@ public final class PgRelType extends AbstractSqlType {
   private final int typmod;
 
   /** A type; {@code typmod} is -1 for none. */
-  public PgRelType(SqlType type, int typmod, boolean isNullable) {
+  PgRelType(SqlType type, int typmod, boolean isNullable) {
     super(nameOf(type), isNullable, null);
     this.type = type;
     this.typmod = typmod;

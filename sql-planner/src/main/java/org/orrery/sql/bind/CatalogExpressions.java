@@ -12,7 +12,7 @@ import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
 
 /** Binds expressions that the catalog keeps as SQL text; their errors have no position. */
-public final class CatalogExpressions {
+final class CatalogExpressions {
 
   private CatalogExpressions() {}
 

@@ -124,7 +124,7 @@ final class ExplicitExpressions {
   }
 
   /** A number as a constant of its type, with its minus. */
-  Expression number(Expression number) {
+  private Expression number(Expression number) {
     boolean isNegative = number instanceof Expression.OperatorCall;
     Expression digits = number instanceof Expression.OperatorCall call ? call.right() : number;
     String text =

@@ -116,7 +116,7 @@ final class GapFillBinder {
     return new GapFillBinder(scope, groups, found, range);
   }
 
-  static FunctionDef function(RexCall call) {
+  private static FunctionDef function(RexCall call) {
     return ((PgOperator) call.getOperator()).function();
   }
 

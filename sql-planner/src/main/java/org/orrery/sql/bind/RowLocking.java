@@ -43,7 +43,7 @@ final class RowLocking {
   }
 
   /** {@code FOR UPDATE} or the like, as the first clause has it. */
-  static String shown(LockingClause clause) {
+  private static String shown(LockingClause clause) {
     return RowLock.valueOf(clause.strength().name()).sql();
   }
 

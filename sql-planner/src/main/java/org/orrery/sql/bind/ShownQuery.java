@@ -331,14 +331,14 @@ public final class ShownQuery implements NamesInQuery {
   }
 
   /** The items of a FROM as they are shown. */
-  List<TableRef> from(List<TableRef> written) {
+  private List<TableRef> from(List<TableRef> written) {
     List<TableRef> from = written.stream().map(each -> sources.shown(each, _ -> false)).toList();
     from.forEach(this::markNamed);
     return from;
   }
 
   /** A RETURNING list as it is shown. */
-  List<TargetItem> returning(List<TargetItem> written) {
+  private List<TargetItem> returning(List<TargetItem> written) {
     return expanded(written).stream()
         .map(each -> target(each.expression(), ColumnNames.of(each), true))
         .toList();

@@ -270,7 +270,7 @@ public final class TableExpressionBinder {
   }
 
   /** The conditions of a table's CHECK constraints over its live columns. */
-  static List<RexNode> checks(Analysis analysis, TableEntry table) {
+  private static List<RexNode> checks(Analysis analysis, TableEntry table) {
     var checks = new ArrayList<RexNode>();
     for (TableEntry.CheckEntry check : table.checks()) {
       Scope scope = CatalogExpressions.over(analysis, table);

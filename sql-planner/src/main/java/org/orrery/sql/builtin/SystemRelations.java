@@ -78,7 +78,7 @@ public final class SystemRelations {
    * then a line per column: number, name, type's OID, type modifier, whether NULL is refused.
    * Unlisted columns come last, with negative numbers.
    */
-  static List<RelationShape> shapes() {
+  private static List<RelationShape> shapes() {
     var shapes = new ArrayList<RelationShape>();
     String @Nullable [] head = null;
     var columns = new ArrayList<ColumnEntry>();

@@ -40,7 +40,7 @@ final class AggregateSql {
   }
 
   /** The watermark as a value of the time column. */
-  static String watermark(int id, SqlType time) {
+  private static String watermark(int id, SqlType time) {
     String mark = FUNCTIONS + "cagg_watermark(" + id + ")";
     if (time == BuiltinTypes.TIMESTAMPTZ) {
       return "COALESCE("

@@ -37,7 +37,7 @@ final class ExpressionSearch {
   }
 
   /** Adds all calls of functions. */
-  static void addCalls(Expression expression, List<Expression.FunctionCall> calls) {
+  private static void addCalls(Expression expression, List<Expression.FunctionCall> calls) {
     if (expression instanceof Expression.FunctionCall call) {
       calls.add(call);
     }

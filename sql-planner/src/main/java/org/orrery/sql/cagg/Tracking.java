@@ -54,7 +54,7 @@ public final class Tracking {
   }
 
   /** The width of a hypertable's chunks in the time column's physical unit. */
-  static long chunkWidth(TableEntry table) {
+  private static long chunkWidth(TableEntry table) {
     long interval = hypertable(table).chunkInterval();
     return timeColumn(table).type() == BuiltinTypes.DATE
         ? Math.max(1, interval / Timestamps.DAY)

@@ -56,7 +56,7 @@ public record AggregateParts(
       char finalModify) {}
 
   /** OIDs of its functions; 0 stands for one that it lacks. */
-  public List<Integer> functions() {
+  List<Integer> functions() {
     var all = new ArrayList<>(List.of(transitionOid, finalOid, combineOid, serialOid, deserialOid));
     if (moving != null) {
       all.addAll(List.of(moving.transitionOid, moving.inverseOid, moving.finalOid));

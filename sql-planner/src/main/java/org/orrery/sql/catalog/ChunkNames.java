@@ -50,7 +50,7 @@ public final class ChunkNames {
   }
 
   /** The chunk id in an OID. */
-  public static long chunkId(int oid) {
+  static long chunkId(int oid) {
     return Integer.toUnsignedLong(oid) - Integer.toUnsignedLong(OID_BASE);
   }
 

@@ -53,7 +53,7 @@ public record ChunkRelation(
   }
 
   /** The name that follows from its number; its parts of the hypertable's indexes begin with it. */
-  public String defaultName() {
+  String defaultName() {
     return ChunkNames.name(hypertable(), info);
   }
 
@@ -98,7 +98,7 @@ public record ChunkRelation(
   }
 
   /** What a constraint of its hypertable is called on it. */
-  public String constraintName(String name) {
+  String constraintName(String name) {
     return ChunkNames.cut(info.number() + "_" + name);
   }
 

@@ -88,7 +88,7 @@ public final class ChunkSlices {
    *
    * @param first how many others the chunk has
    */
-  public static List<TableEntry.CheckEntry> checks(ChunkRelation chunk, int first) {
+  static List<TableEntry.CheckEntry> checks(ChunkRelation chunk, int first) {
     var checks = new ArrayList<TableEntry.CheckEntry>();
     for (Named slice : of(chunk)) {
       String condition = slice.condition();

@@ -32,7 +32,7 @@ public record CompressedChunkEntry(
   }
 
   /** A copy for another chunk, to which the rows are written anew. */
-  public CompressedChunkEntry of(int chunkOid) {
+  CompressedChunkEntry of(int chunkOid) {
     return new CompressedChunkEntry(chunkOid, tableOid, plainBytes, settings, rowCount, true, load);
   }
 

@@ -40,7 +40,7 @@ public record DistributionEntry(int oid, int factor, List<String> nodes, List<St
   }
 
   /** What placement is to follow. */
-  public ChunkPlacement.Rule rule() {
+  ChunkPlacement.Rule rule() {
     return new ChunkPlacement.Rule(factor, Set.copyOf(nodes), Set.copyOf(blocked));
   }
 

@@ -126,7 +126,7 @@ public record ForeignKeyEntry(
   }
 
   /** This key under another OID, on a relation with the same columns. */
-  public ForeignKeyEntry on(int newOid, int relationOid) {
+  ForeignKeyEntry on(int newOid, int relationOid) {
     return new ForeignKeyEntry(
         newOid,
         name,

@@ -49,7 +49,7 @@ public record InheritanceEntry(
   }
 
   /** A copy with other texts of the expressions that it is cut by. */
-  public InheritanceEntry withExpressions(UnaryOperator<String> changed) {
+  InheritanceEntry withExpressions(UnaryOperator<String> changed) {
     return key == null
         ? this
         : new InheritanceEntry(oid, parents, key.withExpressions(changed), bound, declared);

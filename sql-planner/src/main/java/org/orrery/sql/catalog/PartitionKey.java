@@ -72,7 +72,7 @@ public record PartitionKey(
   }
 
   /** A copy with other texts of its expressions. */
-  public PartitionKey withExpressions(UnaryOperator<String> changed) {
+  PartitionKey withExpressions(UnaryOperator<String> changed) {
     return new PartitionKey(
         strategy,
         columns,

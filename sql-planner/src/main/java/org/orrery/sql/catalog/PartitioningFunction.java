@@ -36,7 +36,7 @@ public record PartitioningFunction(
   }
 
   /** Its value for a column as stored SQL. */
-  public String sql(ColumnEntry column) {
+  String sql(ColumnEntry column) {
     return call(Deparser.identifier(column.name()));
   }
 

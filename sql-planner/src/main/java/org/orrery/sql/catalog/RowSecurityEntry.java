@@ -113,7 +113,7 @@ public record RowSecurityEntry(int oid, boolean isEnabled, boolean isForced, Lis
   }
 
   /** A copy without a policy. */
-  public RowSecurityEntry without(int policyOid) {
+  RowSecurityEntry without(int policyOid) {
     return new RowSecurityEntry(
         oid,
         isEnabled,

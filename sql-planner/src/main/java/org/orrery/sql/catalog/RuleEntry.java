@@ -54,7 +54,7 @@ public record RuleEntry(
   }
 
   /** A stored text with names in the places of placeholders. */
-  public static String withNames(Catalog catalog, String sql) {
+  static String withNames(Catalog catalog, String sql) {
     return QUOTED
         .matcher(sql)
         .replaceAll(

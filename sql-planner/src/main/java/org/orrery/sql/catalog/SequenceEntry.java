@@ -76,7 +76,7 @@ public record SequenceEntry(
   }
 
   /** A copy with its position elsewhere. */
-  public SequenceEntry withStorage(long newStorageId) {
+  SequenceEntry withStorage(long newStorageId) {
     var copy = new Copy();
     copy.storageId = newStorageId;
     return copy.build();

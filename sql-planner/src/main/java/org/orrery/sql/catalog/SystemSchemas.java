@@ -97,7 +97,7 @@ public final class SystemSchemas {
   }
 
   /** Whether a relation came with the extension {@code timescaledb}. */
-  public static boolean isOfExtension(int relationOid) {
+  static boolean isOfExtension(int relationOid) {
     return relationOid >= 14_000 && relationOid < 15_000;
   }
 }

@@ -326,7 +326,7 @@ public record TableEntry(
   }
 
   /** A copy with other columns, none of them new. */
-  public TableEntry withColumns(List<ColumnEntry> newColumns) {
+  TableEntry withColumns(List<ColumnEntry> newColumns) {
     return with(newColumns, lastColumnNumber, checks);
   }
 

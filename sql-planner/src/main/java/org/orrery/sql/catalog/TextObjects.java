@@ -71,12 +71,12 @@ public final class TextObjects<T extends TextObjectEntry> {
   }
 
   /** The OID of the system catalog that lists them. */
-  public int classOid() {
+  int classOid() {
     return classOid;
   }
 
   /** An object in the graph of dependencies. */
-  public ObjectAddress address(int oid) {
+  ObjectAddress address(int oid) {
     return ObjectAddress.of(classOid, oid);
   }
 

@@ -108,7 +108,7 @@ public final class TextReferences {
   }
 
   /** What the texts name. A relation stands for itself only when no column of it is named. */
-  public Set<ObjectAddress> found() {
+  Set<ObjectAddress> found() {
     var result = new LinkedHashSet<>(found);
     found.stream().filter(ObjectAddress::isColumn).forEach(each -> result.remove(each.whole()));
     return result;
@@ -137,13 +137,13 @@ public final class TextReferences {
 
   /** Searches an expression; null has no names. */
   @CanIgnoreReturnValue
-  public TextReferences expression(@Nullable String sql) {
+  TextReferences expression(@Nullable String sql) {
     return sql == null ? this : statements("SELECT " + sql);
   }
 
   /** Searches queries and statements that write. */
   @CanIgnoreReturnValue
-  public TextReferences statements(String sql) {
+  TextReferences statements(String sql) {
     PgParser.parseStored(sql).forEach(parsed -> statement(parsed.statement(), outermost));
     return this;
   }

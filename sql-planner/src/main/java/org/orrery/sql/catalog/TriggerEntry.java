@@ -126,7 +126,7 @@ public record TriggerEntry(
   }
 
   /** A copy with its condition written otherwise. */
-  public TriggerEntry withCondition(String newSql) {
+  TriggerEntry withCondition(String newSql) {
     var copy = new Copy();
     copy.whenSql = newSql;
     return copy.build();

@@ -120,7 +120,7 @@ public record TypeEntry(
   public record Field(int number, String name, int typeOid, int typmod, int collationOid) {}
 
   /** OIDs of the types that it is made of. */
-  public List<Integer> parts() {
+  List<Integer> parts() {
     return switch (definition) {
       case Enumeration _, Shell _, Base _ -> List.of();
       case Range range -> List.of(range.subtypeOid());

@@ -30,11 +30,11 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 
 /** CREATE and ALTER EXTENSION. */
-public final class ExtensionCommands {
+final class ExtensionCommands {
 
   private final SessionAccess session;
 
-  public ExtensionCommands(SessionAccess session) {
+  ExtensionCommands(SessionAccess session) {
     this.session = session;
   }
 

@@ -40,7 +40,7 @@ public final class CatalogRows {
   }
 
   /** Lines of a resource file, without line ends. */
-  static List<String> lines(String resource) {
+  private static List<String> lines(String resource) {
     try (InputStream in = CatalogRows.class.getResourceAsStream(resource)) {
       if (in == null) {
         throw Invariant.broken("missing resource " + resource);

@@ -88,7 +88,7 @@ public record Job(Fields<Column> fields) {
     return fields.isOn(Column.SCHEDULED);
   }
 
-  public boolean isFixed() {
+  boolean isFixed() {
     return fields.isOn(Column.FIXED_SCHEDULE);
   }
 
@@ -106,12 +106,12 @@ public record Job(Fields<Column> fields) {
   }
 
   /** A text, or null. */
-  public @Nullable String text(Column column) {
+  @Nullable String text(Column column) {
     return fields.text(column);
   }
 
   /** A text that is there. */
-  public String requiredText(Column column) {
+  String requiredText(Column column) {
     return fields.requiredText(column);
   }
 
@@ -121,17 +121,17 @@ public record Job(Fields<Column> fields) {
   }
 
   /** Whether a procedure is its body. */
-  public boolean runs(String schema, String procedure) {
+  boolean runs(String schema, String procedure) {
     return schema.equals(text(Column.PROC_SCHEMA)) && procedure.equals(text(Column.PROC_NAME));
   }
 
   /** Whether a function checks its configuration. */
-  public boolean isCheckedBy(String schema, String function) {
+  boolean isCheckedBy(String schema, String function) {
     return schema.equals(text(Column.CHECK_SCHEMA)) && function.equals(text(Column.CHECK_NAME));
   }
 
   /** What its procedure is told. */
-  public @Nullable JsonValue config() {
+  @Nullable JsonValue config() {
     String text = text(Column.CONFIG);
     return text == null ? null : JsonParser.parse(text);
   }

@@ -194,7 +194,7 @@ public final class JobFunctions {
     return (long) job.id();
   }
 
-  static SessionAccess writable(EvaluationContext context, String command) {
+  private static SessionAccess writable(EvaluationContext context, String command) {
     SessionAccess session = SessionAccess.of(context);
     session.checkWritable(command);
     return session;

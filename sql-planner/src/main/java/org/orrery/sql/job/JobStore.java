@@ -317,7 +317,7 @@ public final class JobStore {
   }
 
   /** Deletes runs from the history. */
-  public void deleteRuns(List<SystemTable.Row> runs, Snapshot snapshot) {
+  void deleteRuns(List<SystemTable.Row> runs, Snapshot snapshot) {
     table(JobTables.HISTORY).delete(runs, snapshot);
   }
 }

@@ -255,7 +255,7 @@ final class StatementRouter {
   }
 
   /** Starts a planned statement. */
-  Execution query(PlannedStatement plan, List<@Nullable Object> parameters) {
+  private Execution query(PlannedStatement plan, List<@Nullable Object> parameters) {
     return query(plan, parameters, null);
   }
 

@@ -299,7 +299,7 @@ final class DdlParser {
   }
 
   /** WITH [NO] DATA; true when not said. */
-  boolean withData() {
+  private boolean withData() {
     if (!cursor.accept(WITH)) {
       return true;
     }

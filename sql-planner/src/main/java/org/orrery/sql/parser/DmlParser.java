@@ -146,7 +146,7 @@ final class DmlParser {
   // ---- UPDATE and DELETE
 
   /** set_clause_list. */
-  List<Assignment> assignments() {
+  private List<Assignment> assignments() {
     var list = new ArrayList<Assignment>();
     do {
       int position = cursor.position();

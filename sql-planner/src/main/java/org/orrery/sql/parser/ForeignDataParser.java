@@ -159,7 +159,7 @@ final class ForeignDataParser {
   }
 
   /** SERVER and its name. */
-  String server() {
+  private String server() {
     cursor.expect(SERVER);
     return cursor.colId();
   }

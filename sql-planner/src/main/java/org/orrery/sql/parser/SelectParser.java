@@ -235,7 +235,7 @@ final class SelectParser {
   }
 
   /** target_list. */
-  List<TargetItem> targetList() {
+  private List<TargetItem> targetList() {
     var targets = new ArrayList<TargetItem>();
     do {
       targets.add(target());

@@ -412,7 +412,7 @@ final class TableRefParser {
   // ---- aliases
 
   /** alias_clause, or null. */
-  @Nullable Alias optionalAlias() {
+  private @Nullable Alias optionalAlias() {
     int position = cursor.position();
     if (!cursor.accept(AS) && !cursor.isColId()) {
       return null;

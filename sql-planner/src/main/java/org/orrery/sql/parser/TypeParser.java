@@ -292,7 +292,7 @@ final class TypeParser {
         List.of("pg_catalog", "interval"), precision, List.of(), false, fields, false, position);
   }
 
-  @Nullable IntervalFields intervalFields() {
+  private @Nullable IntervalFields intervalFields() {
     IntervalFields first = intervalField();
     if (first == null || first == IntervalFields.MONTH || first == IntervalFields.SECOND) {
       return first;

@@ -26,7 +26,7 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
   private static final int KEY_OID_BITS = 28;
 
   /** The triggers of a key. The parts that partitions have of a key have one side's triggers. */
-  public static List<KeyTrigger> of(Catalog catalog, ForeignKeyEntry key) {
+  private static List<KeyTrigger> of(Catalog catalog, ForeignKeyEntry key) {
     var triggers = new ArrayList<KeyTrigger>();
     if (key.oid() >>> KEY_OID_BITS != 0) {
       return triggers;

@@ -26,7 +26,7 @@ public final class LateRows {
   }
 
   /** Whether a chunk is converted and has rows that came later. */
-  public boolean areIn(ChunkRelation chunk) {
+  boolean areIn(ChunkRelation chunk) {
     CompressedChunkEntry entry = catalog.compressedChunk(chunk.oid());
     if (entry == null) {
       return false;

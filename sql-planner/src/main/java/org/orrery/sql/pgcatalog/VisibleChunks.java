@@ -68,7 +68,7 @@ public final class VisibleChunks {
    *
    * @param withChildren whether the OID of a hypertable means its chunks
    */
-  public static List<ChunkRelation> named(
+  static List<ChunkRelation> named(
       EvaluationContext context, List<Object> values, boolean withChildren) {
     Catalog catalog = SessionInfo.of(context).catalog();
     var chunks = new TreeMap<Long, ChunkRelation>();

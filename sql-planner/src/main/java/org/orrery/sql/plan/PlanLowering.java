@@ -155,7 +155,7 @@ final class PlanLowering {
     return loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when));
   }
 
-  static ImmutableBitSet all(RelNode node) {
+  private static ImmutableBitSet all(RelNode node) {
     return ImmutableBitSet.range(node.getRowType().getFieldCount());
   }
 

@@ -303,7 +303,7 @@ final class ScanLowering {
     return !Exprs.hasSubquery(condition);
   }
 
-  static Expr and(Expr a, Expr b) {
+  private static Expr and(Expr a, Expr b) {
     List<Expr> operands = new ArrayList<>(conjuncts(a));
     operands.addAll(conjuncts(b));
     return new Expr.And(operands);

@@ -30,12 +30,12 @@ public final class WithWrites extends AbstractRelNode {
   }
 
   /** Numbers of the writes. */
-  public List<Integer> numbers() {
+  List<Integer> numbers() {
     return numbers;
   }
 
   /** Whether each write sees what those before it have written. */
-  public boolean isInTurn() {
+  boolean isInTurn() {
     return isInTurn;
   }
 

@@ -74,7 +74,7 @@ public enum Grantable {
   }
 
   /** What everybody may do with an object on which nobody granted or revoked anything. */
-  public int ofPublic() {
+  int ofPublic() {
     return ofPublic;
   }
 }

@@ -139,7 +139,7 @@ public final class DeferredChecks {
   }
 
   /** Whether a foreign key or a constraint trigger has yet to look at changed rows of a table. */
-  public boolean concerns(Catalog catalog, int tableOid) {
+  boolean concerns(Catalog catalog, int tableOid) {
     for (Pending each = state.pending; each != null; each = each.before) {
       WatchedKey watched = each.changes.watched();
       ForeignKeyEntry key = catalog.foreignKey(watched.constraintOid());

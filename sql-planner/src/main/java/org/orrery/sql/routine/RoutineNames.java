@@ -35,7 +35,7 @@ public final class RoutineNames {
     return routine.name() + "(" + types(routine.inputTypes()) + ")";
   }
 
-  static String types(List<SqlType> types) {
+  private static String types(List<SqlType> types) {
     return types.stream().map(type -> TypeNames.format(type, -1)).collect(Collectors.joining(","));
   }
 

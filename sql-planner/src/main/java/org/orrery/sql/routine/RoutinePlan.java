@@ -14,7 +14,7 @@ import org.orrery.sql.session.Variables;
  * The plan of a statement in a routine: made when the statement first runs, and again when the
  * catalog or the settings are others. Thread: the session's.
  */
-public final class RoutinePlan {
+final class RoutinePlan {
 
   private final SessionAccess session;
   private final List<SqlType> parameterTypes;
@@ -31,7 +31,7 @@ public final class RoutinePlan {
    * @param variables further parameters by name; null for none
    * @param isOfCatalog whether the text means the same whatever the search path is
    */
-  public RoutinePlan(
+  RoutinePlan(
       SessionAccess session,
       List<SqlType> parameterTypes,
       @Nullable Variables variables,
@@ -43,7 +43,7 @@ public final class RoutinePlan {
   }
 
   /** The plan, whose relations are locked. */
-  public PlannedStatement of(PreparableStatement statement) {
+  PlannedStatement of(PreparableStatement statement) {
     return session.runner().locked(() -> unlocked(statement));
   }
 

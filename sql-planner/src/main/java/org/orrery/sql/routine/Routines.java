@@ -114,12 +114,12 @@ public final class Routines {
   }
 
   /** The one value of a call, as given by {@link org.orrery.data.Vector#get}. */
-  public @Nullable Object value(RoutineCall call) {
+  @Nullable Object value(RoutineCall call) {
     return run(checked(call), () -> body(call).value(call));
   }
 
   /** The rows of a call, in the columns of its result. */
-  public RowStore rows(RoutineCall call) {
+  RowStore rows(RoutineCall call) {
     return Objects.requireNonNull(run(checked(call), () -> body(call).rows(call)));
   }
 
@@ -163,7 +163,7 @@ public final class Routines {
   }
 
   /** The innermost trigger that runs, or null. */
-  public @Nullable TriggerCall currentTrigger() {
+  @Nullable TriggerCall currentTrigger() {
     return currentTrigger;
   }
 

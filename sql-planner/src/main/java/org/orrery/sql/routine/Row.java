@@ -69,7 +69,7 @@ public record Row(
   }
 
   /** A value of type {@code record} taken apart. */
-  public static Row ofRecord(byte[] record) {
+  static Row ofRecord(byte[] record) {
     return ofRecord(record, BuiltinTypes.RECORD);
   }
 

@@ -34,7 +34,7 @@ final class SqlStatements {
     return body == null ? ofText(routine.source()) : ofBody(body, PgParser.routineBody(body));
   }
 
-  static List<Part> ofText(String source) {
+  private static List<Part> ofText(String source) {
     var parts = new ArrayList<Part>();
     for (ParsedStatement parsed : PgParser.parse(source)) {
       parts.add(new Part(parsed.statement(), source.substring(parsed.start(), parsed.end())));
@@ -42,7 +42,7 @@ final class SqlStatements {
     return parts;
   }
 
-  static List<Part> ofBody(String text, FunctionBody body) {
+  private static List<Part> ofBody(String text, FunctionBody body) {
     var parts = new ArrayList<Part>();
     body.statements().forEach(statement -> parts.add(new Part(statement, text)));
     Expression returned = body.returned();

@@ -128,7 +128,7 @@ public final class ValueConversions {
   }
 
   /** Whether nothing is to be done. */
-  static boolean isSame(SqlType source, SqlType target, int typmod) {
+  private static boolean isSame(SqlType source, SqlType target, int typmod) {
     return (source.oid() == target.oid() && typmod < 0)
         || target == BuiltinTypes.VOID
         || (source == BuiltinTypes.RECORD && target == BuiltinTypes.RECORD);

@@ -167,7 +167,7 @@ public final class Names {
   }
 
   /** {@code 42P01 relation "x" does not exist}. */
-  static OrreryException missing(String noun, QualifiedName name) {
+  private static OrreryException missing(String noun, QualifiedName name) {
     return OrreryException.of(
         SqlState.UNDEFINED_TABLE, "%s \"%s\" does not exist", noun, name.display());
   }

@@ -23,7 +23,7 @@ public final class Roles {
   }
 
   /** The role of a name, or null. */
-  static @Nullable RoleEntry findOrNull(SessionInfo session, RoleName name) {
+  private static @Nullable RoleEntry findOrNull(SessionInfo session, RoleName name) {
     return switch (name.kind()) {
       case NAMED -> session.catalog().role(name.name());
       case PUBLIC -> null;

@@ -106,7 +106,7 @@ public final class TypeFinder {
     return SecuredObject.of(type).withName(name);
   }
 
-  static OrreryException missing(QualifiedName name) {
+  private static OrreryException missing(QualifiedName name) {
     return OrreryException.of(
         SqlState.UNDEFINED_OBJECT, "type \"%s\" does not exist", name.display());
   }

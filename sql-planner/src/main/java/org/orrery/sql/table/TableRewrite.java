@@ -45,7 +45,7 @@ public final class TableRewrite {
   }
 
   /** Rewrites the table with what {@code changed} makes of each column's value. */
-  public void run(
+  void run(
       TableEntry before,
       TableEntry after,
       CatalogChange change,

@@ -154,7 +154,7 @@ public final class Drops {
   }
 
   /** The lines of a detail; those beyond a hundred are counted. */
-  public static String listed(List<String> lines) {
+  private static String listed(List<String> lines) {
     int more = lines.size() - LISTED_MAX;
     return more <= 0
         ? String.join("\n", lines)

@@ -21,7 +21,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.RowChecks;
 
 /** Records the results of VACUUM and ANALYZE in the catalog. */
-public final class AnalyzeCommand {
+final class AnalyzeCommand {
 
   /** Rows of a sample, as many as PostgreSQL takes by default. */
   private static final int SAMPLE_ROWS = 30_000;
@@ -33,12 +33,12 @@ public final class AnalyzeCommand {
 
   private final SessionAccess session;
 
-  public AnalyzeCommand(SessionAccess session) {
+  AnalyzeCommand(SessionAccess session) {
     this.session = session;
   }
 
   /** Looks at a table, and for ANALYZE at the wanted columns. */
-  public void run(TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> wanted) {
+  void run(TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> wanted) {
     StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());
     if (settings == null) {
       settings = StorageSettingsEntry.none(table.oid());

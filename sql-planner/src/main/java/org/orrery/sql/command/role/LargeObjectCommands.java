@@ -44,7 +44,7 @@ public final class LargeObjectCommands {
   }
 
   /** An object as privileges see it. */
-  public SecuredObject secured(ObjectReference reference) {
+  SecuredObject secured(ObjectReference reference) {
     return new LargeObjects(session).secured(oid(reference));
   }
 

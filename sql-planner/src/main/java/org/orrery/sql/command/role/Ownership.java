@@ -181,8 +181,7 @@ public final class Ownership {
   }
 
   /** Gives an object to another owner, with what belongs to it. */
-  public static void give(
-      CatalogValue catalog, CatalogChange change, CatalogEntry entry, int owner) {
+  static void give(CatalogValue catalog, CatalogChange change, CatalogEntry entry, int owner) {
     for (CatalogEntry part : parts(catalog, entry)) {
       put(catalog, change, part, owner);
       if (part instanceof TableEntry table) {
@@ -220,7 +219,7 @@ public final class Ownership {
   }
 
   /** The owner of an entry; 0 for what has none of its own. */
-  public static int owner(Catalog catalog, @Nullable CatalogEntry entry) {
+  private static int owner(Catalog catalog, @Nullable CatalogEntry entry) {
     return switch (entry) {
       case Relation relation -> SecuredObject.of(catalog, relation).owner();
       case SchemaEntry schema -> schema.ownerOid();

@@ -407,7 +407,7 @@ public final class ForeignKeyCommands {
   }
 
   /** Removes a foreign key, its parts and what partitions have from it as part of a change. */
-  public void remove(CatalogChange change, ForeignKeyEntry key) {
+  void remove(CatalogChange change, ForeignKeyEntry key) {
     touch(change, key);
     change.remove(key);
     for (InheritanceEntry child : session.catalog().children(key.oid())) {

@@ -23,7 +23,7 @@ import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions.Topic;
 
 /** {@code CREATE TABLE … WITH (timescaledb.hypertable, …)}: a new table becomes a hypertable. */
-public final class HypertableOptions {
+final class HypertableOptions {
 
   private static final Set<Topic> TOPICS = EnumSet.complementOf(EnumSet.of(Topic.MERGED_INTERVAL));
 
@@ -40,7 +40,7 @@ public final class HypertableOptions {
    * @throws OrreryException {@code 22023}, {@code 42P08}, {@code 42703} for options that ask for
    *     less than a hypertable
    */
-  public static @Nullable HypertableOptions of(List<Option> all) {
+  static @Nullable HypertableOptions of(List<Option> all) {
     TimescaleOptions options = TimescaleOptions.of(all, TOPICS);
     if (options.flag(Topic.HYPERTABLE, false)) {
       return new HypertableOptions(options);
@@ -54,7 +54,7 @@ public final class HypertableOptions {
   }
 
   /** Makes a table that has just been created a hypertable. */
-  public void apply(SessionAccess session, int tableOid) {
+  void apply(SessionAccess session, int tableOid) {
     TableEntry table = table(session, tableOid);
     String column = options.text(Topic.PARTITION_COLUMN);
     var dimension =

@@ -43,7 +43,7 @@ import org.orrery.sql.table.RowChecks;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Makes tables children and partitions of others, and frees them. */
-public final class InheritanceCommands {
+final class InheritanceCommands {
 
   private final SessionAccess session;
 

@@ -32,7 +32,7 @@ import org.orrery.sql.table.TableRows;
  * Gives partitions the indexes and foreign keys of their partitioned table. Each is one of its own,
  * and knows which it is part of.
  */
-public final class InheritedKeys {
+final class InheritedKeys {
 
   private final SessionAccess session;
 
@@ -41,7 +41,7 @@ public final class InheritedKeys {
    */
   private final List<ForeignKeyEntry> unchecked = new ArrayList<>();
 
-  public InheritedKeys(SessionAccess session) {
+  InheritedKeys(SessionAccess session) {
     this.session = session;
   }
 

@@ -272,7 +272,7 @@ public final class StatisticsCommands {
   }
 
   /** The object of a name; {@code 42704} when there is none. */
-  Found existing(QualifiedName name) {
+  private Found existing(QualifiedName name) {
     Found found = find(name);
     if (found == null) {
       throw missing(name);

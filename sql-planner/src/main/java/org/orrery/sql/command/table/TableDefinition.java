@@ -204,7 +204,7 @@ final class TableDefinition {
   /**
    * Adds a key; PostgreSQL makes one index for keys that say the same, and the primary key's first.
    */
-  void add(Key key) {
+  private void add(Key key) {
     if (key.isPrimary() && keys.stream().anyMatch(Key::isPrimary)) {
       throw KeyConstraints.secondPrimaryKey(tableName).at(key.position());
     }

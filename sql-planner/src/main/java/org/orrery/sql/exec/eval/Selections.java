@@ -10,7 +10,7 @@ public final class Selections {
   private Selections() {}
 
   /** Selects the rows where a boolean vector is true; returns their number. */
-  public static int whereTrue(Vector values, int @Nullable [] selection, int count, int[] target) {
+  static int whereTrue(Vector values, int @Nullable [] selection, int count, int[] target) {
     long[] booleans = ((LongVector) values).values();
     int selected = 0;
     if (!values.mayHaveNulls()) {

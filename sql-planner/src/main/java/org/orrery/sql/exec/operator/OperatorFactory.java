@@ -380,7 +380,7 @@ public final class OperatorFactory implements Operators {
   }
 
   /** All rows of a sort, although the reader may stop after the first rows. */
-  Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
+  private Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
     Operator ordered = OrderedScanOperator.all(sort, rowsNeeded, this);
     return ordered == null ? EarlyRows.of(sort, rowsNeeded, this) : ordered;
   }

@@ -174,7 +174,7 @@ public final class Plans {
   }
 
   /** Whether any node of a plan passes a test, subqueries' plans included. */
-  public static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
+  static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
     var found = new boolean[1];
     visit(plan, node -> found[0] = found[0] || test.test(node));
     return found[0];
@@ -275,7 +275,7 @@ public final class Plans {
   }
 
   /** Whether no row of a table that a plan scans can come out of it twice. */
-  public static boolean givesRowsOnce(PhysicalPlan plan) {
+  static boolean givesRowsOnce(PhysicalPlan plan) {
     return readsOnce(plan, new HashSet<>());
   }
 

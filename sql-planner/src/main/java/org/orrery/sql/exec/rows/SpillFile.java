@@ -89,7 +89,7 @@ public final class SpillFile implements AutoCloseable {
   }
 
   /** Where the next batch goes; names it for {@link #read}. */
-  public long position() {
+  long position() {
     return length + buffer.position();
   }
 
@@ -98,7 +98,7 @@ public final class SpillFile implements AutoCloseable {
    *
    * @throws org.orrery.base.error.OrreryException {@code 58030} when the disk fails
    */
-  public Batch read(long position) {
+  Batch read(long position) {
     if (position >= length) {
       flush();
     }

@@ -174,7 +174,7 @@ public final class ScanBounds {
   }
 
   /** What satisfies both; null when nothing does. */
-  static @Nullable ColumnRange intersect(ColumnRange a, ColumnRange b) {
+  private static @Nullable ColumnRange intersect(ColumnRange a, ColumnRange b) {
     Object low = pick(a.low(), b.low(), true);
     Object high = pick(a.high(), b.high(), false);
     List<Object> anyOf = a.anyOf() == null ? b.anyOf() : a.anyOf();

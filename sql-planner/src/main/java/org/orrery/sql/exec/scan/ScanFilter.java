@@ -139,7 +139,7 @@ final class ScanFilter {
   }
 
   /** Whether it has nothing but ranges of integers and times. */
-  boolean isOfRanges() {
+  private boolean isOfRanges() {
     return rest.isEmpty() && keys == null;
   }
 

@@ -50,7 +50,7 @@ public final class SortedRows {
   }
 
   /** The next rows, at most so many; null at the end. */
-  public @Nullable Batch next(int rowsMax) {
+  @Nullable Batch next(int rowsMax) {
     int count = Math.min(rowsMax, order.length - next);
     if (count <= 0) {
       return null;

@@ -92,7 +92,7 @@ public final class FirstRowByKey {
   }
 
   /** Adds the selected rows of a batch. */
-  public void add(Batch batch) {
+  void add(Batch batch) {
     addWaiting();
     int count = batch.size();
     int known = table.count();

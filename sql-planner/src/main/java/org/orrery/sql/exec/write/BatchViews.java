@@ -15,7 +15,7 @@ public final class BatchViews {
   private BatchViews() {}
 
   /** The same selection over other columns. */
-  public static Batch withColumns(Batch rows, Vector[] columns) {
+  static Batch withColumns(Batch rows, Vector[] columns) {
     var view = new Batch(columns, rows.rowCount());
     view.select(rows.selection(), rows.size());
     return view;

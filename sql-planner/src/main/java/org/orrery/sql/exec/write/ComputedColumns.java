@@ -40,7 +40,7 @@ public final class ComputedColumns {
   }
 
   /** The selected rows with generated columns in their places; what is behind stays behind. */
-  public Batch generated(Batch rows) {
+  Batch generated(Batch rows) {
     return generated.isEmpty() ? rows : filled(rows, rows.columns().clone(), generated);
   }
 

@@ -189,7 +189,7 @@ final class TableWriter implements AutoCloseable {
   // ---- UPDATE
 
   /** Whether a step looks at the rows that an UPDATE replaces. */
-  boolean needsFormer() {
+  private boolean needsFormer() {
     return !keys.isIdle()
         || ranges.needsFormer()
         || hasBefore(Kind.UPDATE)

@@ -195,7 +195,7 @@ final class JsonBuilding {
     JsonPrinter.writeText(value, sink);
   }
 
-  static OrreryException nullKey() {
+  private static OrreryException nullKey() {
     return OrreryException.of(
         SqlState.NULL_VALUE_NOT_ALLOWED, "null value not allowed for object key");
   }

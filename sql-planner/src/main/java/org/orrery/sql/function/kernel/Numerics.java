@@ -131,7 +131,7 @@ public final class Numerics {
   }
 
   /** The scale of a quotient: 16 significant digits, counted in base 10,000, or the operands'. */
-  static int divisionScale(BigDecimal a, BigDecimal b) {
+  private static int divisionScale(BigDecimal a, BigDecimal b) {
     int weightA = weight(a);
     int weightB = weight(b);
     int weight = weightA - weightB;
@@ -230,7 +230,7 @@ public final class Numerics {
     return of(squareRoot(a.value(), scale));
   }
 
-  static BigDecimal squareRoot(BigDecimal value) {
+  private static BigDecimal squareRoot(BigDecimal value) {
     int resultWeight =
         weight(value) >= 0
             ? weight(value) * BASE_DIGITS / 2 + 1

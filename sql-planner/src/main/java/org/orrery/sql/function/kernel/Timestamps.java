@@ -208,7 +208,7 @@ public final class Timestamps {
     return OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range");
   }
 
-  static OrreryException dateOutOfRange() {
+  private static OrreryException dateOutOfRange() {
     return OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "date out of range");
   }
 }

@@ -90,12 +90,12 @@ public final class NumericArithmetic {
     return a.isFinite() ? Numeric.of(a.value().stripTrailingZeros()) : a;
   }
 
-  static ScalarKernel unary(UnaryOperator<Numeric> operator) {
+  private static ScalarKernel unary(UnaryOperator<Numeric> operator) {
     return Kernels.toNumeric(
         (_, arguments, row) -> operator.apply(Kernels.numericAt(arguments, 0, row)));
   }
 
-  static ScalarKernel binary(BinaryOperator<Numeric> operator) {
+  private static ScalarKernel binary(BinaryOperator<Numeric> operator) {
     return Kernels.toNumeric(
         (_, arguments, row) ->
             operator.apply(

@@ -60,7 +60,7 @@ public final class Casts {
   }
 
   /** The value, or {@code 22003} when it needs more than {@code bits} bits. */
-  static long narrow(long value, int bits, String title) {
+  private static long narrow(long value, int bits, String title) {
     int unused = 64 - bits;
     if (value << unused >> unused != value) {
       throw Errors.outOfRange(title);
@@ -76,7 +76,7 @@ public final class Casts {
   }
 
   /** Rounds half to even; {@code 22003} when it needs more than {@code bits} bits. */
-  static long round(double value, int bits, String title) {
+  private static long round(double value, int bits, String title) {
     double whole = Math.rint(value);
     double limit = bits == 64 ? 0x1p63 : 1L << (bits - 1);
     if (!(whole >= -limit && whole < limit)) {

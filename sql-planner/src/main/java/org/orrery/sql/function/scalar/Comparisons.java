@@ -263,7 +263,7 @@ final class Comparisons {
     return Integer.compare((int) value(a, row) & 0xff, (int) value(b, row) & 0xff);
   }
 
-  static int interval(Vector a, Vector b, int row) {
+  private static int interval(Vector a, Vector b, int row) {
     var left = (IntervalVector) a;
     var right = (IntervalVector) b;
     if (left.months()[row] == right.months()[row] && left.days()[row] == right.days()[row]) {
@@ -272,7 +272,7 @@ final class Comparisons {
     return left.getInterval(row).compareTo(right.getInterval(row));
   }
 
-  static int padded(Vector a, Vector b, int row) {
+  private static int padded(Vector a, Vector b, int row) {
     return CharacterTypes.comparePadded((BytesVector) a, row, (BytesVector) b, row);
   }
 }

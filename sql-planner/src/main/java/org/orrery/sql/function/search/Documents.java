@@ -25,7 +25,7 @@ import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.search.JsonTokens.Sort;
 
 /** Makes documents and queries of texts, by one configuration. */
-public record Documents(EvaluationContext context, Configuration configuration) {
+record Documents(EvaluationContext context, Configuration configuration) {
 
   private static final String FLAGS_HINT =
       "Possible values are: \"string\", \"numeric\", \"boolean\", \"key\", and \"all\".";
@@ -71,7 +71,7 @@ public record Documents(EvaluationContext context, Configuration configuration) 
    *
    * @param areApart whether a position is left free, so that no phrase goes from one into the next
    */
-  public TsVector vector(List<String> texts, boolean areApart) {
+  private TsVector vector(List<String> texts, boolean areApart) {
     var builder = new TsVector.Builder();
     int position = 0;
     for (String text : texts) {

@@ -68,12 +68,12 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
   }
 
   /** The one whose configuration has an OID, or null. */
-  public static @Nullable StandardSearch ofConfiguration(long oid) {
+  static @Nullable StandardSearch ofConfiguration(long oid) {
     return ALL.stream().filter(each -> each.oid == oid).findFirst().orElse(null);
   }
 
   /** The one whose dictionary has an OID, or null. */
-  public static @Nullable StandardSearch ofDictionary(long oid) {
+  static @Nullable StandardSearch ofDictionary(long oid) {
     return ALL.stream().filter(each -> each.dictionaryOid() == oid).findFirst().orElse(null);
   }
 
@@ -93,7 +93,7 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
   }
 
   /** The dictionary. */
-  public SearchDictionary dictionary() {
+  SearchDictionary dictionary() {
     return own().dictionary();
   }
 

@@ -8,7 +8,7 @@ public final class Quoting {
   private Quoting() {}
 
   /** An identifier, in double quotes when it needs them. */
-  public static String identifier(String name) {
+  static String identifier(String name) {
     boolean isPlain = !name.isEmpty() && (name.charAt(0) == '_' || isLower(name.charAt(0)));
     for (int i = 0; isPlain && i < name.length(); i++) {
       char c = name.charAt(i);

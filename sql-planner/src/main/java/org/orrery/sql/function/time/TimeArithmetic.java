@@ -58,7 +58,7 @@ public final class TimeArithmetic {
     to.scalar(Kernels.longs((time, date) -> atTime(date, time)), "timedate_pl(time,date)");
   }
 
-  static long plusDays(long date, long days) {
+  private static long plusDays(long date, long days) {
     return Timestamps.isFiniteDate(date) ? Timestamps.checkedDate(date + days) : date;
   }
 

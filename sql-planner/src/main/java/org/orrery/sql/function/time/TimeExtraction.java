@@ -294,7 +294,7 @@ public final class TimeExtraction {
   }
 
   /** Seconds of an interval: years of 365.25 days, months of 30. */
-  static BigDecimal epoch(Interval interval) {
+  private static BigDecimal epoch(Interval interval) {
     long quarterDays =
         1461L * (interval.months() / 12) + 120L * (interval.months() % 12) + 4L * interval.days();
     return BigDecimal.valueOf(quarterDays * 21_600)

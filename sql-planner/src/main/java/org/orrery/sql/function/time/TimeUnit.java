@@ -56,7 +56,7 @@ enum TimeUnit {
     };
   }
 
-  static @Nullable TimeUnit find(String name) {
+  private static @Nullable TimeUnit find(String name) {
     return BY_NAME.get(name.toLowerCase(Locale.ROOT));
   }
 

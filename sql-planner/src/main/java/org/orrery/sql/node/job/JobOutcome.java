@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes down how runs of jobs begin and end, and when the next ones are. */
-public final class JobOutcome {
+final class JobOutcome {
 
   private static final Logger LOG = LoggerFactory.getLogger(JobOutcome.class);
 
@@ -26,7 +26,7 @@ public final class JobOutcome {
   private final Clock clock;
   private final Rng rng;
 
-  public JobOutcome(SessionAccess session, SqlNode node) {
+  JobOutcome(SessionAccess session, SqlNode node) {
     this.session = session;
     this.store = new JobStore(session);
     this.clock = node.clock();
@@ -34,7 +34,7 @@ public final class JobOutcome {
   }
 
   /** A run begins; the job as it is now, empty when it is not to run after all. */
-  public Optional<Job> begin(int id) {
+  Optional<Job> begin(int id) {
     Job job = store.locked(id);
     if (job == null || !job.isScheduled()) {
       return Optional.empty();
@@ -54,7 +54,7 @@ public final class JobOutcome {
    * @param start when it began, µs
    * @param failure null when it ended well
    */
-  public void end(int id, int processId, long start, @Nullable OrreryException failure) {
+  void end(int id, int processId, long start, @Nullable OrreryException failure) {
     Job job = store.locked(id);
     if (job == null) {
       // It was deleted while it ran.
@@ -93,7 +93,7 @@ public final class JobOutcome {
   }
 
   /** Adds the jobs that come with the server, once for each database. */
-  public void addBuiltin() {
+  void addBuiltin() {
     if (!store.isUnused()) {
       return;
     }
@@ -108,7 +108,7 @@ public final class JobOutcome {
    *
    * @return how many there were
    */
-  public int putOffCrashed() {
+  int putOffCrashed() {
     int count = 0;
     for (Job job : store.jobs()) {
       JobStatistics statistics = store.statistics(job.id());

@@ -529,7 +529,7 @@ public enum PgKeyword {
   }
 
   /** Whether the word may follow an expression as its label without AS. */
-  public boolean isBareLabel() {
+  boolean isBareLabel() {
     return bareLabel;
   }
 }

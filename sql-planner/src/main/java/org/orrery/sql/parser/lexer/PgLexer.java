@@ -96,11 +96,11 @@ public final class PgLexer {
     return c >= '0' && c <= '9';
   }
 
-  static boolean isIdentifierStart(char c) {
+  private static boolean isIdentifierStart(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c >= '\u0080';
   }
 
-  static boolean isIdentifierPart(char c) {
+  private static boolean isIdentifierPart(char c) {
     return isIdentifierStart(c) || isDigit(c) || c == '$';
   }
 

@@ -184,7 +184,7 @@ final class SessionFunctions {
   }
 
   /** The existing schemas of the search path, with {@code pg_catalog} even when not named there. */
-  static List<String> schemas(EvaluationContext context, boolean withImplicit) {
+  private static List<String> schemas(EvaluationContext context, boolean withImplicit) {
     SessionInfo session = SessionInfo.of(context);
     List<String> named = IdentifierList.split(session.settings().text("search_path"));
     List<String> known = named == null ? List.of() : named;

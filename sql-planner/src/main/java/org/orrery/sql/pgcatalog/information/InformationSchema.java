@@ -53,7 +53,7 @@ public final class InformationSchema {
     ForeignDataViews.addTo(to);
   }
 
-  static void add(Fillers to, String name, DatabaseFiller filler) {
+  private static void add(Fillers to, String name, DatabaseFiller filler) {
     to.database("information_schema." + name, filler);
   }
 

@@ -26,7 +26,7 @@ public final class ColumnNames {
   }
 
   /** The name that an expression kept in the catalog has as a column. */
-  public static String ofStored(String sql) {
+  static String ofStored(String sql) {
     return of(ExpressionSql.parse(sql));
   }
 

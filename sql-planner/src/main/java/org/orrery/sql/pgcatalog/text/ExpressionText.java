@@ -36,7 +36,7 @@ public final class ExpressionText {
   }
 
   /** Whether one pair of parentheses encloses all of an expression. */
-  public static boolean isParenthesised(String sql) {
+  static boolean isParenthesised(String sql) {
     if (sql.length() < 2 || sql.charAt(0) != '(' || sql.charAt(sql.length() - 1) != ')') {
       return false;
     }

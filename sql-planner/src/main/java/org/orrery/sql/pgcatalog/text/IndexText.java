@@ -116,7 +116,7 @@ public final class IndexText {
   }
 
   /** The columns of INCLUDE; empty without. */
-  public static String included(Catalog catalog, IndexEntry index) {
+  private static String included(Catalog catalog, IndexEntry index) {
     return index.included().isEmpty()
         ? ""
         : index.included().stream()

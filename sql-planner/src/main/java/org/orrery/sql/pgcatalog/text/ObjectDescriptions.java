@@ -41,7 +41,7 @@ public final class ObjectDescriptions implements ObjectNaming {
   private final SearchPath path;
 
   /** For a reader with a search path. */
-  public ObjectDescriptions(Catalog catalog, SearchPath path) {
+  private ObjectDescriptions(Catalog catalog, SearchPath path) {
     this.catalog = catalog;
     this.path = path;
   }

@@ -54,7 +54,7 @@ public final class SqlNames {
   }
 
   /** A relation's name, with its schema when the search path does not lead to it. */
-  public static String relation(Catalog catalog, SearchPath path, Relation relation) {
+  static String relation(Catalog catalog, SearchPath path, Relation relation) {
     Relation found = path.relation(catalog, relation.name());
     return found != null && found.oid() == relation.oid()
         ? Deparser.identifier(relation.name())
@@ -62,7 +62,7 @@ public final class SqlNames {
   }
 
   /** The name of a relation, index or composite type by its OID in pg_class; null for none. */
-  public static @Nullable String ofClass(Catalog catalog, SearchPath path, int oid) {
+  static @Nullable String ofClass(Catalog catalog, SearchPath path, int oid) {
     Relation relation = catalog.relation(oid);
     if (relation != null) {
       return relation(catalog, path, relation);
@@ -108,7 +108,7 @@ public final class SqlNames {
   }
 
   /** A function's name, with its schema when the search path does not lead to it. */
-  public static List<String> function(Catalog catalog, SearchPath path, FunctionDef function) {
+  static List<String> function(Catalog catalog, SearchPath path, FunctionDef function) {
     return isVisible(catalog, path, function)
         ? List.of(function.name())
         : List.of(AvailableExtension.schemaOf(catalog, function), function.name());
@@ -120,7 +120,7 @@ public final class SqlNames {
    *
    * @param stored as the catalog keeps it: functions of extensions have their schema
    */
-  public static List<String> builtIn(Catalog catalog, SearchPath path, List<String> stored) {
+  static List<String> builtIn(Catalog catalog, SearchPath path, List<String> stored) {
     String name = stored.getLast();
     String schema = stored.size() < 2 ? "pg_catalog" : stored.get(stored.size() - 2);
     List<FunctionDef> there =

@@ -172,7 +172,7 @@ public final class StoredText {
   }
 
   /** Whether a search path leads to a schema. */
-  static boolean isInPath(Catalog catalog, SearchPath path, List<String> name) {
+  private static boolean isInPath(Catalog catalog, SearchPath path, List<String> name) {
     SchemaEntry schema = name.isEmpty() ? null : catalog.schema(name.getLast());
     return schema != null && path.schemaOids().contains(schema.oid());
   }

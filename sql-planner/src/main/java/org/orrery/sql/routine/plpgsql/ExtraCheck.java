@@ -14,7 +14,7 @@ enum ExtraCheck {
   STRICT_MULTI_ASSIGNMENT;
 
   /** Whether a finding is an error. */
-  boolean isError(PlanningAccess session) {
+  private boolean isError(PlanningAccess session) {
     return isIn(session, "plpgsql.extra_errors");
   }
 

@@ -212,7 +212,7 @@ final class Frame {
   }
 
   /** The type modifier of a row's field, or of the {@link #WHOLE} variable; -1 for none. */
-  int typmod(int number, int field) {
+  private int typmod(int number, int field) {
     return field == WHOLE
         ? variable(number).typmod()
         : Objects.requireNonNull(shape(number)).typmod(field);
@@ -385,7 +385,7 @@ final class Frame {
   }
 
   /** Assigns to a field of a row. */
-  void assignField(int number, String field, @Nullable Object value, SqlType type) {
+  private void assignField(int number, String field, @Nullable Object value, SqlType type) {
     int index = field(number, field);
     Row shape = Objects.requireNonNull(shape(number));
     Object converted = conversions.field(shape, index, value, type);

@@ -110,7 +110,7 @@ final class Results {
   }
 
   /** The output variables as a row. */
-  static Row outputs(Frame frame) {
+  private static Row outputs(Frame frame) {
     List<Integer> outputs = frame.program().outputs();
     var values = new @Nullable Object[outputs.size()];
     var types = new SqlType[values.length];

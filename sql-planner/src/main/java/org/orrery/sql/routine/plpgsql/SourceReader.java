@@ -38,7 +38,7 @@ final class SourceReader {
   }
 
   /** Line of an offset, from 1. */
-  int line(int offset) {
+  private int line(int offset) {
     int line = 1;
     for (int i = 0; i < offset; i++) {
       if (source.charAt(i) == '\n') {
@@ -86,7 +86,7 @@ final class SourceReader {
   }
 
   /** A name, or {@code $1}. */
-  String variableName() {
+  private String variableName() {
     if (isName() || !isVariableName()) {
       return name();
     }

@@ -78,7 +78,7 @@ public final class TimeBucket {
   }
 
   /** The bucket of a timestamp; infinities are returned. */
-  public static long bucket(Width width, long micros, long origin) {
+  static long bucket(Width width, long micros, long origin) {
     if (!Timestamps.isFinite(micros)) {
       return micros;
     }
@@ -115,7 +115,7 @@ public final class TimeBucket {
   }
 
   /** The first day of the bucket of months that a day lies in. */
-  static long months(int months, long date, long originDate) {
+  private static long months(int months, long date, long originDate) {
     long origin = monthOf(originDate);
     long month = monthOf(date);
     long start = month - Math.floorMod(month - origin, (long) months);

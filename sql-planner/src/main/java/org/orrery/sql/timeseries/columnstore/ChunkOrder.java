@@ -24,7 +24,7 @@ public record ChunkOrder(Columnstore settings, TableSchema schema) {
   private static final String CHOOSER = "timescaledb.compression_segmentby_default_function";
 
   /** Completes the settings for a chunk, whose rows are read when there is something to choose. */
-  public static ChunkOrder of(EvaluationContext context, ChunkRelation chunk) {
+  static ChunkOrder of(EvaluationContext context, ChunkRelation chunk) {
     TransactionAccess session = SessionAccess.of(context);
     Columnstore settings = chunk.hypertable().columnstore();
     boolean isOpen =

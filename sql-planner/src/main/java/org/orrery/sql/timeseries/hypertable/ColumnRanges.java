@@ -29,7 +29,7 @@ public final class ColumnRanges {
   }
 
   /** The number of a hypertable's row for a column. */
-  public static int id(SessionAccess session, TableEntry table, int column) {
+  static int id(SessionAccess session, TableEntry table, int column) {
     int id = 1;
     for (TableEntry each : session.catalog().all(TableEntry.class)) {
       for (int number :

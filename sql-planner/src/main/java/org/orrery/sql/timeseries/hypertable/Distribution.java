@@ -260,7 +260,7 @@ public final class Distribution {
     return Stream.concat(names.stream(), Stream.of(name)).toList();
   }
 
-  static List<String> without(List<String> names, String name) {
+  private static List<String> without(List<String> names, String name) {
     return names.stream().filter(each -> !each.equals(name)).toList();
   }
 }

@@ -23,7 +23,7 @@ public final class HypertableKeys {
   }
 
   /** Refuses a table whose unique keys do not all have a column with TS103. */
-  public static void check(TableEntry table, List<IndexEntry> indexes, int column) {
+  static void check(TableEntry table, List<IndexEntry> indexes, int column) {
     for (IndexEntry index : indexes) {
       if (index.isUnique() || index.isOfExclude()) {
         require(table, index.columns(), column);
@@ -44,7 +44,7 @@ public final class HypertableKeys {
   }
 
   /** Refuses a hypertable that would reference another, or be referenced by one. */
-  public static void checkReferences(CatalogValue catalog, TableEntry table) {
+  static void checkReferences(CatalogValue catalog, TableEntry table) {
     for (ForeignKeyEntry key : catalog.foreignKeys(table.oid())) {
       checkPlain(catalog, key.referencedOid(), table.oid());
     }

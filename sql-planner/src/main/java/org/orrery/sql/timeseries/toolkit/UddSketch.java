@@ -93,7 +93,7 @@ final class UddSketch implements Summary<UddSketch> {
   }
 
   /** A sketch of a size and an error as users ask for. */
-  static UddSketch of(long size, double error) {
+  private static UddSketch of(long size, double error) {
     if (size < 1 || size > Integer.MAX_VALUE || !(error > 0 && error < 1)) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE,
@@ -114,7 +114,7 @@ final class UddSketch implements Summary<UddSketch> {
     return Objects.requireNonNull(holder.get(0));
   }
 
-  void add(double value) {
+  private void add(double value) {
     if (!Double.isFinite(value)) {
       throw OrreryException.of(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "percentiles of infinite values are not defined");
