@@ -68,3 +68,68 @@ SELECT id FROM periods p WHERE meter = 2 AND id % 3 = 0 AND 0 = (SELECT count(*)
 --> 162
 --> 177
 --> 192
+
+-- Other types than integers and times, and operators of ranges and networks.
+CREATE TABLE a (id int, k int, n numeric, f float8, d date, ts timestamp, tz timestamptz, iv interval, ip inet, t text, r int4range, nr numrange, tr tstzrange);
+INSERT INTO a SELECT i, i % 3, CASE i WHEN 5 THEN 'NaN' WHEN 6 THEN 'Infinity' WHEN 7 THEN 1e400 ELSE (i * 37 % 401 - 200) / 7.0 END, CASE i WHEN 5 THEN 'NaN' WHEN 6 THEN '-0' ELSE (i * 37 % 401 - 200) / 4.0::float8 END, date '2026-03-01' + i % 60, timestamp '2026-03-25' + i * interval '30 minutes', timestamptz '2026-03-25Z' + i * interval '30 minutes', (i - 200) * interval '7 hours', CASE WHEN i % 9 = 0 THEN set_masklen('fe80::'::inet + i, 120 + i % 8) ELSE set_masklen('10.0.0.0'::inet + i * 5, 26 + i % 7) END, 'é' || i * 37 % 401, CASE WHEN i % 50 = 0 THEN int4range(NULL, i) WHEN i = 399 THEN int4range(i, NULL) ELSE int4range(i, i + i % 5) END, numrange(i / 3.0 - 50, i / 3.0 - 50 + i % 3, '[]'), tstzrange(timestamptz '2026-03-25Z' + i * interval '1 hour', timestamptz '2026-03-25Z' + (i + i % 4) * interval '1 hour') FROM generate_series(1, 400) i;
+--> 400 rows
+INSERT INTO a (id, k) VALUES (401, 1);
+--> 1 row
+SET timezone = 'Europe/Berlin';
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.n BETWEEN a.n - 1 AND a.n;
+--> (count int8, sum int8)
+--> 3124 | 133658643
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.f >= a.f AND b.f <= a.f::float4 + 1::float4;
+--> (count int8, sum int8)
+--> 1984 | 80016217
+SELECT count(*), sum(a.id * b.id) FROM a LEFT JOIN a b ON b.d >= a.tz AND b.d < a.tz + interval '5 hours';
+--> (count int8, sum int8)
+--> 881 | 24484460
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.ts >= a.tz AND a.tz + interval '1 hour' > b.ts;
+--> (count int8, sum int8)
+--> 795 | 42183017
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.iv BETWEEN a.iv AND a.iv + interval '1 mon -29 days';
+--> (count int8, sum int8)
+--> 1594 | 85172405
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.ip BETWEEN a.ip AND a.ip + 9;
+--> (count int8, sum int8)
+--> 837 | 45753464
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON b.t COLLATE "C" BETWEEN a.t AND a.t || '5';
+--> (count int8, sum int8)
+--> 786 | 39121365
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.k = b.k AND a.id < b.id AND a.r && b.r;
+--> (count int8, sum int8)
+--> 566 | 26108342
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.r @> b.r;
+--> (count int8, sum int8)
+--> 30659 | 1241793721
+SELECT count(*), sum(a.id * b.id) FROM a FULL JOIN a b ON a.k = b.k AND a.tr <@ b.tr;
+--> (count int8, sum int8)
+--> 13636 | 556048912
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.tr @> b.tz;
+--> (count int8, sum int8)
+--> 597 | 15949906
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.n <@ b.nr;
+--> (count int8, sum int8)
+--> 1248 | 37380584
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON daterange(a.d, a.d + 2) @> b.d;
+--> (count int8, sum int8)
+--> 5723 | 246544780
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON multirange(a.r) && b.r;
+--> (count int8, sum int8)
+--> 3900 | 183815606
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.ip << b.ip;
+--> (count int8, sum int8)
+--> 957 | 48429031
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.ip >>= b.ip;
+--> (count int8, sum int8)
+--> 1411 | 72664213
+SELECT count(*), sum(id) FROM a WHERE NOT EXISTS (SELECT FROM a b WHERE a.ip && b.ip AND a.id <> b.id);
+--> (count int8, sum int8)
+--> 1 | 401
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON (a.tz, upper(a.tr)) OVERLAPS (upper(b.tr), b.tz);
+--> (count int8, sum int8)
+--> 61194 | 3645900012
+SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.id > 3 AND b.id > 3 AND int4range(3, a.id) @> b.id;
+--> (count int8, sum int8)
+--> 79003 | 3236989919

@@ -2,7 +2,9 @@ package org.orrery.sql.bind;
 
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -87,7 +89,7 @@ final class Inlining {
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
         || analysis.storedNames != null
-        || !given.stream().allMatch(each -> isFixed(analysis, each))) {
+        || !given.stream().allMatch(Inlining::isFixed)) {
       return null;
     }
     SelectStatement body = RoutineFunctions.onlyQuery(routine);
@@ -111,17 +113,17 @@ final class Inlining {
     }
   }
 
-  /** Whether an argument has one value for the whole statement, however often it is computed. */
-  private static boolean isFixed(Analysis analysis, RexNode value) {
-    return !analysis.outerReferences.containsKey(value)
-        && switch (value) {
-          case RexLiteral _, RexDynamicParam _ -> true;
-          case RexCall call ->
-              RexUtil.isDeterministic(call)
-                  && !SubqueryFinder.hasSubquery(call)
-                  && call.getOperands().stream().allMatch(each -> isFixed(analysis, each));
-          default -> false;
-        };
+  /** Whether an argument has one value for a whole call, however often it is computed. */
+  private static boolean isFixed(RexNode value) {
+    return switch (value) {
+      case RexLiteral _, RexDynamicParam _ -> true;
+      case RexFieldAccess field -> field.getReferenceExpr() instanceof RexCorrelVariable;
+      case RexCall call ->
+          RexUtil.isDeterministic(call)
+              && !SubqueryFinder.hasSubquery(call)
+              && call.getOperands().stream().allMatch(Inlining::isFixed);
+      default -> false;
+    };
   }
 
   /** Whether a call of a routine does nothing but run its body in SQL. */

@@ -20,6 +20,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.time.ComparedTimes;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
 
 /** Derives from the conditions on a scan's rows the ranges that its table's columns lie in. */
@@ -195,6 +196,11 @@ final class ConditionBounds {
     if (!ScanLowering.isKnownAtStart(value)) {
       return;
     }
+    if (value.type() == BuiltinTypes.TIMESTAMPTZ
+        && ComparedTimes.conversion(column.type(), value.type()) != null) {
+      addLocal(column, comparison, value, bounds);
+      return;
+    }
     Expr bare = column instanceof Expr.Relabel(Expr operand, var _) ? operand : column;
     if (bare instanceof Expr.Input(int index, SqlType type)) {
       if (index < columns.size()) {
@@ -212,6 +218,19 @@ final class ConditionBounds {
     }
     if (comparison != Comparison.ANY) {
       addRounded(column, comparison, value, bounds);
+    }
+  }
+
+  /** What a comparison with an instant says of a date or a time without zone. */
+  private void addLocal(Expr column, Comparison comparison, Expr instant, List<Bound> bounds) {
+    boolean isEqual = comparison == Comparison.EQUAL;
+    if (comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL) {
+      Expr earliest = Expr.Call.of(ComparedTimes.EARLIEST_LOCAL, instant);
+      addBound(column, isEqual ? Comparison.GREATER_OR_EQUAL : comparison, earliest, bounds);
+    }
+    if (comparison != Comparison.GREATER && comparison != Comparison.GREATER_OR_EQUAL) {
+      Expr latest = Expr.Call.of(ComparedTimes.LATEST_LOCAL, instant);
+      addBound(column, isEqual ? Comparison.LESS_OR_EQUAL : comparison, latest, bounds);
     }
   }
 

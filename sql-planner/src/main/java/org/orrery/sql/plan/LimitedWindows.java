@@ -15,25 +15,35 @@ import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.WindowFunction;
+import org.orrery.sql.function.kernel.Kernels;
 
 /**
- * Hands a LIMIT down below a window that has the query's order and no partitions. If no call looks
- * ahead, the window's first rows depend only on the first rows of its input.
+ * Hands a LIMIT down below a window that has the query's order and no partitions. If calls look
+ * only a known number of rows ahead, the window's first rows depend only on the first rows of its
+ * input.
  */
 final class LimitedWindows {
 
+  /** Stands for any number of rows. */
+  private static final long ALL = Long.MAX_VALUE;
+
   private final Expr count;
 
-  private LimitedWindows(Expr count) {
+  /** Whether the peers of the last wanted row are wanted too. */
+  private final boolean wantsPeers;
+
+  private LimitedWindows(Expr count, boolean wantsPeers) {
     this.count = count;
+    this.wantsPeers = wantsPeers;
   }
 
   /** The limit, with a second limit below its window where that gives the same rows. */
   static PhysicalPlan of(PhysicalPlan.Limit limit) {
     Expr count = rowsNeeded(limit);
     PhysicalPlan input =
-        count == null ? null : new LimitedWindows(count).limited(limit.input(), List.of());
+        count == null ? null : new LimitedWindows(count, false).limited(limit.input(), List.of());
     return input == null
         ? limit
         : new PhysicalPlan.Limit(input, limit.offset(), limit.fetch(), limit.tieKeys());
@@ -58,7 +68,7 @@ final class LimitedWindows {
             new Expr.Case.When(new Expr.Call(less, List.of(none, last), BuiltinTypes.BOOL), last);
         var count = new Expr.Case(List.of(positive), none, BuiltinTypes.INT8);
         return Objects.requireNonNullElse(
-            new LimitedWindows(count).limited(window, List.of()), input);
+            new LimitedWindows(count, true).limited(window, List.of()), input);
       }
     }
     return input;
@@ -113,14 +123,43 @@ final class LimitedWindows {
             limited(below, order.stream().map(key -> moved(key, outputs)).toList());
         yield input == null ? null : new PhysicalPlan.Project(input, outputs);
       }
-      case PhysicalPlan.Window window when suits(window, order) -> {
-        // Ties are peers, which a frame may hold.
-        var sorted = new PhysicalPlan.Sort(window.input(), window.order());
-        var first = new PhysicalPlan.Limit(sorted, null, count, window.order());
-        yield new PhysicalPlan.Window(first, List.of(), window.order(), window.calls());
-      }
+      case PhysicalPlan.Window window when suits(window, order) ->
+          first(window, wantsPeers || order.size() > window.order().size());
       default -> null;
     };
+  }
+
+  /** The first rows of a window; null when they depend on all rows. */
+  private @Nullable PhysicalPlan first(PhysicalPlan.Window window, boolean withPeers) {
+    long ahead =
+        window.calls().stream().mapToLong(call -> rowsAhead(call, window.input())).max().orElse(0);
+    if (ahead == ALL || (ahead > 0 && withPeers)) {
+      return null;
+    }
+    // Ties are peers, which a frame may hold.
+    var sorted = new PhysicalPlan.Sort(window.input(), window.order());
+    var read = new PhysicalPlan.Limit(sorted, null, countAnd(ahead), window.order());
+    var computed = new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
+    // The rows that are read only to be looked at must not take the place of a peer.
+    return ahead == 0 ? computed : new PhysicalPlan.Limit(computed, null, count, List.of());
+  }
+
+  /** The count of the wanted rows and some more; a negative count stays an error. */
+  private Expr countAnd(long more) {
+    if (more == 0) {
+      return count;
+    }
+    ScalarKernel sum = Kernels.longs(rows -> rows < 0 ? rows : Math.min(rows, ALL - more) + more);
+    return Expr.Call.of(
+        FunctionDef.internal(
+            0,
+            "rows",
+            List.of(count.type()),
+            BuiltinTypes.INT8,
+            true,
+            FunctionDef.Volatility.IMMUTABLE,
+            sum),
+        count);
   }
 
   /** A key as a column of a projection's input; -1 when it is computed. */
@@ -137,28 +176,43 @@ final class LimitedWindows {
     return window.partition().isEmpty()
         && !window.order().isEmpty()
         && order.subList(0, common).equals(window.order().subList(0, common))
-        && !Plans.hasEffects(window.input())
-        && window.calls().stream().allMatch(call -> looksBack(call, window.input()));
+        && !Plans.hasEffects(window.input());
   }
 
-  /** Whether a call reads no row behind the current row's peers. */
-  private static boolean looksBack(WindowCall call, PhysicalPlan input) {
-    WindowFrame.BoundKind end = call.frame().end().kind();
-    boolean endsHere = end == WindowFrame.BoundKind.CURRENT_ROW;
+  /** How many rows after the current row a call may read, apart from the row's peers. */
+  private static long rowsAhead(WindowCall call, PhysicalPlan input) {
     if (!(call.function().implementation() instanceof Implementation.Window(var function))) {
-      return endsHere;
+      return rowsAhead(call.frame());
     }
     return switch (function) {
-      case ROW_NUMBER, RANK, DENSE_RANK -> true;
-      case FIRST_VALUE, LAST_VALUE, NTH_VALUE -> endsHere;
-      case LAG -> call.arguments().size() == 1 || isPositive(input, call.arguments().get(1));
-      case LEAD, NTILE, PERCENT_RANK, CUME_DIST -> false;
+      case ROW_NUMBER, RANK, DENSE_RANK -> 0;
+      case FIRST_VALUE, LAST_VALUE, NTH_VALUE -> rowsAhead(call.frame());
+      case LAG -> distance(call, input) == ALL ? ALL : 0;
+      case LEAD -> distance(call, input);
+      case NTILE, PERCENT_RANK, CUME_DIST -> ALL;
     };
   }
 
-  private static boolean isPositive(PhysicalPlan plan, int column) {
-    return plan instanceof PhysicalPlan.Project project
-        && project.expressions().get(column) instanceof Expr.Constant(Long value, var _)
-        && value > 0;
+  private static long rowsAhead(WindowFrame<Expr> frame) {
+    return switch (frame.end().kind()) {
+      case UNBOUNDED_PRECEDING, OFFSET_PRECEDING, CURRENT_ROW -> 0;
+      case OFFSET_FOLLOWING ->
+          frame.unit() == WindowFrame.Unit.ROWS ? known(frame.end().offset()) : ALL;
+      case UNBOUNDED_FOLLOWING -> ALL;
+    };
+  }
+
+  /** How far {@code lag} or {@code lead} looks. */
+  private static long distance(WindowCall call, PhysicalPlan input) {
+    if (call.arguments().size() == 1) {
+      return 1;
+    }
+    return input instanceof PhysicalPlan.Project project
+        ? known(project.expressions().get(call.arguments().get(1)))
+        : ALL;
+  }
+
+  private static long known(@Nullable Expr rows) {
+    return rows instanceof Expr.Constant(Long value, var _) && value >= 0 ? value : ALL;
   }
 }

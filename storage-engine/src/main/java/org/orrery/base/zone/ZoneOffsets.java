@@ -2,6 +2,7 @@ package org.orrery.base.zone;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public final class ZoneOffsets {
   private static final long CYCLE_SECONDS = 146_097L * 86_400;
 
   private static final long MICROS_PER_SECOND = 1_000_000;
+
+  /** More than clocks have ever been moved by, which is a day. */
+  private static final long NEAR_SECONDS = 2 * 86_400;
 
   /** UTC. */
   public static final ZoneOffsets UTC = fixed("UTC", new Period(0, false, "UTC"));
@@ -171,6 +175,20 @@ public final class ZoneOffsets {
   /** The UTC timestamp of a local one. Both are finite. */
   public long toUtc(long localMicros) {
     return localMicros - localOffsetSeconds(localMicros) * MICROS_PER_SECOND;
+  }
+
+  /**
+   * The greatest or least offset, in seconds, that a local time near a finite UTC timestamp may
+   * mean.
+   */
+  public int extremeOffsetSeconds(long utcMicros, boolean isGreatest) {
+    long seconds = Math.floorDiv(utcMicros, MICROS_PER_SECOND);
+    int first = find(utcStarts, withinCycle(seconds - NEAR_SECONDS));
+    int last = find(utcStarts, withinCycle(seconds + NEAR_SECONDS));
+    // Where a cycle ends in between, any period may be near.
+    IntStream near =
+        first <= last ? Arrays.stream(offsets, first, last + 1) : Arrays.stream(offsets);
+    return (isGreatest ? near.max() : near.min()).orElseThrow();
   }
 
   private long withinCycle(long seconds) {

@@ -8,6 +8,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.SqlType;
@@ -16,7 +17,7 @@ import org.orrery.data.type.SqlType;
  * Where values begin and end, as numbers in the order of the bounds; different bounds may have one
  * number. An empty value begins after everything and ends before it, so that it lies within all.
  */
-final class Spans {
+public final class Spans {
 
   static final Set<String> OF_RANGES = Set.of("&&", "@>", "<@", "-|-", "=", "<<", ">>", "&<", "&>");
 
@@ -80,7 +81,7 @@ final class Spans {
   }
 
   /** A number in the order of numerics. */
-  private static long number(Numeric value) {
+  public static long number(Numeric value) {
     return switch (value.kind()) {
       case FINITE -> sortable(value.value().doubleValue());
       case NEGATIVE_INFINITY -> Long.MIN_VALUE;
@@ -88,7 +89,8 @@ final class Spans {
     };
   }
 
-  private static long sortable(double value) {
+  /** A number in the order of doubles. */
+  public static long sortable(double value) {
     long bits = Double.doubleToLongBits(value + 0.0);
     return bits ^ (bits >> 63 & Long.MAX_VALUE);
   }
@@ -154,13 +156,24 @@ final class Spans {
   /** What an operator asks that has a value of the bounds' type at its right. */
   static TermQuery ofBound(SqlType type, Object value) {
     Vector row = Vector.of(type.kind(), value);
-    var sent = new ByteSink(16);
-    sent.writeInt(0);
-    type.codec().formatBinary(row, 0, sent);
-    sent.putInt(0, sent.length() - Integer.BYTES);
-    byte[] bytes = sent.toByteArray();
-    long bound = bound(ByteBuffer.wrap(bytes), bytes, type == BuiltinTypes.NUMERIC);
+    long bound =
+        value instanceof Numeric numeric
+            ? number(numeric)
+            : whole(type, row, 0, new ByteSink(Long.BYTES));
     return between("@>", bound, bound);
+  }
+
+  /**
+   * The number of a bound whose type {@link #isWhole}.
+   *
+   * @param sent is overwritten
+   */
+  public static long whole(SqlType type, Vector values, int row, ByteSink sent) {
+    sent.truncate(0);
+    type.codec().formatBinary(values, row, sent);
+    return sent.length() == Integer.BYTES
+        ? Ascii.readInt(sent.array(), 0)
+        : Ascii.readLong(sent.array(), 0);
   }
 
   private static boolean isRanged(SqlType type) {

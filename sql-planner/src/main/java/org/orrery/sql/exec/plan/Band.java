@@ -1,46 +1,135 @@
 package org.orrery.sql.exec.plan;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.data.type.Oids;
+import org.orrery.data.type.TypeOrder;
 
 /**
  * The limits that a join's condition puts on a row's partners, as in {@code time >= valid_from AND
- * time < valid_to}. The values are integers or times. At least one of the two limits is given.
+ * time < valid_to} or {@code a.during && b.during}. The values are {@link Ranks}. At least one of
+ * the two limits is given.
  *
  * @param below a value of the right row that is at most a value of the left row
  * @param above a value of the right row that is at least a value of the left row
  */
 public record Band(@Nullable Limit below, @Nullable Limit above) {
+  /** Built-in comparisons whose order ranks keep; the group is "l" or "g". */
+  private static final Pattern COMPARISON =
+      Pattern.compile(
+          "(?:int[248]+|float[48]+|bytea|(?:date|time|timestamp|timestamptz|interval|numeric|text"
+              + "|uuid|network)_)([lg])[te](?:_date|_timestamp|_timestamptz)?");
+
+  /** Built-in operators of ranges and networks. */
+  private static final Pattern OF_SPANS =
+      Pattern.compile("(?:range|multirange|elem|network)_(overlap|contains|contained|sub|sup).*");
 
   /** Two expressions over the columns of a pair, each of which reads one side only. */
   public record Limit(Expr ofLeft, Expr ofRight) {}
 
+  /**
+   * What a condition says of two ranks.
+   *
+   * @param family of the ranked values; limits of one family are likely to enclose a value
+   */
+  private record Ordered(Expr lesser, Expr greater, char family) {}
+
   /** The band of a condition over a pair with so many left columns; null when it has none. */
   public static @Nullable Band of(Expr condition, int leftWidth) {
-    Limit below = null;
-    Limit above = null;
+    var all = new ArrayList<Ordered>();
     for (Expr conjunct : Exprs.conjuncts(condition)) {
-      if (!(conjunct instanceof Expr.Call call)) {
-        continue;
-      }
-      Comparison comparison = LongBounds.comparison(call);
-      if (comparison == null
-          || comparison == Comparison.EQUAL
-          || !Exprs.isRepeatable(call)
-          || Exprs.hasEffects(call)) {
-        continue;
-      }
-      boolean isLess = comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL;
-      Expr lesser = call.arguments().get(isLess ? 0 : 1);
-      Expr greater = call.arguments().get(isLess ? 1 : 0);
-      if (below == null && arePair(greater, lesser, leftWidth)) {
-        below = new Limit(greater, lesser);
-      } else if (above == null && arePair(lesser, greater, leftWidth)) {
-        above = new Limit(lesser, greater);
+      if (conjunct instanceof Expr.Call call
+          && Oids.isBuiltIn(call.function().oid())
+          && Exprs.isRepeatable(call)
+          && !Exprs.hasEffects(call)) {
+        List<Ordered> said = ordered(call.function().name(), call.arguments());
+        // Two limits from one operator belong together.
+        all.addAll(said.size() > 1 ? 0 : all.size(), said);
       }
     }
-    return below == null && above == null ? null : new Band(below, above);
+    List<Ordered> lows =
+        all.stream().filter(each -> arePair(each.greater(), each.lesser(), leftWidth)).toList();
+    List<Ordered> highs =
+        all.stream().filter(each -> arePair(each.lesser(), each.greater(), leftWidth)).toList();
+    for (Ordered low : lows) {
+      for (Ordered high : highs) {
+        if (low.family() == high.family()) {
+          return between(low, high);
+        }
+      }
+    }
+    return lows.isEmpty() && highs.isEmpty()
+        ? null
+        : between(
+            lows.isEmpty() ? null : lows.getFirst(), highs.isEmpty() ? null : highs.getFirst());
+  }
+
+  private static Band between(@Nullable Ordered low, @Nullable Ordered high) {
+    return new Band(
+        low == null ? null : new Limit(low.greater(), low.lesser()),
+        high == null ? null : new Limit(high.lesser(), high.greater()));
+  }
+
+  /** What holds of ranks when a built-in function is true. */
+  private static List<Ordered> ordered(String function, List<Expr> arguments) {
+    Matcher comparison = COMPARISON.matcher(function);
+    if (comparison.matches()) {
+      List<Expr> ascending = comparison.group(1).equals("l") ? arguments : arguments.reversed();
+      Expr a = ascending.getFirst();
+      Expr b = ascending.getLast();
+      return List.of(
+          new Ordered(Ranks.of(a, b.type()), Ranks.of(b, a.type()), a.type().category()));
+    }
+    if (function.equals("overlaps")
+        && Exprs.types(arguments).stream().allMatch(TypeOrder::isOfLongs)) {
+      return overlapping(
+          Span.ofPeriod(arguments.subList(0, 2)), Span.ofPeriod(arguments.subList(2, 4)));
+    }
+    Matcher operator = OF_SPANS.matcher(function);
+    if (!operator.matches()) {
+      return List.of();
+    }
+    Span a = Span.of(arguments.getFirst(), function.startsWith("elem_"));
+    Span b = Span.of(arguments.getLast(), function.endsWith("_elem"));
+    if (a == null || b == null) {
+      return List.of();
+    }
+    return switch (operator.group(1)) {
+      case "overlap" -> overlapping(a, b);
+      case "contains", "sup" -> within(b, a);
+      default -> within(a, b);
+    };
+  }
+
+  /** The ranks of where a value begins and ends. */
+  private record Span(Expr first, Expr last) {
+    static Span ofPeriod(List<Expr> times) {
+      return new Span(Ranks.ofPeriod(times, false), Ranks.ofPeriod(times, true));
+    }
+
+    static @Nullable Span of(Expr value, boolean isElement) {
+      if (isElement) {
+        Expr rank = Ranks.ofElement(value);
+        return new Span(rank, rank);
+      }
+      Expr first = Ranks.ofEnd(value, false);
+      Expr last = Ranks.ofEnd(value, true);
+      return first == null || last == null ? null : new Span(first, last);
+    }
+  }
+
+  private static List<Ordered> overlapping(Span a, Span b) {
+    return List.of(new Ordered(a.first(), b.last(), 'R'), new Ordered(b.first(), a.last(), 'R'));
+  }
+
+  private static List<Ordered> within(Span inner, Span outer) {
+    return List.of(
+        new Ordered(outer.first(), inner.first(), 'R'),
+        new Ordered(inner.last(), outer.last(), 'R'));
   }
 
   private static boolean arePair(Expr ofLeft, Expr ofRight, int leftWidth) {

@@ -32,13 +32,6 @@ public final class LongBounds {
     return asWritten != null ? asWritten : bound(right, flipped(comparison), left, scan);
   }
 
-  /** How a call compares the longs that its two arguments are; null for other calls. */
-  static @Nullable Comparison comparison(Expr.Call call) {
-    return call.arguments().size() == 2 && !call.function().runsStatements()
-        ? OF_LONGS.get(call.function().name())
-        : null;
-  }
-
   private static @Nullable Bound bound(
       Expr side, Comparison comparison, Expr value, TableScan scan) {
     Expr bare = side instanceof Expr.Relabel(Expr operand, var _) ? operand : side;

@@ -257,7 +257,7 @@ public final class SmallNumerics {
   }
 
   /** The double nearest to {@code mantissa × 10^-scale}. */
-  private static double toDouble(long mantissa, int scale) {
+  public static double toDouble(long mantissa, int scale) {
     if (scale <= DIGITS_MAX && mantissa < EXACT_MAX && mantissa > -EXACT_MAX) {
       // Both operands are exact doubles, so the division rounds once.
       return (double) mantissa / (double) POWERS[scale];

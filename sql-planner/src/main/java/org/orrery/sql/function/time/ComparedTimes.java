@@ -49,7 +49,35 @@ public final class ComparedTimes {
               (context, arguments, row) ->
                   Zones.toUtc(Kernels.longAt(arguments, 0, row), context.format().timeZone())));
 
+  /** Of an instant, a local time before which all local times compare as earlier. */
+  public static final FunctionDef EARLIEST_LOCAL = local(false);
+
+  /** Of an instant, a local time after which all local times compare as later. */
+  public static final FunctionDef LATEST_LOCAL = local(true);
+
   private ComparedTimes() {}
+
+  /** Where clocks change, local times are not in the order of their instants. */
+  private static FunctionDef local(boolean isLatest) {
+    return function(
+        "timestamp",
+        TIMESTAMPTZ,
+        TIMESTAMP,
+        Volatility.STABLE,
+        Kernels.toLong(
+            (context, arguments, row) -> {
+              long instant = Kernels.longAt(arguments, 0, row);
+              if (!Timestamps.isFinite(instant)) {
+                return instant;
+              }
+              int offset = context.format().timeZone().extremeOffsetSeconds(instant, isLatest);
+              long shift = offset * Timestamps.SECOND;
+              if (shift > 0 && instant >= Timestamps.INFINITY - shift) {
+                return isLatest ? Timestamps.INFINITY : Timestamps.INFINITY - 1;
+              }
+              return instant + shift;
+            }));
+  }
 
   private static FunctionDef function(
       String name, SqlType from, SqlType to, Volatility volatility, ScalarKernel kernel) {
