@@ -6,9 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.ClientEncoding;
 
 /**
@@ -41,11 +39,7 @@ public record ClientText(ClientEncoding encoding) {
   }
 
   private OrreryException invalid(ByteBuffer source) {
-    return OrreryException.of(
-        SqlState.CHARACTER_NOT_IN_REPERTOIRE,
-        "invalid byte sequence for encoding \"%s\": 0x%02x",
-        encoding.name(),
-        source.hasRemaining() ? source.get() & 0xff : 0);
+    return encoding.invalid(source.hasRemaining() ? source.get() : 0);
   }
 
   /** Pieces of text, cut anywhere, as UTF-8. One thread. */
@@ -103,23 +97,12 @@ public record ClientText(ClientEncoding encoding) {
       converted.get(bytes);
       return bytes;
     } catch (CharacterCodingException e) {
-      throw OrreryException.of(
-              SqlState.UNTRANSLATABLE_CHARACTER,
-              "character with byte sequence %s in encoding \"UTF8\" has no equivalent in encoding"
-                  + " \"%s\"",
-              bytesOf(Character.toString(Character.codePointAt(text, 0))),
-              encoding.name())
+      throw ClientEncoding.UTF8
+          .untranslatable(
+              Character.toString(Character.codePointAt(text, 0)).getBytes(StandardCharsets.UTF_8),
+              encoding)
           .causedBy(e);
     }
-  }
-
-  private static String bytesOf(String character) {
-    var text = new StringBuilder();
-    for (byte each : character.getBytes(StandardCharsets.UTF_8)) {
-      text.append(text.isEmpty() ? "" : " ");
-      text.append(String.format(Locale.ROOT, "0x%02x", each & 0xff));
-    }
-    return text.toString();
   }
 
   private static boolean isAscii(byte[] bytes, int offset, int length) {

@@ -233,7 +233,7 @@ public final class DataShard implements LogStateMachine {
       case SCHEMA_BUMP -> {
         ShardChunk chunk = touched(index, content.getLong());
         if (chunk != null) {
-          chunk.chunk.applySchema(index, SchemaCodec.decode(content));
+          chunk.chunk.applySchema(SchemaCodec.decode(content));
         }
       }
       case APPEND -> append(index, touched(index, content.getLong()), entry);

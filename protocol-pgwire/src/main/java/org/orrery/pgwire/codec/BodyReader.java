@@ -3,11 +3,11 @@ package org.orrery.pgwire.codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.ByteArrays;
 import org.orrery.data.ClientText;
 import org.orrery.data.form.Ascii;
@@ -112,22 +112,7 @@ final class BodyReader {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(source).toString();
     } catch (CharacterCodingException e) {
-      throw OrreryException.of(
-              SqlState.CHARACTER_NOT_IN_REPERTOIRE,
-              "invalid byte sequence for encoding \"UTF8\": %s",
-              describeBytes(bytes, source.position(), offset + length))
-          .causedBy(e);
+      throw ClientEncoding.invalidUtf8(bytes, source.position(), offset + length).causedBy(e);
     }
-  }
-
-  private static String describeBytes(byte[] bytes, int from, int end) {
-    int lead = bytes[from] & 0xff;
-    int expected = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : lead >= 0xc0 ? 2 : 1;
-    var text = new StringBuilder();
-    for (int i = from; i < Math.min(end, from + expected); i++) {
-      text.append(i == from ? "" : " ");
-      text.append(String.format(Locale.ROOT, "0x%02x", bytes[i] & 0xff));
-    }
-    return text.toString();
   }
 }

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.base.error.ErrorSubject;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -24,7 +25,6 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify.Kind;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TreeTarget;
 import org.orrery.sql.inheritance.PartitionKeys;
@@ -210,7 +210,7 @@ final class TreeBinder {
       branches.add(rest);
     }
     edges.sort(
-        Comparator.comparing(TreeTarget.Edge::low, Comparator.nullsFirst(ScanOrder::compare)));
+        Comparator.comparing(TreeTarget.Edge::low, Comparator.nullsFirst(PlainOrder::compare)));
     while (edges.size() > 1 && edges.get(1).low() == null) {
       edges.remove(1);
     }

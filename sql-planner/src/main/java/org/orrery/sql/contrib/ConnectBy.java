@@ -15,6 +15,7 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.text.Quoting;
 import org.orrery.sql.pgcatalog.RowsOf;
 
@@ -42,9 +43,9 @@ record ConnectBy(boolean isSorted, boolean hasBranches, List<SqlType.Attribute> 
   public Rows call(EvaluationContext context, @Nullable Object[] arguments, SqlType[] types) {
     checkColumns();
     int startAt = isSorted ? 4 : 3;
-    String start = ValueTexts.string(arguments[startAt]);
+    String start = Kernels.text(arguments[startAt]);
     long depth = (Long) Objects.requireNonNull(arguments[startAt + 1]);
-    String delimiter = hasBranches ? ValueTexts.string(arguments[startAt + 2]) : "~";
+    String delimiter = hasBranches ? Kernels.text(arguments[startAt + 2]) : "~";
     var rows = new RowsOf(columns.stream().map(each -> each.type().base()).toList());
     var waiting = new ArrayDeque<>(List.of(new Node(start, null, 0, start)));
     for (int serial = 1; !waiting.isEmpty(); serial++) {
@@ -62,11 +63,11 @@ record ConnectBy(boolean isSorted, boolean hasBranches, List<SqlType.Attribute> 
     String sql =
         "SELECT %2$s, %3$s FROM %1$s WHERE %3$s = %4$s AND %2$s IS NOT NULL AND %2$s <> %3$s%5$s"
             .formatted(
-                ValueTexts.string(arguments[0]),
-                ValueTexts.string(arguments[1]),
-                ValueTexts.string(arguments[2]),
+                Kernels.text(arguments[0]),
+                Kernels.text(arguments[1]),
+                Kernels.text(arguments[2]),
                 Quoting.literal(node.key),
-                isSorted ? " ORDER BY " + ValueTexts.string(arguments[3]) : "");
+                isSorted ? " ORDER BY " + Kernels.text(arguments[3]) : "");
     var query = new GivenQuery(context, sql);
     List<SqlType> types = query.types();
     var children = new ArrayList<Node>();

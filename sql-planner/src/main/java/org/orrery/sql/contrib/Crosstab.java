@@ -12,6 +12,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.RowsOf;
 
 /**
@@ -39,9 +40,9 @@ record Crosstab(List<SqlType.Attribute> columns) implements SetFunction {
     }
     Map<String, Integer> categories =
         arguments.length > 1 && arguments[1] instanceof byte[] sql
-            ? categories(new GivenQuery(context, ValueTexts.string(sql)))
+            ? categories(new GivenQuery(context, Kernels.text(sql)))
             : null;
-    var source = new GivenQuery(context, ValueTexts.string(arguments[0]));
+    var source = new GivenQuery(context, Kernels.text(arguments[0]));
     var table = new Table(context, source.types(), categories);
     source.read(table::add);
     return table.rows();

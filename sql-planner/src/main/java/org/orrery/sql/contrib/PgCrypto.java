@@ -120,7 +120,7 @@ final class PgCrypto {
             columns,
             (_, a, _) -> {
               RowsOf rows = RowsOf.columns(columns);
-              for (String[] header : PgpArmor.headers(ValueTexts.string(a[0]))) {
+              for (String[] header : PgpArmor.headers(Kernels.text(a[0]))) {
                 rows.add(
                     header[0].getBytes(StandardCharsets.UTF_8),
                     header[1].getBytes(StandardCharsets.UTF_8));

@@ -1,7 +1,6 @@
 package org.orrery.sql.contrib;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -12,11 +11,6 @@ import org.orrery.sql.function.EvaluationContext;
 final class ValueTexts {
 
   private ValueTexts() {}
-
-  /** A strict set-returning function's argument of type {@code text}. */
-  static String string(@Nullable Object argument) {
-    return new String((byte[]) Objects.requireNonNull(argument), StandardCharsets.UTF_8);
-  }
 
   /** The text of a row's value; null for NULL. */
   static @Nullable String format(EvaluationContext context, SqlType type, Vector values, int row) {

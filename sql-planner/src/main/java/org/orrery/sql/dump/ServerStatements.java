@@ -1,13 +1,10 @@
 package org.orrery.sql.dump;
 
 import java.util.List;
-import java.util.Objects;
-import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
-import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.session.SessionAccess;
 
 /** Statements of our own, by their texts. */
@@ -24,13 +21,5 @@ record ServerStatements(SessionAccess session) {
     } else {
       session.run(statement);
     }
-  }
-
-  /** A relation's name with its schema. */
-  String name(Relation relation) {
-    return Deparser.qualifiedName(
-        List.of(
-            Objects.requireNonNull(session.catalog().schema(relation.schemaOid())).name(),
-            relation.name()));
   }
 }

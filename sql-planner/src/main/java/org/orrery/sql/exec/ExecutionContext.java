@@ -20,7 +20,6 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
@@ -201,7 +200,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   }
 
   /** Value of a bound row's column. */
-  public @Nullable Object outer(int correlation, int index, SqlType type) {
+  public @Nullable Object outer(int correlation, int index) {
     OuterRow row = outerRows.get(correlation);
     if (row == null) {
       throw Invariant.broken("no row is bound for correlation " + correlation);

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.PartitionBound;
@@ -33,7 +34,7 @@ public final class PartitionOrder {
     public int compareTo(Place other) {
       return value == null || other.value == null
           ? Integer.compare(side, other.side)
-          : ScanOrder.compare(value, other.value);
+          : PlainOrder.compare(value, other.value);
     }
   }
 

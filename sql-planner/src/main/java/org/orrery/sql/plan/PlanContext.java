@@ -5,7 +5,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
@@ -83,7 +82,7 @@ final class PlanContext {
 
   /** The function of a comparison between two types. */
   FunctionDef comparison(SqlKind kind, SqlType left, SqlType right) {
-    return comparison(symbol(kind), left, right);
+    return comparison(kind.sql, left, right);
   }
 
   /** The function of a comparison operator by its symbol. */
@@ -156,17 +155,5 @@ final class PlanContext {
       return BuiltinTypes.OID;
     }
     return type;
-  }
-
-  private static String symbol(SqlKind kind) {
-    return switch (kind) {
-      case EQUALS -> "=";
-      case NOT_EQUALS -> "<>";
-      case LESS_THAN -> "<";
-      case LESS_THAN_OR_EQUAL -> "<=";
-      case GREATER_THAN -> ">";
-      case GREATER_THAN_OR_EQUAL -> ">=";
-      default -> throw Invariant.broken("not a comparison: " + kind);
-    };
   }
 }

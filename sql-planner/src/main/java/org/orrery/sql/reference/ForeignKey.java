@@ -35,28 +35,19 @@ record ForeignKey(
     throw Invariant.broken("foreign key without tables: " + entry.name());
   }
 
-  private static ColumnEntry column(TableEntry table, int number) {
-    for (ColumnEntry each : table.columns()) {
-      if (each.number() == number) {
-        return each;
-      }
-    }
-    throw Invariant.broken("foreign key without column: " + table.name());
-  }
-
   /** The columns that reference. */
   List<ColumnEntry> columns() {
-    return entry.columns().stream().map(number -> column(table, number)).toList();
+    return entry.columns().stream().map(table::column).toList();
   }
 
   /** The columns that a DELETE sets. */
   List<ColumnEntry> columnsSetOnDelete() {
-    return entry.columnsSetOnDelete().stream().map(number -> column(table, number)).toList();
+    return entry.columnsSetOnDelete().stream().map(table::column).toList();
   }
 
   /** The columns referenced, in the same order. */
   List<ColumnEntry> referencedColumns() {
-    return entry.referencedColumns().stream().map(number -> column(referenced, number)).toList();
+    return entry.referencedColumns().stream().map(referenced::column).toList();
   }
 
   /** The referenced table for storage. */

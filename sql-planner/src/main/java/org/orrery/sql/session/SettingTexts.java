@@ -24,7 +24,8 @@ public final class SettingTexts {
     return set.values().stream().map(SettingTexts::text).toList();
   }
 
-  private static String text(Expression value) {
+  /** One value of SET as text. */
+  public static String text(Expression value) {
     return switch (value) {
       case Expression.StringLiteral literal -> literal.value();
       case Expression.IntegerLiteral literal -> Integer.toString(literal.value());

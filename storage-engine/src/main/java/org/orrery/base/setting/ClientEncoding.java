@@ -1,9 +1,14 @@
 package org.orrery.base.setting;
 
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 
 /**
  * An encoding other than UTF-8 that clients may speak; the server converts what they send and get.
@@ -12,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param charset what it is
  */
 public record ClientEncoding(String name, Charset charset) {
+
+  /** The encoding of the server. */
+  public static final ClientEncoding UTF8 = new ClientEncoding("UTF8", StandardCharsets.UTF_8);
+
+  private static final HexFormat SHOWN = HexFormat.ofDelimiter(" ").withPrefix("0x");
 
   /** By PostgreSQL's names in lower case, letters and digits only. */
   private static final Map<String, String> CHARSETS =
@@ -83,5 +93,33 @@ public record ClientEncoding(String name, Charset charset) {
     return Charset.isSupported(charset)
         ? new ClientEncoding(found.substring(0, blank), Charset.forName(charset))
         : null;
+  }
+
+  /** The error for bytes that are no character of this encoding. */
+  public OrreryException invalid(byte... bytes) {
+    return OrreryException.of(
+        SqlState.CHARACTER_NOT_IN_REPERTOIRE,
+        "invalid byte sequence for encoding \"%s\": %s",
+        name,
+        SHOWN.formatHex(bytes));
+  }
+
+  /**
+   * The error for text that is no UTF-8 at a place. It shows the bytes that the first announces.
+   */
+  public static OrreryException invalidUtf8(byte[] text, int at, int end) {
+    int first = text[at] & 0xff;
+    int size = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf8 ? 4 : 1;
+    return UTF8.invalid(Arrays.copyOfRange(text, at, Math.min(end, at + size)));
+  }
+
+  /** The error for a character of this encoding that another encoding lacks. */
+  public OrreryException untranslatable(byte[] character, ClientEncoding target) {
+    return OrreryException.of(
+        SqlState.UNTRANSLATABLE_CHARACTER,
+        "character with byte sequence %s in encoding \"%s\" has no equivalent in encoding \"%s\"",
+        SHOWN.formatHex(character),
+        name,
+        target.name);
   }
 }

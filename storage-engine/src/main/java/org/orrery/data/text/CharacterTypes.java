@@ -3,6 +3,7 @@ package org.orrery.data.text;
 import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.BytesVector;
 import org.orrery.data.form.Typmods;
 
@@ -122,7 +123,7 @@ public final class CharacterTypes {
     for (int at = offset; at < end; ) {
       int size = sequenceLength(text, at, end);
       if (size == 0) {
-        throw invalidSequence(text, at, end);
+        throw ClientEncoding.invalidUtf8(text, at, end);
       }
       at += size;
     }
@@ -153,20 +154,5 @@ public final class CharacterTypes {
           default -> true;
         };
     return isValid ? size : 0;
-  }
-
-  private static OrreryException invalidSequence(byte[] text, int at, int end) {
-    int first = text[at] & 0xff;
-    int size = first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf8 ? 4 : 1;
-    var shown = new StringBuilder();
-    for (int i = at; i < Math.min(end, at + size); i++) {
-      shown.append(i == at ? "" : " ").append("0x");
-      shown.append(Character.forDigit(text[i] >> 4 & 15, 16));
-      shown.append(Character.forDigit(text[i] & 15, 16));
-    }
-    return OrreryException.of(
-        SqlState.CHARACTER_NOT_IN_REPERTOIRE,
-        "invalid byte sequence for encoding \"UTF8\": %s",
-        shown);
   }
 }

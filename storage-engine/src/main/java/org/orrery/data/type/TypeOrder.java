@@ -5,11 +5,9 @@ import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.cube.Cube;
 import org.orrery.data.form.Ascii;
@@ -46,7 +44,7 @@ public final class TypeOrder {
       return Long.compareUnsigned(longs.getLong(rowA), ((LongVector) b).getLong(rowB));
     }
     if (!(a instanceof BytesVector left && b instanceof BytesVector right)) {
-      return comparePlain(a, rowA, b, rowB);
+      return PlainOrder.compare(a, rowA, b, rowB);
     }
     SqlType element = type.element();
     if (type.isArray() && element != null) {
@@ -78,7 +76,7 @@ public final class TypeOrder {
           Ranges.compare(RangeValue.all(type, a, rowA), RangeValue.all(type, b, rowB));
       case COMPOSITE, PSEUDO -> compareRecords(type, a, rowA, b, rowB);
       case DOMAIN -> compare(type.base(), a, rowA, b, rowB);
-      case BASE, ENUM -> comparePlain(a, rowA, b, rowB);
+      case BASE, ENUM -> PlainOrder.compare(a, rowA, b, rowB);
     };
   }
 
@@ -93,21 +91,6 @@ public final class TypeOrder {
             ? element
             : BuiltinTypes.find(Ascii.readInt(source.data(), source.offsets()[row] + 8));
     return ArrayValue.read(told == null ? element : told, source, row);
-  }
-
-  /** Orders two values that are not NULL by how they lie in memory. */
-  private static int comparePlain(Vector a, int rowA, Vector b, int rowB) {
-    return switch (a) {
-      case LongVector longs -> Long.compare(longs.values()[rowA], ((LongVector) b).values()[rowB]);
-      // Adding zero turns -0 into 0; NaN is above all numbers and equals itself.
-      case DoubleVector doubles ->
-          Double.compare(doubles.values()[rowA] + 0.0, ((DoubleVector) b).values()[rowB] + 0.0);
-      case BytesVector bytes -> BytesVector.compare(bytes, rowA, (BytesVector) b, rowB);
-      case NumericVector numerics ->
-          numerics.getNumeric(rowA).compareTo(((NumericVector) b).getNumeric(rowB));
-      case IntervalVector intervals ->
-          intervals.getInterval(rowA).compareTo(((IntervalVector) b).getInterval(rowB));
-    };
   }
 
   /** Orders two times with zones: by the time in UTC, then by the zone. */

@@ -287,7 +287,7 @@ public final class Chunk implements AutoCloseable {
   }
 
   /** Changes the schema to a newer one, or the order of the rows; all else is ignored. */
-  public void applySchema(long index, TableSchema given) {
+  public void applySchema(TableSchema given) {
     if (!given.isNewTo(version.schema())) {
       return;
     }

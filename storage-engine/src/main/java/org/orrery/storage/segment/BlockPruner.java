@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -133,10 +134,10 @@ public final class BlockPruner {
     }
     if (listed >= 0) {
       int first = firstFrom(minima, block);
-      return first < listed && StoredOrder.compare(wanted, first, maxima, block) <= 0;
+      return first < listed && PlainOrder.compare(wanted, first, maxima, block) <= 0;
     }
-    return (wanted.isNull(0) || StoredOrder.compare(wanted, 0, maxima, block) <= 0)
-        && (wanted.isNull(1) || StoredOrder.compare(wanted, 1, minima, block) >= 0);
+    return (wanted.isNull(0) || PlainOrder.compare(wanted, 0, maxima, block) <= 0)
+        && (wanted.isNull(1) || PlainOrder.compare(wanted, 1, minima, block) >= 0);
   }
 
   /** Whether a value, of a vector of the column's kind, is wanted. */
@@ -146,10 +147,10 @@ public final class BlockPruner {
     }
     if (listed >= 0) {
       int first = firstFrom(values, row);
-      return first < listed && StoredOrder.compare(wanted, first, values, row) == 0;
+      return first < listed && PlainOrder.compare(wanted, first, values, row) == 0;
     }
-    return (wanted.isNull(0) || StoredOrder.compare(wanted, 0, values, row) <= 0)
-        && (wanted.isNull(1) || StoredOrder.compare(wanted, 1, values, row) >= 0);
+    return (wanted.isNull(0) || PlainOrder.compare(wanted, 0, values, row) <= 0)
+        && (wanted.isNull(1) || PlainOrder.compare(wanted, 1, values, row) >= 0);
   }
 
   /** The first of some ascending values, NULLs last, that may be wanted. */
@@ -185,7 +186,7 @@ public final class BlockPruner {
     int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      int order = sorted.isNull(middle) ? 1 : StoredOrder.compare(sorted, middle, wanted, bound);
+      int order = sorted.isNull(middle) ? 1 : PlainOrder.compare(sorted, middle, wanted, bound);
       if (order < 0 || (isGreater && order == 0)) {
         low = middle + 1;
       } else {
@@ -215,7 +216,7 @@ public final class BlockPruner {
     int high = listed;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (StoredOrder.compare(wanted, middle, minima, block) < 0) {
+      if (PlainOrder.compare(wanted, middle, minima, block) < 0) {
         low = middle + 1;
       } else {
         high = middle;

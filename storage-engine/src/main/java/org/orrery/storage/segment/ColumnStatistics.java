@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.BlockCodec;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -131,8 +132,8 @@ public final class ColumnStatistics {
         return false;
       }
       if (entry > 0
-          && (StoredOrder.compare(minima, entry - 1, minima, entry) > 0
-              || StoredOrder.compare(maxima, entry - 1, maxima, entry) > 0)) {
+          && (PlainOrder.compare(minima, entry - 1, minima, entry) > 0
+              || PlainOrder.compare(maxima, entry - 1, maxima, entry) > 0)) {
         return false;
       }
     }

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.Extent;
 
@@ -78,9 +79,9 @@ record ExtremeRows(int least, int greatest, int nulls) {
         least = i;
         greatest = i;
       } else if (!isRepeated(vector, i)) {
-        if (StoredOrder.compare(vector, i, vector, least) < 0) {
+        if (PlainOrder.compare(vector, i, vector, least) < 0) {
           least = i;
-        } else if (StoredOrder.compare(vector, i, vector, greatest) > 0) {
+        } else if (PlainOrder.compare(vector, i, vector, greatest) > 0) {
           greatest = i;
         }
       }

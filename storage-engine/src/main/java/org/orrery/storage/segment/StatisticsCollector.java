@@ -6,6 +6,7 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.Decimalizer;
@@ -187,7 +188,7 @@ final class StatisticsCollector {
     if (source.isNull(entry)) {
       return;
     }
-    if (total.isNull(0) || StoredOrder.compare(source, entry, total, 0) * sign > 0) {
+    if (total.isNull(0) || PlainOrder.compare(source, entry, total, 0) * sign > 0) {
       total.copyFrom(source, entry, 0);
     }
   }

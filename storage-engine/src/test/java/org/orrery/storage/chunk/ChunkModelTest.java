@@ -436,7 +436,7 @@ class ChunkModelTest {
       Integer[] order = random.nextBoolean() ? new Integer[] {1} : new Integer[] {2, 1};
       TableSchema schema = Tables.sortedBy(version, order);
       TableSchema given = random.nextBoolean() ? schema : schema.orderedBy(List.of(1));
-      shard.apply((chunk, at) -> chunk.applySchema(at, given));
+      shard.apply((chunk, _) -> chunk.applySchema(given));
     }
     if (merged == null) {
       MergeInput input =

@@ -176,7 +176,7 @@ class ChunkTest {
             List.of(),
             List.of());
 
-    chunk.applySchema(2, wider);
+    chunk.applySchema(wider);
 
     var request = new ScanRequest(wider, new int[] {2, 0}, at(10), List.of(), null);
     try (ScanCursor cursor = chunk.cursor(request)) {

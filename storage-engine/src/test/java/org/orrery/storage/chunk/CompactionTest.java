@@ -254,7 +254,7 @@ class CompactionTest {
     delete(70, csn++);
     shard.horizon.advance(csn);
     var expected = new ArrayList<>(Tables.rows(shard.chunk, NOW));
-    shard.apply((chunk, index) -> chunk.applySchema(index, Tables.sortedBy(2, 1)));
+    shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 1)));
     addSegment(303_000, 10);
     expected.addAll(some(303_000, 10));
 
@@ -272,7 +272,7 @@ class CompactionTest {
   @Test
   void onlyAQuietChunkHasOneSegmentSortedAnew() {
     addSegment(0, 3000);
-    shard.apply((chunk, index) -> chunk.applySchema(index, Tables.sortedBy(2, 1)));
+    shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 1)));
 
     assertThat(shard.chunk.planMerge(LIMITS, false)).isNull();
     assertThat(shard.compact(LIMITS, csn)).isTrue();
@@ -286,11 +286,10 @@ class CompactionTest {
   @Test
   void aChunkKeepsAnOrderOfItsOwnWhenTheTableGetsAnother() {
     addSegment(0, 3000);
-    shard.apply(
-        (chunk, index) -> chunk.applySchema(index, Tables.sortedBy(1, 2, 1).orderedBy(List.of(1))));
+    shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(1, 2, 1).orderedBy(List.of(1))));
     assertThat(shard.compactFully(LIMITS, csn)).isTrue();
 
-    shard.apply((chunk, index) -> chunk.applySchema(index, Tables.sortedBy(2, 3, 1)));
+    shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 3, 1)));
 
     assertThat(shard.chunk.schema().version()).isEqualTo(2);
     assertThat(shard.compactFully(LIMITS, csn)).isFalse();

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 
 class ExtremeRowsTest {
@@ -46,9 +47,8 @@ class ExtremeRowsTest {
         nulls++;
         continue;
       }
-      least = least < 0 || StoredOrder.compare(vector, i, vector, least) < 0 ? i : least;
-      greatest =
-          greatest < 0 || StoredOrder.compare(vector, i, vector, greatest) > 0 ? i : greatest;
+      least = least < 0 || PlainOrder.compare(vector, i, vector, least) < 0 ? i : least;
+      greatest = greatest < 0 || PlainOrder.compare(vector, i, vector, greatest) > 0 ? i : greatest;
     }
     assertThat(ExtremeRows.of(vector, from, end))
         .isEqualTo(new ExtremeRows(least, greatest, nulls));

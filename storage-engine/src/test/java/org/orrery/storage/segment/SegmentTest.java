@@ -32,6 +32,7 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -135,8 +136,8 @@ class SegmentTest {
       int block = reader.blockOf(row);
       boolean isWanted =
           !values.isNull(row)
-              && (bounds.isNull(0) || StoredOrder.compare(values, row, bounds, 0) >= 0)
-              && (bounds.isNull(1) || StoredOrder.compare(values, row, bounds, 1) <= 0)
+              && (bounds.isNull(0) || PlainOrder.compare(values, row, bounds, 0) >= 0)
+              && (bounds.isNull(1) || PlainOrder.compare(values, row, bounds, 1) <= 0)
               && (range.anyOf() == null || isListed(range.anyOf(), values.get(row)));
       boolean isKept = (candidates[block >> 6] & (1L << block)) != 0;
       assertThat(isKept || !isWanted).as("row " + row).isTrue();
@@ -192,7 +193,7 @@ class SegmentTest {
       return Double.doubleToRawLongBits(doubles.getDouble(rowA))
           == Double.doubleToRawLongBits(((DoubleVector) b).getDouble(rowB));
     }
-    return StoredOrder.compare(a, rowA, b, rowB) == 0;
+    return PlainOrder.compare(a, rowA, b, rowB) == 0;
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.session.PlanningAccess;
 import org.orrery.sql.session.RoleSwitch;
+import org.orrery.sql.session.SettingTexts;
 
 /** The clauses of CREATE and ALTER FUNCTION behind the result's type. */
 final class RoutineOptions {
@@ -159,8 +160,9 @@ final class RoutineOptions {
         all = without(all, option.text());
         continue;
       }
-      String name = text(parts.getFirst());
-      List<String> values = parts.subList(1, parts.size()).stream().map(this::text).toList();
+      String name = SettingTexts.text(parts.getFirst());
+      List<String> values =
+          parts.subList(1, parts.size()).stream().map(SettingTexts::text).toList();
       all = without(all, name);
       String declared = session.settings().registry().resolve(name).name();
       all.add(new Setting(declared, value(session, name, values)));
@@ -195,17 +197,5 @@ final class RoutineOptions {
     var left = new ArrayList<>(settings);
     left.removeIf(each -> name == null || each.name().equalsIgnoreCase(name));
     return left;
-  }
-
-  private String text(Expression value) {
-    return switch (value) {
-      case Expression.StringLiteral literal -> literal.value();
-      case Expression.IntegerLiteral literal -> Integer.toString(literal.value());
-      case Expression.NumericLiteral literal -> literal.text();
-      case Expression.BooleanLiteral literal -> literal.value() ? "true" : "false";
-      default ->
-          throw OrreryException.of(SqlState.SYNTAX_ERROR, "SET requires a constant")
-              .at(value.position());
-    };
   }
 }

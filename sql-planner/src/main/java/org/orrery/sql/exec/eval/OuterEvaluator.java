@@ -23,7 +23,7 @@ final class OuterEvaluator implements Evaluator {
 
   @Override
   public Vector evaluate(Batch input, int @Nullable [] selection, int count) {
-    Object value = context.outer(correlation, index, type);
+    Object value = context.outer(correlation, index);
     return ConstantEvaluator.repeated(type, value, Selections.extent(selection, count));
   }
 

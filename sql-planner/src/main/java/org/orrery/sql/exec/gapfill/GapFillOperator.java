@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.gapfill;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * Fills missing buckets, group by group. The grouped input is read whole, since a value may depend
@@ -107,9 +107,7 @@ public final class GapFillOperator implements Operator {
 
   private @Nullable ZoneOffsets zone() {
     Object name = plan.timeZone() == null ? null : evaluate(plan.timeZone());
-    return name == null
-        ? null
-        : factory.context().format().zone(new String((byte[]) name, StandardCharsets.UTF_8));
+    return name == null ? null : factory.context().format().zone(Kernels.text(name));
   }
 
   private @Nullable Object evaluate(Expr expression) {

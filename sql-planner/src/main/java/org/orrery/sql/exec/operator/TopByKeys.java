@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.FewRows;
@@ -187,7 +188,7 @@ final class TopByKeys implements Operator {
    */
   private @Nullable List<Object> firstValues(int count) {
     Comparator<Object> order =
-        key.isDescending() ? (a, b) -> ScanOrder.compare(b, a) : ScanOrder::compare;
+        key.isDescending() ? (a, b) -> PlainOrder.compare(b, a) : PlainOrder::compare;
     var values = new TreeSet<>(order);
     Object end = null;
     for (KeySources.Source source : sources) {

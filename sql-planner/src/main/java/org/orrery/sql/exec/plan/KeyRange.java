@@ -3,6 +3,7 @@ package org.orrery.sql.exec.plan;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PlainOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -47,20 +48,20 @@ public record KeyRange(
     Object low = range.low();
     Object high = range.high();
     return switch (comparison) {
-      case LESS -> low == null || ScanOrder.compare(low, value) < 0;
-      case LESS_OR_EQUAL -> low == null || ScanOrder.compare(low, value) <= 0;
+      case LESS -> low == null || PlainOrder.compare(low, value) < 0;
+      case LESS_OR_EQUAL -> low == null || PlainOrder.compare(low, value) <= 0;
       case EQUAL, ANY -> has(range, value);
-      case GREATER_OR_EQUAL -> high == null || ScanOrder.compare(high, value) >= 0;
-      case GREATER -> high == null || ScanOrder.compare(high, value) > 0;
+      case GREATER_OR_EQUAL -> high == null || PlainOrder.compare(high, value) >= 0;
+      case GREATER -> high == null || PlainOrder.compare(high, value) > 0;
     };
   }
 
   /** Whether a value is in a range. */
   public static boolean has(ColumnRange range, Object value) {
     if (range.anyOf() != null) {
-      return Collections.binarySearch(range.anyOf(), value, ScanOrder::compare) >= 0;
+      return Collections.binarySearch(range.anyOf(), value, PlainOrder::compare) >= 0;
     }
-    return (range.low() == null || ScanOrder.compare(range.low(), value) <= 0)
-        && (range.high() == null || ScanOrder.compare(range.high(), value) >= 0);
+    return (range.low() == null || PlainOrder.compare(range.low(), value) <= 0)
+        && (range.high() == null || PlainOrder.compare(range.high(), value) >= 0);
   }
 }

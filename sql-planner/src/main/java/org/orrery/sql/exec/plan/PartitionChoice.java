@@ -3,6 +3,7 @@ package org.orrery.sql.exec.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.orrery.data.PlainOrder;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -51,9 +52,9 @@ public record PartitionChoice(
   }
 
   private static boolean follows(ColumnRange range, ColumnRange before) {
-    return Objects.compare(before.low(), range.low(), Comparator.nullsFirst(ScanOrder::compare))
+    return Objects.compare(before.low(), range.low(), Comparator.nullsFirst(PlainOrder::compare))
             <= 0
-        && Objects.compare(before.high(), range.high(), Comparator.nullsLast(ScanOrder::compare))
+        && Objects.compare(before.high(), range.high(), Comparator.nullsLast(PlainOrder::compare))
             <= 0;
   }
 

@@ -1,8 +1,5 @@
 package org.orrery.sql.exec.plan;
 
-import java.util.Arrays;
-import org.orrery.base.error.Invariant;
-import org.orrery.data.Numeric;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
@@ -39,17 +36,6 @@ public final class ScanOrder {
         || (isText(column) && isText(value))
         || (isFloat(column) && isFloat(value))
         || (isAddress(column) && isAddress(value));
-  }
-
-  /** The order of two values of such a type, as of {@link org.orrery.data.Vector#get}. */
-  public static int compare(Object a, Object b) {
-    return switch (a) {
-      case Long number -> Long.compare(number, (Long) b);
-      case Double number -> Double.compare(number + 0.0, (Double) b + 0.0);
-      case Numeric number -> number.compareTo((Numeric) b);
-      case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) b);
-      default -> throw Invariant.broken("a bound of an unordered kind");
-    };
   }
 
   private static boolean isText(SqlType type) {

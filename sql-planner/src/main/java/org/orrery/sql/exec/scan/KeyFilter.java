@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -201,7 +202,7 @@ public record KeyFilter(
         value = value != null && type == BuiltinTypes.BPCHAR ? trimmed(value) : value;
         target[kept] = row;
         kept +=
-            value != null && Collections.binarySearch(sorted, value, ScanOrder::compare) >= 0
+            value != null && Collections.binarySearch(sorted, value, PlainOrder::compare) >= 0
                 ? 1
                 : 0;
       }

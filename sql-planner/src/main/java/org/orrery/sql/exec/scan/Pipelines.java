@@ -168,14 +168,14 @@ public final class Pipelines {
     };
   }
 
-  /** The same chain over another scan. */
-  public static PhysicalPlan with(PhysicalPlan plan, PhysicalPlan.TableScan scan) {
+  /** The same filters and projections over another input. */
+  public static PhysicalPlan with(PhysicalPlan plan, PhysicalPlan input) {
     return switch (plan) {
       case PhysicalPlan.Filter filter ->
-          new PhysicalPlan.Filter(with(filter.input(), scan), filter.condition());
+          new PhysicalPlan.Filter(with(filter.input(), input), filter.condition());
       case PhysicalPlan.Project project ->
-          new PhysicalPlan.Project(with(project.input(), scan), project.expressions());
-      default -> scan;
+          new PhysicalPlan.Project(with(project.input(), input), project.expressions());
+      default -> input;
     };
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -128,10 +129,10 @@ public final class ScanBounds {
       return null;
     }
     List<Object> sorted = new ArrayList<>(values);
-    sorted.sort(ScanOrder::compare);
+    sorted.sort(PlainOrder::compare);
     List<Object> ascending = new ArrayList<>(sorted.size());
     for (Object value : sorted) {
-      if (ascending.isEmpty() || ScanOrder.compare(ascending.getLast(), value) != 0) {
+      if (ascending.isEmpty() || PlainOrder.compare(ascending.getLast(), value) != 0) {
         ascending.add(value);
       }
     }
@@ -182,11 +183,11 @@ public final class ScanBounds {
       return anyOf(
           a.column(),
           anyOf.stream()
-              .filter(value -> low == null || ScanOrder.compare(value, low) >= 0)
-              .filter(value -> high == null || ScanOrder.compare(value, high) <= 0)
+              .filter(value -> low == null || PlainOrder.compare(value, low) >= 0)
+              .filter(value -> high == null || PlainOrder.compare(value, high) <= 0)
               .toList());
     }
-    return low != null && high != null && ScanOrder.compare(low, high) > 0
+    return low != null && high != null && PlainOrder.compare(low, high) > 0
         ? null
         : new ColumnRange(a.column(), low, high);
   }
@@ -195,6 +196,6 @@ public final class ScanBounds {
     if (a == null || b == null) {
       return a == null ? b : a;
     }
-    return (ScanOrder.compare(a, b) > 0) == greater ? a : b;
+    return (PlainOrder.compare(a, b) > 0) == greater ? a : b;
   }
 }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
@@ -60,8 +61,8 @@ public final class TopOfParts {
     this.append = append;
     this.order =
         sort.keys().getFirst().isDescending()
-            ? (a, b) -> ScanOrder.compare(b, a)
-            : ScanOrder::compare;
+            ? (a, b) -> PlainOrder.compare(b, a)
+            : PlainOrder::compare;
     this.parts = new @Nullable Part[append.inputs().size()];
   }
 
@@ -87,7 +88,7 @@ public final class TopOfParts {
   /** Whether all parts are scans that have the first key as a column and may be read again. */
   public boolean areScans() {
     for (PhysicalPlan input : append.inputs()) {
-      PhysicalPlan part = over(sort.input(), input);
+      PhysicalPlan part = Pipelines.with(sort.input(), input);
       if (!Pipelines.mayReadAgain(part)
           || Pipelines.scanColumn(part, sort.keys().getFirst().column()) < 0) {
         return false;
@@ -103,7 +104,7 @@ public final class TopOfParts {
     }
     int unordered = 0;
     for (int i = 0; i < parts.length; i++) {
-      PhysicalPlan part = over(sort.input(), append.inputs().get(i));
+      PhysicalPlan part = Pipelines.with(sort.input(), append.inputs().get(i));
       PhysicalPlan.TableScan scan = Objects.requireNonNull(Pipelines.scan(part));
       int column = scan.columns().get(Pipelines.scanColumn(part, sort.keys().getFirst().column()));
       unordered += range(part, i) != null || FewRows.isIndexed(scan.table(), column) ? 0 : 1;
@@ -112,21 +113,10 @@ public final class TopOfParts {
     return unordered <= 1;
   }
 
-  /** The filters and projections above the union, over one of its inputs. */
-  private static PhysicalPlan over(PhysicalPlan plan, PhysicalPlan input) {
-    return switch (plan) {
-      case PhysicalPlan.Project project ->
-          new PhysicalPlan.Project(over(project.input(), input), project.expressions());
-      case PhysicalPlan.Filter filter ->
-          new PhysicalPlan.Filter(over(filter.input(), input), filter.condition());
-      default -> input;
-    };
-  }
-
   private Part part(int position) {
     Part part = parts[position];
     if (part == null) {
-      PhysicalPlan plan = over(sort.input(), append.inputs().get(position));
+      PhysicalPlan plan = Pipelines.with(sort.input(), append.inputs().get(position));
       PhysicalPlan first = first(plan, sort, rows);
       ColumnRange range = range(plan, position);
       boolean isDescending = sort.keys().getFirst().isDescending();

@@ -11,13 +11,13 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TreeTarget.Branch;
 import org.orrery.sql.exec.plan.TreeTarget.Edge;
 import org.orrery.sql.exec.plan.TreeTarget.KeyPart;
@@ -119,7 +119,7 @@ final class PartitionRouter {
       boolean isAbove =
           key == null
               ? (Long) edge > ((LongVector) keys).getLong(position)
-              : ScanOrder.compare(edge, key) > 0;
+              : PlainOrder.compare(edge, key) > 0;
       if (isAbove) {
         high = middle - 1;
       } else {

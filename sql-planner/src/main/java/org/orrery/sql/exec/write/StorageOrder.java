@@ -4,11 +4,8 @@ import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.NumericVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.sql.exec.rows.MergeSort;
 import org.orrery.sql.exec.rows.RowStore;
@@ -88,13 +85,6 @@ final class StorageOrder {
     if (a.isNull(rowA) || b.isNull(rowB)) {
       return Boolean.compare(a.isNull(rowA), b.isNull(rowB));
     }
-    return switch (a) {
-      case LongVector v -> Long.compare(v.getLong(rowA), ((LongVector) b).getLong(rowB));
-      case DoubleVector v -> Double.compare(v.getDouble(rowA), ((DoubleVector) b).getDouble(rowB));
-      case BytesVector v -> BytesVector.compare(v, rowA, (BytesVector) b, rowB);
-      case NumericVector v -> v.getNumeric(rowA).compareTo(((NumericVector) b).getNumeric(rowB));
-      case IntervalVector v ->
-          v.getInterval(rowA).compareTo(((IntervalVector) b).getInterval(rowB));
-    };
+    return PlainOrder.compare(a, rowA, b, rowB);
   }
 }

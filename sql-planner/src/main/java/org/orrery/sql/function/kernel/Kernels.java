@@ -1,6 +1,8 @@
 package org.orrery.sql.function.kernel;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleToLongFunction;
 import java.util.function.DoubleUnaryOperator;
@@ -270,6 +272,16 @@ public final class Kernels {
   /** An argument that is text. */
   public static String textAt(Vector[] arguments, int index, int row) {
     return ((BytesVector) arguments[index]).getString(row);
+  }
+
+  /** A text that is not NULL, as {@link Vector#get} gives it. */
+  public static String text(@Nullable Object value) {
+    return new String((byte[]) Objects.requireNonNull(value), StandardCharsets.UTF_8);
+  }
+
+  /** A text as {@link Vector#get} gives it; null for NULL. */
+  public static @Nullable String textOrNull(@Nullable Object value) {
+    return value == null ? null : text(value);
   }
 
   /** An argument that is bytes, copied. */

@@ -3,9 +3,7 @@ package org.orrery.sql.function.search;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -36,21 +34,18 @@ final class ParserFunctions {
         "ts_lexize(regdictionary,text)");
     to.set((context, a, _) -> kinds(context, a[0]), "ts_token_type(text)", "ts_token_type(oid)");
     to.set(
-        (context, a, _) -> tokens(context, a[0], text(a[1])),
+        (context, a, _) -> tokens(context, a[0], Kernels.text(a[1])),
         "ts_parse(text,text)",
         "ts_parse(oid,text)");
     to.set(
         (context, a, _) -> {
           long oid =
               a[0] instanceof Long given ? given : SearchObjects.defaultConfiguration(context);
-          return debug(context, SearchObjects.configuration(context, oid), text(a[a.length - 1]));
+          return debug(
+              context, SearchObjects.configuration(context, oid), Kernels.text(a[a.length - 1]));
         },
         "ts_debug(text)",
         "ts_debug(regconfig,text)");
-  }
-
-  private static String text(@Nullable Object argument) {
-    return new String((byte[]) Objects.requireNonNull(argument), StandardCharsets.UTF_8);
   }
 
   /** Stores what a dictionary has said: an array of a word or of none, or NULL. */
@@ -71,7 +66,7 @@ final class ParserFunctions {
             SqlState.INTERNAL_ERROR, "cache lookup failed for text search parser %d", oid);
       }
     } else {
-      StandardSearch.requireParser(text(parser));
+      StandardSearch.requireParser(Kernels.text(parser));
     }
   }
 

@@ -14,6 +14,7 @@ import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.array.TextArrays;
+import org.orrery.sql.function.kernel.Kernels;
 
 /** {@code unnest}, {@code generate_subscripts} and {@code string_to_table}. */
 final class ArraySets {
@@ -37,7 +38,7 @@ final class ArraySets {
         "generate_subscripts(anyarray,int4,bool)");
     to.set((context, a, _) -> parts(context, a, null), "string_to_table(text,text)");
     to.set(
-        (context, a, _) -> parts(context, a, a[2] == null ? null : text(a[2])),
+        (context, a, _) -> parts(context, a, Kernels.textOrNull(a[2])),
         "string_to_table(text,text,text)");
   }
 
@@ -65,13 +66,6 @@ final class ArraySets {
     return (Long) Objects.requireNonNull(argument);
   }
 
-  private static String text(@Nullable Object argument) {
-    byte[] bytes = (byte[]) Objects.requireNonNull(argument);
-    var vector = new BytesVector(1);
-    vector.setBytes(0, bytes, 0, bytes.length);
-    return vector.getString(0);
-  }
-
   private static SetFunction.Rows subscripts(
       EvaluationContext context, ArrayValue array, long dimension, boolean isReverse) {
     if (dimension < 1 || dimension > array.dimensions()) {
@@ -92,7 +86,7 @@ final class ArraySets {
       return VectorRows.of(context, 0, new BytesVector(0));
     }
     List<@Nullable String> parts =
-        TextArrays.split(text(a[0]), a[1] == null ? null : text(a[1]), nullText);
+        TextArrays.split(Kernels.text(a[0]), Kernels.textOrNull(a[1]), nullText);
     return VectorRows.of(context, parts.size(), TextArrays.vectorOf(parts));
   }
 }

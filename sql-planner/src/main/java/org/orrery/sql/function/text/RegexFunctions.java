@@ -23,6 +23,7 @@ import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Errors;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.regex.RegexMatcher;
 import org.orrery.sql.function.text.RegexKernel.Letters;
 
@@ -299,9 +300,7 @@ public final class RegexFunctions {
   }
 
   private static String argument(@Nullable Object[] a, int index) {
-    return index < a.length
-        ? new String((byte[]) Objects.requireNonNull(a[index]), StandardCharsets.UTF_8)
-        : "";
+    return index < a.length ? Kernels.text(a[index]) : "";
   }
 
   /** {@code regexp_matches}. */

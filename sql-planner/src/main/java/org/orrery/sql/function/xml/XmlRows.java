@@ -19,6 +19,7 @@ import org.orrery.data.xml.XmlPath;
 import org.orrery.data.xml.XmlPath.Item;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * XMLTABLE. Its arguments are the document and the path of the rows; for each column what {@link
@@ -158,6 +159,6 @@ public record XmlRows(List<SqlType.Attribute> columns) implements SetFunction {
     if (value == null) {
       throw OrreryException.of(SqlState.NULL_VALUE_NOT_ALLOWED, "%s must not be null", what);
     }
-    return new String((byte[]) value, StandardCharsets.UTF_8);
+    return Kernels.text(value);
   }
 }

@@ -3,9 +3,9 @@ package org.orrery.sql.parser.lexer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.ClientEncoding;
 
 /** Resolves the backslash escapes of E'…'. */
 final class EscapeDecoder {
@@ -129,21 +129,13 @@ final class EscapeDecoder {
     }
     for (int i = 0; i < count; i++) {
       if (bytes[i] == 0) {
-        throw invalidBytes("0x00");
+        throw ClientEncoding.UTF8.invalid((byte) 0);
       }
     }
     try {
       out.append(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, count)));
     } catch (CharacterCodingException e) {
-      String shown = String.format(Locale.ROOT, "0x%02x", bytes[0] & 0xFF);
-      throw invalidBytes(shown).causedBy(e);
+      throw ClientEncoding.UTF8.invalid(bytes[0]).causedBy(e);
     }
-  }
-
-  private static OrreryException invalidBytes(String shown) {
-    return OrreryException.of(
-        SqlState.CHARACTER_NOT_IN_REPERTOIRE,
-        "invalid byte sequence for encoding \"UTF8\": %s",
-        shown);
   }
 }

@@ -1,12 +1,9 @@
 package org.orrery.sql.pgcatalog.function;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -32,13 +29,11 @@ final class SearchQueries {
   private SearchQueries() {}
 
   static void addTo(Contributions to) {
-    to.set("ts_stat(text)", (context, a, _) -> statistics(context, text(a[0]), ""));
-    to.set("ts_stat(text,text)", (context, a, _) -> statistics(context, text(a[0]), text(a[1])));
+    to.set("ts_stat(text)", (context, a, _) -> statistics(context, Kernels.text(a[0]), ""));
+    to.set(
+        "ts_stat(text,text)",
+        (context, a, _) -> statistics(context, Kernels.text(a[0]), Kernels.text(a[1])));
     to.scalar("ts_rewrite(tsquery,text)", Kernels.rows(SearchQueries::rewrite));
-  }
-
-  private static String text(@Nullable Object argument) {
-    return new String((byte[]) Objects.requireNonNull(argument), StandardCharsets.UTF_8);
   }
 
   /** Runs a query whose columns must have these types; {@code complaint} is the error if not. */

@@ -3,7 +3,6 @@ package org.orrery.sql.pgcatalog.function;
 import static java.util.Objects.requireNonNull;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TransactionAccess;
 import org.orrery.storage.api.Transaction;
@@ -67,7 +67,7 @@ final class SnapshotFunctions {
   }
 
   private static SetFunction.Rows open(@Nullable Object argument, SqlType type) {
-    var text = new String((byte[]) requireNonNull(argument), StandardCharsets.UTF_8);
+    var text = Kernels.text(argument);
     var rows = new ArrayList<List<@Nullable Object>>();
     requireNonNull(TransactionSnapshot.parse(text)).open().forEach(each -> rows.add(List.of(each)));
     return RowFunctions.rows(rows, List.of(type));

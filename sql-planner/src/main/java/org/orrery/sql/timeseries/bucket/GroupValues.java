@@ -1,14 +1,13 @@
 package org.orrery.sql.timeseries.bucket;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
-import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
-import org.orrery.data.Numeric;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.StateTransfer;
 
@@ -81,7 +80,8 @@ final class GroupValues {
     return switch (kind) {
       case LONG -> Long.compare(((LongVector) source).values()[row], longs[group]);
       case DOUBLE -> Double.compare(((DoubleVector) source).values()[row], doubles[group]);
-      case BYTES, NUMERIC, INTERVAL -> compareObjects(source.get(row), objects[group]);
+      case BYTES, NUMERIC, INTERVAL ->
+          PlainOrder.compare(requireNonNull(source.get(row)), requireNonNull(objects[group]));
     };
   }
 
@@ -89,16 +89,9 @@ final class GroupValues {
     return switch (kind) {
       case LONG -> Long.compare(source.longs[sourceGroup], longs[group]);
       case DOUBLE -> Double.compare(source.doubles[sourceGroup], doubles[group]);
-      case BYTES, NUMERIC, INTERVAL -> compareObjects(source.objects[sourceGroup], objects[group]);
-    };
-  }
-
-  private static int compareObjects(@Nullable Object a, @Nullable Object b) {
-    return switch (Objects.requireNonNull(a)) {
-      case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) b);
-      case Numeric numeric -> numeric.compareTo((Numeric) Objects.requireNonNull(b));
-      case Interval interval -> interval.compareTo((Interval) Objects.requireNonNull(b));
-      default -> throw Invariant.broken("a value of an unknown class");
+      case BYTES, NUMERIC, INTERVAL ->
+          PlainOrder.compare(
+              requireNonNull(source.objects[sourceGroup]), requireNonNull(objects[group]));
     };
   }
 

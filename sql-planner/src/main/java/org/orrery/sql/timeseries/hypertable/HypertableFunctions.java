@@ -12,7 +12,6 @@ import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -22,6 +21,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.session.SessionAccess;
 
@@ -130,7 +130,7 @@ public final class HypertableFunctions {
   }
 
   public static @Nullable String text(@Nullable Object value) {
-    return value == null ? null : new String((byte[]) value, StandardCharsets.UTF_8);
+    return value == null ? null : Kernels.text(value);
   }
 
   public static boolean isTrue(@Nullable Object value) {

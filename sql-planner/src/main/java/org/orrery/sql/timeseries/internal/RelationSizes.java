@@ -6,7 +6,6 @@ import static org.orrery.data.type.BuiltinTypes.NAME;
 import static org.orrery.data.type.BuiltinTypes.REGCLASS;
 import static org.orrery.sql.function.FunctionList.required;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,7 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreStatistics;
@@ -123,11 +123,8 @@ final class RelationSizes {
       return null;
     }
     CatalogValue catalog = SessionAccess.of(context).catalog();
-    SchemaEntry schema = catalog.schema(new String((byte[]) a[0], StandardCharsets.UTF_8));
-    Relation relation =
-        schema == null
-            ? null
-            : catalog.relation(schema.oid(), new String((byte[]) a[1], StandardCharsets.UTF_8));
+    SchemaEntry schema = catalog.schema(Kernels.text(a[0]));
+    Relation relation = schema == null ? null : catalog.relation(schema.oid(), Kernels.text(a[1]));
     return relation instanceof TableEntry table && table.hypertable() != null ? table : null;
   }
 

@@ -10,7 +10,6 @@ import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.time.TimeArithmetic;
 import org.orrery.sql.timeseries.toolkit.CounterSegment.Bounds;
 import org.orrery.sql.timeseries.toolkit.CounterSegment.Point;
@@ -131,7 +131,7 @@ final class CounterSummary implements Summary<CounterSummary> {
         FLOAT8,
         List.of(isGauge ? optional("method", TEXT, "'prometheus'") : required("method", TEXT)),
         (counter, _, a) -> {
-          String method = new String((byte[]) a[1], StandardCharsets.UTF_8);
+          String method = Kernels.text(a[1]);
           if (!method.equalsIgnoreCase("prometheus")) {
             throw OrreryException.of(
                 SqlState.INVALID_PARAMETER_VALUE, "unknown extrapolation method: %s", method);

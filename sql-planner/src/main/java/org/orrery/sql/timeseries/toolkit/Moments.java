@@ -6,7 +6,6 @@ import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.sql.function.FunctionList.optional;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -18,6 +17,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * {@code stats_agg}: count, sum and the sums of the second to fourth powers of distances from the
@@ -184,7 +184,7 @@ final class Moments implements Summary<Moments> {
 
   /** How many values a mean power of distances is divided by: one less for a sample. */
   private long divisor(Object method) {
-    String text = new String((byte[]) method, StandardCharsets.UTF_8);
+    String text = Kernels.text(method);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "sample", "samp" -> count - 1;
       case "population", "pop" -> count;

@@ -8,7 +8,6 @@ import static org.orrery.data.type.BuiltinTypes.TIMEWEIGHTSUMMARY;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -22,6 +21,7 @@ import org.orrery.data.type.TimeWeight;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.time.TimeArithmetic;
 
@@ -150,7 +150,7 @@ final class TimeWeights {
 
   /** µs of a unit of time by name. */
   private static double unit(Object name) {
-    String text = new String((byte[]) name, StandardCharsets.UTF_8);
+    String text = Kernels.text(name);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "microsecond", "microseconds", "us", "usec", "usecs", "usecond", "useconds" -> 1;
       case "millisecond", "milliseconds", "ms", "msec", "msecs", "msecond", "mseconds" -> 1000;

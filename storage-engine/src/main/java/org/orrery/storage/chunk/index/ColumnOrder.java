@@ -11,6 +11,7 @@ import org.orrery.data.Dictionary;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.hot.HotColumn;
@@ -242,10 +243,10 @@ public final class ColumnOrder {
         order[present++] = row;
       }
     }
-    Arrays.sort(order, 0, present, (a, b) -> BoxedOrder.compare(values[a], values[b]));
+    Arrays.sort(order, 0, present, (a, b) -> PlainOrder.compare(values[a], values[b]));
     long rank = 0;
     for (int i = 0; i < present; i++) {
-      if (i > 0 && BoxedOrder.compare(values[order[i - 1]], values[order[i]]) != 0) {
+      if (i > 0 && PlainOrder.compare(values[order[i - 1]], values[order[i]]) != 0) {
         rank++;
       }
       ranks[order[i]] = rank;

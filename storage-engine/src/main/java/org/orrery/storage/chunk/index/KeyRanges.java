@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.ScanRequest;
@@ -111,7 +112,7 @@ public record KeyRanges(
   private static boolean isOne(ColumnRange range) {
     Object low = range.low();
     Object high = range.high();
-    return isNull(range) || (low != null && high != null && BoxedOrder.compare(low, high) == 0);
+    return isNull(range) || (low != null && high != null && PlainOrder.compare(low, high) == 0);
   }
 
   /** How much the ranges leave out, roughly: single values, then lists, then ranges and NULL. */

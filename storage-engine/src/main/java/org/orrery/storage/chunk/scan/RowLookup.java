@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -16,7 +17,6 @@ import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
-import org.orrery.storage.chunk.index.BoxedOrder;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
@@ -77,7 +77,7 @@ public final class RowLookup {
   }
 
   private static int placeOf(List<Object> rowIds, long rowId) {
-    int place = Collections.binarySearch(rowIds, rowId, BoxedOrder::compare);
+    int place = Collections.binarySearch(rowIds, rowId, PlainOrder::compare);
     return place < 0 ? -place - 1 : place;
   }
 

@@ -3,12 +3,12 @@ package org.orrery.storage.chunk.scan;
 import java.util.List;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SeenRows;
-import org.orrery.storage.chunk.index.BoxedOrder;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.chunk.index.SegmentIndex;
@@ -39,7 +39,7 @@ abstract class SealedRun extends SortedRun {
         Object wanted = value.get(0);
         return known == null || known.min() == null || wanted == null
             ? 0
-            : BoxedOrder.compare(known.min(), wanted);
+            : PlainOrder.compare(known.min(), wanted);
       }
 
       @Override

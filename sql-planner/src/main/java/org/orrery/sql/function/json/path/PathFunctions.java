@@ -1,6 +1,5 @@
 package org.orrery.sql.function.json.path;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,9 +146,9 @@ public final class PathFunctions {
     var evaluator =
         new PathEvaluator(
             context,
-            JsonPath.parse(text(arguments[1])),
+            JsonPath.parse(Kernels.text(arguments[1])),
             LazyJson.of(document, 0, document.length),
-            variables(JsonParser.parse(text(arguments[2]))),
+            variables(JsonParser.parse(Kernels.text(arguments[2]))),
             (Long) Objects.requireNonNull(arguments[3]) != 0,
             usesZone);
     List<JsonValue> found = all(evaluator);
@@ -158,10 +157,5 @@ public final class PathFunctions {
       values.setString(i, found.get(i).toText());
     }
     return VectorRows.of(context, found.size(), values);
-  }
-
-  private static String text(@Nullable Object argument) {
-    byte[] bytes = (byte[]) Objects.requireNonNull(argument);
-    return new String(bytes, StandardCharsets.UTF_8);
   }
 }
