@@ -51,6 +51,9 @@ SELECT pg_try_advisory_lock(1), pg_try_advisory_lock_shared(1), pg_advisory_unlo
 SELECT pg_try_advisory_xact_lock(1), pg_try_advisory_xact_lock_shared(1);
 SELECT pg_blocking_pids(0), pg_export_snapshot(), pg_xact_status('3'), txid_status(3);
 SELECT pg_is_in_recovery(), pg_jit_available(), pg_stat_clear_snapshot(), pg_stat_force_next_flush();
+SELECT pg_is_wal_replay_paused(), pg_get_wal_replay_pause_state() WHERE pg_is_in_recovery();
+SELECT pg_xact_commit_timestamp('3'), pg_xact_commit_timestamp_origin('3'), pg_last_committed_xact() WHERE false;
+SELECT pg_database_collation_actual_version(1);
 SELECT pg_current_wal_lsn(), pg_current_wal_insert_lsn(), pg_current_wal_flush_lsn();
 SELECT pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn(), pg_last_xact_replay_timestamp();
 SELECT each('a=>1'::hstore);

@@ -46,3 +46,14 @@ select '15:36:39 Etc/GMT+3'::timetz;
 select '2 millenniums 3 microseconds'::interval, '-9223372036854775808 us'::interval;
 --> (interval interval, interval interval)
 --> 2000 years 00:00:00.000003 | -2562047788:00:54.775808
+
+CREATE AGGREGATE mean_span (interval) (STYPE = interval[], SFUNC = interval_accum, FINALFUNC = interval_avg, COMBINEFUNC = interval_combine, INITCOND = '{0,0}');
+CREATE AGGREGATE small_count (*) (STYPE = int4, SFUNC = int4inc, INITCOND = 0);
+CREATE AGGREGATE wide_sum (int8) (STYPE = numeric, SFUNC = int8_sum);
+CREATE AGGREGATE spread (int4) (STYPE = internal, SFUNC = int4_accum, FINALFUNC = numeric_poly_var_samp, COMBINEFUNC = numeric_poly_combine);
+SELECT mean_span(n * interval '1 day'), small_count(*), wide_sum(n), spread(n) FROM (VALUES (1), (NULL), (4)) v (n);
+--> (mean_span interval, small_count int4, wide_sum numeric, spread numeric)
+--> 2 days 12:00:00 | 3 | 5 | 4.5000000000000000
+SELECT interval_accum_inv('{3 days,0:00:00.000002}', '1 day'), interval_combine('{1 day,1}', '{2 days,2}');
+--> (interval_accum_inv _interval, interval_combine _interval)
+--> {"2 days",00:00:00.000001} | {"3 days",00:00:03}

@@ -44,3 +44,11 @@ DROP FUNCTION nest;
 SELECT pg_stat_get_last_vacuum_time('pg_class'::regclass), pg_current_logfile();
 --> (pg_stat_get_last_vacuum_time timestamptz, pg_current_logfile text)
 --> NULL | NULL
+
+-- What monitoring tools ask of primaries and standbys alike.
+SELECT CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END, pg_walfile_name('1/2000000'), pg_walfile_name('1/2000001');
+--> (case bool, pg_walfile_name text, pg_walfile_name text)
+--> NULL | 000000010000000100000001 | 000000010000000100000002
+SELECT pg_get_wal_replay_pause_state();
+--> ERROR | 55000 | recovery is not in progress
+--> hint: Recovery control functions can only be executed during recovery.

@@ -448,3 +448,22 @@ select date_trunc('hour', t) as h, sum(sum(v)) over (order by date_trunc('hour',
 --> 2024-01-01 07:00:00+00 | 265
 --> 2024-01-01 08:00:00+00 | 213
 --> NULL | 303
+
+-- A window without an order reads no further than LIMIT needs, if its calls only look back.
+WITH RECURSIVE endless (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM endless) SELECT n, row_number() OVER (), lag(n) OVER (), sum(n) OVER (ROWS 1 PRECEDING) FROM endless LIMIT 2 OFFSET 1;
+--> (n int4, row_number int8, lag int4, sum int8)
+--> 2 | 2 | 1 | 3
+--> 3 | 3 | 2 | 5
+SELECT n, row_number() OVER (), sum(n) OVER () FROM generate_series(1, 5) n LIMIT 2;
+--> (n int4, row_number int8, sum int8)
+--> 1 | 1 | 15
+--> 2 | 2 | 15
+SELECT n, row_number() OVER () FROM generate_series(1, 5) n ORDER BY n DESC LIMIT 2;
+--> (n int4, row_number int8)
+--> 5 | 5
+--> 4 | 4
+SELECT * FROM (SELECT n, rank() OVER () FROM generate_series(1, 3) n) ranked WHERE rank <= 1;
+--> (n int4, rank int8)
+--> 1 | 1
+--> 2 | 1
+--> 3 | 1

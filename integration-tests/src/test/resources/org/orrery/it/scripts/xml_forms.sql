@@ -184,3 +184,8 @@ select pg_get_viewdef('written');
 select * from written;
 --> (xmlelement xml, xmlexists bool)
 --> <a c="b">d</a> | t
+
+-- CDATA sections are texts, wherever they are.
+SELECT xpath('//text()', '<a><b><![CDATA[<]]></b>x<![CDATA[y]]></a>');
+--> (xpath _xml)
+--> {<![CDATA[<]]>,x,<![CDATA[y]]>}

@@ -47,6 +47,13 @@ public record ResultColumn(
     return new ResultColumn(name, 0, 0, type, -1, (short) 0, 0);
   }
 
+  /** The type that clients are told: a domain's base type, but an array of a domain as it is. */
+  public SqlType described() {
+    return declared.variety() != SqlType.Variety.DOMAIN && declared.isConstrained()
+        ? declared
+        : type;
+  }
+
   /** The same column in another format. */
   public ResultColumn in(short newFormat) {
     return new ResultColumn(

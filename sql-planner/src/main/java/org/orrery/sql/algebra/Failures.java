@@ -59,7 +59,12 @@ public final class Failures {
       case PgOperator operator -> operator.function().isLeakproof();
       case PgForm form ->
           switch (form.form()) {
-            case PgForm.Constant _, PgForm.Relabel _, PgForm.Outer _ -> true;
+            case PgForm.Constant _,
+                PgForm.Relabel _,
+                PgForm.Outer _,
+                PgForm.Shaped _,
+                PgForm.Direct _ ->
+                true;
             case PgForm.IsDistinct distinct -> distinct.equality().isLeakproof();
             case PgForm.In in -> in.equality().isLeakproof();
             case PgForm.Quantified quantified -> quantified.operator().isLeakproof();

@@ -68,6 +68,12 @@ public final class PgForm extends SqlFunction {
   /** The one operand seen as the call's type. */
   public record Relabel() implements Form {}
 
+  /** The one operand, a record or an array of records, whose fields only the binder knows. */
+  public record Shaped(List<FunctionDef.OutputColumn> fields) implements Form {}
+
+  /** The one operand, a direct argument of an ordered-set aggregate. Only the binder has it. */
+  public record Direct() implements Form {}
+
   /** IS [NOT] DISTINCT FROM of two operands. */
   public record IsDistinct(FunctionDef equality, boolean isNegated) implements Form {
     @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -15,7 +14,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
@@ -98,11 +96,14 @@ final class CallBinder {
       throw wrongKind(call, arguments, "not a procedure", "To call a function, use SELECT.");
     }
     return switch (resolved.function().implementation()) {
-      case FunctionDef.Implementation.Aggregate _ -> aggregate(call, resolved);
+      case FunctionDef.Implementation.Aggregate _ -> {
+        OrderedSets.check(call, resolved.function());
+        yield new AggregateBinder(binder, call).bind(resolved);
+      }
       case FunctionDef.Implementation.Window _ -> throw withoutWindow(call);
       case FunctionDef.Implementation.SetReturning _ -> {
         requireFunction(call);
-        yield set(call, resolved);
+        yield checked(resolved, set(call, resolved));
       }
       case FunctionDef.Implementation.Procedure _ -> {
         if (!isCalled(call)) {
@@ -112,12 +113,19 @@ final class CallBinder {
       }
       case FunctionDef.Implementation.Scalar _, FunctionDef.Implementation.Planned _ -> {
         requireFunction(call);
-        yield value(call, resolved);
+        yield checked(resolved, value(call, resolved));
       }
     };
   }
 
-  private Bound value(FunctionCall call, Resolved resolved) {
+  /** A call's result, checked against its domains unless the function does that. */
+  private Bound checked(Resolved call, Bound.Value result) {
+    return DomainRules.fillsRows(call.function())
+        ? DomainRules.constrained(analysis, result, result.declared()).as(result.declared())
+        : result;
+  }
+
+  private Bound.Value value(FunctionCall call, Resolved resolved) {
     RexNode inlined =
         Inlining.inline(
             analysis, binder.clause, resolved.function(), resolved.type(), resolved.arguments());
@@ -329,7 +337,7 @@ final class CallBinder {
                 names,
                 isVariadic,
                 given.stream().map(Bound::declared).toList()),
-            !isAggregate,
+            !isAggregate && !prefersFunction(call, given),
             call.position());
     if (match == null) {
       return null;
@@ -339,6 +347,16 @@ final class CallBinder {
       analysis.storedNames.note(call, match.function());
     }
     return convert(call, match, given);
+  }
+
+  /**
+   * Whether {@code date($1)} and its like call a function, which then gives the parameter its type.
+   * Only a literal is read as the type of the name.
+   */
+  private boolean prefersFunction(FunctionCall call, List<Bound> given) {
+    return given.size() == 1
+        && given.getFirst() instanceof Bound.Parameter
+        && analysis.resolver.hasFunctionOfUnknown(call.name());
   }
 
   /** Named arguments come last, each name once. */
@@ -402,21 +420,18 @@ final class CallBinder {
       function = function.withSpreadArguments();
     }
     SqlType result = types.getLast();
+    SqlType domain = DomainRules.ofResult(analysis, function, match.types(), arguments);
     if (Polymorphism.isPolymorphic(function.returnType())
         && result.variety() == SqlType.Variety.COMPOSITE
         && function.kind() == 'f') {
       function = function.withRow(result, result.attributes());
-      return new Resolved(function, operands, result, function.outputs());
+      return new Resolved(function, operands, result, function.outputs(), domain);
     }
     if (!outputs.equals(function.outputs())) {
       function = function.withOutputs(outputs);
     }
     return new Resolved(
-        function,
-        JsonCasts.arguments(analysis, function, operands),
-        result,
-        outputs,
-        DomainRules.ofResult(analysis, function, match.types(), arguments));
+        function, JsonCasts.arguments(analysis, function, operands), result, outputs, domain);
   }
 
   /** The default of an input, bound from its SQL text. */
@@ -435,10 +450,10 @@ final class CallBinder {
     }
     Bound.Value value =
         analysis.coercion.convertOrFail(argument, target, -1, Context.EXPLICIT, call.position());
-    return new Bound.Value(value.rex(), target, -1, call.position());
+    return new Bound.Value(value.rex(), value.type(), value.typmod(), call.position()).as(target);
   }
 
-  private Bound set(FunctionCall call, Resolved resolved) {
+  private Bound.Value set(FunctionCall call, Resolved resolved) {
     SetCalls collector = binder.setCalls;
     if (binder.clause == Clause.FROM_FUNCTION) {
       throw OrreryException.notSupported("set-returning functions must appear at top level of FROM")
@@ -456,181 +471,5 @@ final class CallBinder {
     SqlType domain = resolved.domain();
     return new Bound.Value(column, resolved.type().base(), -1, call.position())
         .as(domain != null && domain.isConstrained() ? domain : resolved.type());
-  }
-
-  private Bound aggregate(FunctionCall call, Resolved resolved) {
-    OrderedSets.check(call, resolved.function());
-    Expression filterExpression = call.filter();
-    RexNode filter =
-        filterExpression == null
-            ? null
-            : ExpressionBinder.plain(binder.scope, Clause.FILTER)
-                .condition(filterExpression, "FILTER");
-    List<AggregateCalls.Order> order = order(call, resolved);
-    var read = new ArrayList<>(resolved.arguments());
-    order.forEach(each -> read.add(each.rex()));
-    if (filter != null) {
-      read.add(filter);
-    }
-    OuterReferences references = OuterReferences.of(read);
-    AggregateLevel outer = AggregateLevel.of(binder.scope, read, references);
-    AggregateCalls collector =
-        outer == null ? binder.aggregates : outer.aggregates(call.position());
-    if (collector == null) {
-      throw OrreryException.of(
-              SqlState.GROUPING_ERROR,
-              "aggregate functions are not allowed in %s",
-              binder.clause.label())
-          .at(call.position());
-    }
-    checkArguments(call, resolved);
-    for (OuterAggregate nested : references.aggregates()) {
-      if (nested.owner() == collector) {
-        throw nestedAggregate(nested.call());
-      }
-    }
-    for (int i = 0; i < call.arguments().size(); i++) {
-      if (call.distinct()) {
-        binder.operators.requireEquality(
-            typeOf(resolved, Math.min(i, resolved.arguments().size() - 1)),
-            Positions.start(call.arguments().get(i).value()));
-      } else if (call.withinGroup() && outer == null) {
-        collector.addDirect(resolved.arguments().get(i));
-      }
-    }
-    var aggregate =
-        analysis.collations.aggregate(
-            new AggregateCalls.Call(
-                resolved.function(),
-                resolved.type(),
-                resolved.arguments(),
-                filter,
-                call.distinct(),
-                order));
-    RexNode value =
-        outer == null
-            ? collector.add(aggregate, call.position())
-            : new OuterAggregate(
-                analysis.nextNumber(),
-                collector,
-                collector.add(outer.own(aggregate), call.position()),
-                outer.rows());
-    return new Bound.Value(
-            analysis.collations.result(value, resolved.arguments()),
-            resolved.type(),
-            -1,
-            call.position())
-        .as(resolved.domain());
-  }
-
-  private static void checkArguments(FunctionCall call, Resolved resolved) {
-    if (!call.star() && resolved.arguments().isEmpty()) {
-      throw OrreryException.of(
-              SqlState.WRONG_OBJECT_TYPE,
-              "%s(*) must be used to call a parameterless aggregate function",
-              name(call))
-          .at(call.position());
-    }
-    resolved.arguments().forEach(CallBinder::checkNested);
-  }
-
-  private static SqlType typeOf(Resolved resolved, int argument) {
-    return PgRelType.typeOf(resolved.arguments().get(argument).getType());
-  }
-
-  private List<AggregateCalls.Order> order(FunctionCall call, Resolved resolved) {
-    var order = new ArrayList<AggregateCalls.Order>();
-    int ordered = call.arguments().size();
-    for (var item : call.orderBy()) {
-      RexNode rex =
-          call.withinGroup()
-              ? resolved.arguments().get(ordered++)
-              : analysis.coercion.value(binder.bind(item.expression())).rex();
-      checkNested(rex);
-      if (call.distinct()) {
-        rex = argument(resolved, rex);
-      }
-      SqlType type = PgRelType.typeOf(rex.getType());
-      SortDirections.Direction direction =
-          SortDirections.of(binder.operators, item, type, item.expression().position());
-      RexNode sorted = SortDirections.isBytewise(item) ? analysis.collations.plain(rex) : rex;
-      order.add(new AggregateCalls.Order(sorted, direction.isDescending(), direction.nullsFirst()));
-      if (call.distinct() && !resolved.arguments().contains(rex)) {
-        throw OrreryException.of(
-                SqlState.INVALID_COLUMN_REFERENCE,
-                "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list")
-            .at(item.expression().position());
-      }
-    }
-    if (call.distinct() && keepsOrder(resolved.function())) {
-      addArguments(resolved, order);
-    }
-    return order;
-  }
-
-  /** The argument that an expression is but for an implicit conversion; else the expression. */
-  private RexNode argument(Resolved resolved, RexNode expression) {
-    var value =
-        new Bound.Value(
-            expression, PgRelType.typeOf(expression.getType()), -1, OrreryException.NO_POSITION);
-    for (RexNode argument : resolved.arguments()) {
-      Bound.Value converted =
-          analysis.coercion.tryConvert(
-              value, PgRelType.typeOf(argument.getType()), -1, CastDef.Context.IMPLICIT);
-      if (bare(argument).equals(bare(expression))
-          || (converted != null && bare(argument).equals(bare(converted.rex())))) {
-        return argument;
-      }
-    }
-    return expression;
-  }
-
-  private static RexNode bare(RexNode expression) {
-    return expression instanceof RexCall call
-            && call.getOperator() instanceof PgForm form
-            && form.form() instanceof PgForm.Relabel
-        ? bare(call.getOperands().getFirst())
-        : expression;
-  }
-
-  private static boolean keepsOrder(FunctionDef function) {
-    return function.implementation() instanceof FunctionDef.Implementation.Aggregate(var aggregate)
-        && aggregate.keepsOrder();
-  }
-
-  /** DISTINCT sorts, which shows in the results of aggregates that keep the order of their rows. */
-  private static void addArguments(Resolved resolved, List<AggregateCalls.Order> order) {
-    for (RexNode argument : resolved.arguments()) {
-      if (order.stream().noneMatch(sorted -> sorted.rex().equals(argument))) {
-        order.add(new AggregateCalls.Order(argument, false, false));
-      }
-    }
-  }
-
-  private static OrreryException nestedAggregate(Placeholder inner) {
-    return OrreryException.of(SqlState.GROUPING_ERROR, "aggregate function calls cannot be nested")
-        .at(inner.position());
-  }
-
-  private static void checkNested(RexNode argument) {
-    Placeholder aggregate = Placeholder.findIn(argument, true);
-    if (aggregate != null) {
-      throw nestedAggregate(aggregate);
-    }
-    Placeholder window = Placeholder.findWindowIn(argument);
-    if (window != null) {
-      throw OrreryException.of(
-              SqlState.GROUPING_ERROR,
-              "aggregate function calls cannot contain window function calls")
-          .at(window.position());
-    }
-    Placeholder set = Placeholder.findIn(argument, false);
-    if (set != null) {
-      throw OrreryException.notSupported(
-              "aggregate function calls cannot contain set-returning function calls")
-          .withHint(
-              "You might be able to move the set-returning function into a LATERAL FROM item.")
-          .at(set.position());
-    }
   }
 }

@@ -354,7 +354,11 @@ final class Collations {
   Keyed keyed(RelNode rel, List<Target> targets, List<Integer> columns, SqlKind comparison) {
     if (columns.stream()
         .map(targets::get)
-        .allMatch(target -> target.collation() == null && !target.value().type().isRow())) {
+        .allMatch(
+            target ->
+                target.collation() == null
+                    && !target.value().type().isRow()
+                    && target.fields().isEmpty())) {
       return new Keyed(rel, columns);
     }
     var values = new ArrayList<RexNode>(analysis.rex.identityProjects(rel.getRowType()));

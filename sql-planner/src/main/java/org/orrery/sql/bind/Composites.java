@@ -138,10 +138,10 @@ final class Composites {
     return fields;
   }
 
-  /** The fields of a record as far as they are known; empty when they are not. */
+  /** The fields of a record, or of an array's records; empty when they are not known. */
   static List<OutputColumn> shape(Bound record) {
     return switch (record) {
-      case Bound.Value value when value.type() == BuiltinTypes.RECORD -> shape(value.rex());
+      case Bound.Value value when isAnonymous(value.type()) -> shape(value.rex());
       case Bound.Row row -> shape(List.of(), row.fields().stream().map(Bound::type).toList());
       case Bound.Composite row ->
           shape(row.names(), row.fields().stream().map(Bound.Value::type).toList());
@@ -159,6 +159,13 @@ final class Composites {
     return fields;
   }
 
+  /** The fields of a column of a set operation, of which one side may be a bare NULL. */
+  static List<OutputColumn> common(Target left, Target right) {
+    return left.value().isUnknown()
+        ? right.fields()
+        : right.value().isUnknown() ? left.fields() : common(left.fields(), right.fields());
+  }
+
   /** The fields of records that come from two places; none when their types differ. */
   static List<OutputColumn> common(List<OutputColumn> left, List<OutputColumn> right) {
     return left.stream()
@@ -169,15 +176,28 @@ final class Composites {
         : List.of();
   }
 
+  /** Whether values are anonymous records, or arrays of them. */
+  static boolean isAnonymous(SqlType type) {
+    return type == BuiltinTypes.RECORD || type == BuiltinTypes.RECORD_ARRAY;
+  }
+
   static List<OutputColumn> shape(RexNode record) {
     return switch (record) {
-      case RexCall call
-          when call.getOperator() instanceof PgForm form
-              && form.form() instanceof PgForm.RowOf(List<String> names) ->
-          shape(
-              names,
-              call.getOperands().stream().map(field -> PgRelType.typeOf(field.getType())).toList());
-      case RexCall call when isRowOrNull(call) -> shape(call.getOperands().get(1));
+      case RexCall call when call.getOperator() instanceof PgForm form ->
+          switch (form.form()) {
+            case PgForm.RowOf(List<String> names) ->
+                shape(
+                    names,
+                    call.getOperands().stream()
+                        .map(field -> PgRelType.typeOf(field.getType()))
+                        .toList());
+            case PgForm.Shaped(List<OutputColumn> fields) -> fields;
+            case PgForm.Let _ -> shape(call.getOperands().getLast());
+            case PgForm.ArrayOf _, PgForm.Subscript _ -> ofOperands(call);
+            default -> List.of();
+          };
+      case RexCall call when call.isA(SqlKind.CASE) || call.isA(SqlKind.COALESCE) ->
+          ofOperands(call);
       case Namespace.ColumnRef column -> column.column().fields();
       case Placeholder call -> call.fields();
       case RexCall call
@@ -188,12 +208,14 @@ final class Composites {
     };
   }
 
-  /** Whether it is a CASE of one branch and NULL, as the row of an outer join's item is. */
-  private static boolean isRowOrNull(RexCall call) {
-    return call.getKind() == SqlKind.CASE
-        && call.getOperands().size() == 3
-        && ComparisonBinder.isConstant(call.getOperands().getLast())
-        && Folding.value(call.getOperands().getLast()) == null;
+  /** The fields that all records among a call's operands have, apart from those that are NULL. */
+  private static List<OutputColumn> ofOperands(RexCall call) {
+    return call.getOperands().stream()
+        .filter(each -> each.getType() instanceof PgRelType type && isAnonymous(type.type()))
+        .filter(each -> !ComparisonBinder.isConstant(each) || Folding.value(each) != null)
+        .map(Composites::shape)
+        .reduce(Composites::common)
+        .orElse(List.of());
   }
 
   /** IS NULL of a record: it is NULL or all its fields are. IS NOT NULL: none of them is. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -25,11 +26,19 @@ import org.orrery.sql.exec.plan.TableTarget.Check.Domain;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.routine.RoutineFunctions;
 
 /** The rules of domains: NOT NULL and conditions over {@code VALUE}. */
 final class DomainRules {
 
   private static final String VALUE = "value";
+  private static final Set<String> FILLERS =
+      Set.of(
+          "json_populate_record",
+          "json_populate_recordset",
+          "jsonb_populate_record",
+          "jsonb_populate_recordset",
+          "populate_record");
 
   private DomainRules() {}
 
@@ -69,7 +78,7 @@ final class DomainRules {
     }
     return switch (PolymorphicTypes.form(result)) {
       // A single value may be a NULL that the domain forbids, and that could then not be stored.
-      case ELEMENT, NONARRAY -> function.returnsSet() ? domain : result;
+      case ELEMENT, NONARRAY -> function.returnsSet() || fillsRows(function) ? domain : result;
       case ARRAY -> Objects.requireNonNullElse(domain.array(), result);
       case null, default -> result;
     };
@@ -95,6 +104,14 @@ final class DomainRules {
       shared = own;
     }
     return shared;
+  }
+
+  /**
+   * Whether a function fills the row that it is given from a JSON or hstore value. It knows nothing
+   * of domains, so its result is yet to be checked.
+   */
+  static boolean fillsRows(FunctionDef function) {
+    return FILLERS.contains(function.name()) && RoutineFunctions.routineOf(function) == null;
   }
 
   /** The type that a field was declared with, which may be a domain. */

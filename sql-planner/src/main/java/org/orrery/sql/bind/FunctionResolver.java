@@ -142,6 +142,18 @@ final class FunctionResolver {
     return best;
   }
 
+  /** Whether a name means one function for an argument of no type, and no conversion to text. */
+  boolean hasFunctionOfUnknown(List<String> name) {
+    var call = new Call(name, List.of(BuiltinTypes.UNKNOWN), List.of(""), false);
+    SqlType type = new TypeResolver(analysis).find(name);
+    List<Match> matches = type == null || type.category() == 'S' ? List.of() : candidates(call);
+    return matches.size() == 1
+        || (matches.size() > 1
+            && new Candidates(analysis.coercion)
+                    .select(call.types(), matches, match -> match.givenTypes(1), _ -> true)
+                != null);
+  }
+
   private boolean hasDomains(Match match) {
     RoutineEntry routine = analysis.catalog.routine(match.function().oid());
     return routine != null && routine.argumentTypes().stream().anyMatch(SqlType::isConstrained);
@@ -389,7 +401,10 @@ final class FunctionResolver {
     if (source == BuiltinTypes.UNKNOWN) {
       return true;
     }
-    var cast = analysis.functions.cast(source, target);
+    if (source == target.base()) {
+      return true;
+    }
+    var cast = analysis.functions.cast(source, target.base());
     if (cast != null) {
       return cast.method() != CastDef.Method.FUNCTION;
     }

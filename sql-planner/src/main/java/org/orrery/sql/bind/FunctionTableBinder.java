@@ -193,10 +193,21 @@ final class FunctionTableBinder {
   /** The function of an item; null when the item is another expression. */
   private static CallBinder.@Nullable Resolved resolved(ExpressionBinder binder, Expression call) {
     return switch (call) {
-      case Expression.FunctionCall function -> binder.calls().inFrom(function);
+      case Expression.FunctionCall function -> {
+        CallBinder.Resolved found = binder.calls().inFrom(function);
+        // A domain over the whole row is checked by the expression.
+        yield found != null && isWholeChecked(found) ? null : found;
+      }
       case Expression.XmlTable table -> new XmlBinder(binder).table(table);
       default -> null;
     };
+  }
+
+  private static boolean isWholeChecked(CallBinder.Resolved call) {
+    return DomainRules.fillsRows(call.function())
+        && !call.function().returnsSet()
+        && call.domain() != null
+        && call.domain().isConstrained();
   }
 
   private static void requireKnown(SqlType type, int position) {
@@ -217,7 +228,9 @@ final class FunctionTableBinder {
     for (OutputColumn output : call.outputs()) {
       SqlType.Attribute attribute = known.isEmpty() ? null : known.get(columns.size());
       int typmod = attribute == null ? -1 : attribute.typmod();
-      int domain = attribute == null || defined.isEmpty() ? 0 : attribute.declaredOid();
+      boolean isChecked = !defined.isEmpty() || DomainRules.fillsRows(call.function());
+      int domain =
+          attribute != null && isChecked && attribute.hasDomain() ? attribute.declaredOid() : 0;
       columns.add(
           new Column(
               output.name(), output.type(), typmod, domain, !defined.isEmpty() && typmod >= 0));
@@ -358,7 +371,8 @@ final class FunctionTableBinder {
           Target.of(
                   column.name(),
                   new Bound.Value(
-                      analysis.rex.makeInputRef(rel, i), column.type(), column.typmod(), -1))
+                          analysis.rex.makeInputRef(rel, i), column.type(), column.typmod(), -1)
+                      .as(analysis.catalog.type(column.domainOid())))
               .withCollation(
                   isColumnPerCall && i < calls.size() && definitions.isEmpty()
                       ? analysis.collations.of(calls.get(i))

@@ -17,7 +17,11 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -27,6 +31,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.PgAggregate;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.function.CastDef.Context;
 
@@ -101,7 +106,6 @@ final class GroupBinder {
     var expressions = new ArrayList<RexNode>(columns.keySet());
     sortKeys.forEach(expressions::set);
     computed.forEach(expressions::set);
-    RelNode project = Relations.project(input, expressions, names(columns.size()), correlations);
     pending.forEach(call -> nodes.add(call.create()));
     if (!hasSingleSet()) {
       calls.groupings().forEach(each -> nodes.add(grouping(each.arguments())));
@@ -110,11 +114,43 @@ final class GroupBinder {
     ImmutableBitSet all = ImmutableBitSet.range(keys.size());
     List<RelNode> rounds = new ArrayList<>();
     for (List<ImmutableBitSet> round : rounds()) {
+      List<RexNode> read = forSet(round.getFirst()).visitList(expressions);
+      RelNode project = Relations.project(input, read, names(columns.size()), correlations);
       rounds.add(LogicalAggregate.create(project, List.of(), all, round, nodes));
     }
     RelNode groups = rounds.size() == 1 ? rounds.getFirst() : LogicalUnion.create(rounds, true);
     aggregate = sortKeys.isEmpty() ? groups : withValues(groups, sortKeys.keySet());
     return aggregate;
+  }
+
+  /** Makes direct arguments read NULL for the keys that a grouping set leaves out. */
+  private RexShuttle forSet(ImmutableBitSet set) {
+    var ofGroup =
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef column) {
+            return keys.contains(column) ? key(column) : column;
+          }
+
+          @Override
+          public RexNode visitCall(RexCall call) {
+            return keys.contains(call) ? key(call) : super.visitCall(call);
+          }
+
+          private RexNode key(RexNode key) {
+            return set.get(keys.indexOf(key))
+                ? key
+                : analysis.constant(PgRelType.typeOf(key.getType()), null);
+          }
+        };
+    return new RexShuttle() {
+      @Override
+      public RexNode visitCall(RexCall call) {
+        return call.getOperator() instanceof PgForm form && form.form() instanceof PgForm.Direct
+            ? call.getOperands().getFirst().accept(ofGroup)
+            : super.visitCall(call);
+      }
+    };
   }
 
   /** What rows are grouped by in the place of texts of nondeterministic collations, by key. */
@@ -208,16 +244,17 @@ final class GroupBinder {
 
   /**
    * The grouping sets in rounds. A repeated set goes to a further round, so that each round has it
-   * once.
+   * once. If direct arguments read keys, each set has a round to itself.
    */
   private List<List<ImmutableBitSet>> rounds() {
     if (hasSingleSet()) {
       return List.of(List.of(ImmutableBitSet.range(keys.size())));
     }
+    boolean isApart = calls.direct().stream().anyMatch(RexUtil::containsInputRef);
     var rounds = new ArrayList<TreeSet<ImmutableBitSet>>();
     for (List<Integer> set : sets) {
       ImmutableBitSet columns = ImmutableBitSet.of(set);
-      if (rounds.stream().noneMatch(round -> round.add(columns))) {
+      if (isApart || rounds.stream().noneMatch(round -> round.add(columns))) {
         var round = new TreeSet<ImmutableBitSet>(ImmutableBitSet.ORDERING);
         round.add(columns);
         rounds.add(round);

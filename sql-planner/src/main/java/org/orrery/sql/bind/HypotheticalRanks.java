@@ -2,10 +2,18 @@ package org.orrery.sql.bind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.sql.parser.ast.Expression;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.SortItem;
@@ -16,15 +24,32 @@ import org.orrery.sql.parser.ast.SortItem;
  */
 final class HypotheticalRanks {
 
+  private static final String CONSTRUCT = "WITHIN GROUP";
   private static final Set<String> NAMES =
       Set.of("rank", "dense_rank", "percent_rank", "cume_dist");
 
+  private final ExpressionBinder binder;
+  private final Analysis analysis;
   private final FunctionCall call;
   private final int position;
+  private final List<RexNode> keys = new ArrayList<>();
+  private final List<RexNode> supposed = new ArrayList<>();
+  private final List<SortDirections.Direction> directions = new ArrayList<>();
+  private final @Nullable RexNode filter;
+  private final AggregateBinder.Owner owner;
 
-  private HypotheticalRanks(FunctionCall call) {
+  private HypotheticalRanks(ExpressionBinder binder, FunctionCall call) {
+    this.binder = binder;
+    this.analysis = binder.analysis;
     this.call = call;
     this.position = call.position();
+    bindArguments();
+    var aggregate = new AggregateBinder(binder, call);
+    List<RexNode> read = Stream.concat(supposed.stream(), keys.stream()).toList();
+    this.filter = aggregate.filter();
+    this.owner = aggregate.owner(read);
+    read.forEach(AggregateBinder::checkNested);
+    supposed.replaceAll(owner::direct);
   }
 
   /** Binds a call as other aggregates; null when it is none of these. */
@@ -45,13 +70,11 @@ final class HypotheticalRanks {
       throw OrreryException.notSupported("OVER is not supported for ordered-set aggregate %s", name)
           .at(call.position());
     }
-    var ranks = new HypotheticalRanks(call);
-    ranks.check(binder);
-    return binder.bind(ranks.rewritten());
+    return new HypotheticalRanks(binder, call).place(name);
   }
 
-  /** Each direct argument has an ordering column of a like type, and reads only grouped columns. */
-  private void check(ExpressionBinder binder) {
+  /** Each direct argument has an ordering column, and both get their common type. */
+  private void bindArguments() {
     List<Bound> arguments = binder.calls().arguments(call);
     int direct = call.arguments().size();
     if (direct != call.orderBy().size()) {
@@ -61,107 +84,101 @@ final class HypotheticalRanks {
                   .formatted(CallBinder.name(call), direct, call.orderBy().size()));
     }
     for (int i = 0; i < direct; i++) {
-      UnionTypes.Common common =
-          UnionTypes.of(
-              binder.analysis.coercion,
-              List.of(arguments.get(direct + i), arguments.get(i)),
-              "WITHIN GROUP");
-      if (arguments.get(i) instanceof Bound.Parameter parameter) {
-        var _ = binder.analysis.coercion.implicit(parameter, common.type());
-      }
-      if (binder.aggregates != null && arguments.get(i) instanceof Bound.Value value) {
-        binder.aggregates.addDirect(value.rex());
-      }
+      List<Bound> pair = List.of(arguments.get(direct + i), arguments.get(i));
+      SqlType type = UnionTypes.of(analysis.coercion, pair, CONSTRUCT).type();
+      RexNode key = UnionTypes.convert(analysis.coercion, pair.getFirst(), type, CONSTRUCT);
+      RexNode value = UnionTypes.convert(analysis.coercion, pair.getLast(), type, CONSTRUCT);
+      SortItem item = call.orderBy().get(i);
+      directions.add(SortDirections.of(binder.operators, item, type, item.expression().position()));
+      boolean isBytewise = SortDirections.isBytewise(item);
+      keys.add(isBytewise ? analysis.collations.plain(key) : key);
+      supposed.add(isBytewise ? analysis.collations.plain(value) : value);
     }
   }
 
-  private Expression rewritten() {
-    Expression one = new Expression.IntegerLiteral(1, position);
-    Expression rows = count(null, false);
-    return switch (call.name().getLast()) {
+  private Bound place(String name) {
+    Bound one = value(analysis.int4(1));
+    return switch (name) {
       case "rank" -> operator("+", count(isBefore(false), false), one);
       case "dense_rank" -> operator("+", count(isBefore(false), true), one);
       case "cume_dist" ->
           operator(
               "/",
               real(operator("+", count(isBefore(true), false), one)),
-              operator("+", rows, one));
+              operator("+", count(null, false), one));
       default ->
-          new Expression.Coalesce(
-              List.of(
-                  operator(
-                      "/",
-                      real(count(isBefore(false), false)),
-                      new Expression.NullIf(
-                          rows, new Expression.IntegerLiteral(0, position), position)),
-                  real(new Expression.IntegerLiteral(0, position))),
-              position);
+          operator(
+              "/",
+              real(count(isBefore(false), false)),
+              binder
+                  .calls()
+                  .invoke(
+                      List.of("pg_catalog", "int8larger"),
+                      List.of(count(null, false), one),
+                      position));
     };
   }
 
-  private Expression operator(String symbol, Expression left, Expression right) {
-    return new Expression.OperatorCall(OperatorName.of(symbol), left, right, position);
+  private Bound.Value value(RexNode rex) {
+    return new Bound.Value(rex, PgRelType.typeOf(rex.getType()), -1, position);
   }
 
-  private Expression real(Expression number) {
-    return FunctionCall.of(List.of("pg_catalog", "float8"), List.of(number), position);
+  private Bound.Value operator(String symbol, Bound left, Bound right) {
+    return binder.operators.call(OperatorName.of(symbol), left, right, position);
+  }
+
+  private Bound real(Bound number) {
+    return value(analysis.coercion.implicit(number, BuiltinTypes.FLOAT8));
   }
 
   /** Counts the rows, or the different ones, that the call's own FILTER and a condition leave. */
-  private Expression count(@Nullable Expression condition, boolean isDistinct) {
-    Expression filter = call.filter();
-    if (condition != null) {
-      filter =
-          filter == null ? condition : new Expression.And(List.of(filter, condition), position);
-    }
-    List<Expression> keys = call.orderBy().stream().map(SortItem::expression).toList();
-    List<Expression.Argument> arguments =
+  private Bound count(@Nullable RexNode condition, boolean isDistinct) {
+    List<RexNode> arguments =
         isDistinct
-            ? List.of(
-                new Expression.Argument(
-                    null, new Expression.Row(keys, true, position), false, position))
+            ? List.of(analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys))
             : List.of();
-    return new FunctionCall(
-        List.of("pg_catalog", "count"),
-        arguments,
-        !isDistinct,
-        isDistinct,
-        List.of(),
-        false,
-        filter,
-        null,
-        position);
+    FunctionDef count =
+        analysis.functions.functions("count").stream()
+            .filter(each -> each.schema().equals("pg_catalog"))
+            .filter(each -> each.argumentTypes().size() == arguments.size())
+            .findFirst()
+            .orElseThrow();
+    RexNode counted =
+        condition == null ? filter : filter == null ? condition : and(filter, condition);
+    return value(
+        owner.add(
+            new AggregateCalls.Call(
+                count, BuiltinTypes.INT8, arguments, counted, isDistinct, List.of())));
   }
 
   /** Whether a row sorts before the one that is supposed, or also the same. */
-  private Expression isBefore(boolean orSame) {
-    var cases = new ArrayList<Expression>();
-    var same = new ArrayList<Expression>();
-    for (int i = 0; i < call.orderBy().size(); i++) {
-      SortItem item = call.orderBy().get(i);
-      Expression key = item.expression();
-      Expression supposed = call.arguments().get(i).value();
-      boolean isDescending =
-          item.direction() == SortItem.Direction.DESC
-              || (item.using() != null && item.using().symbol().equals(">"));
-      boolean nullsFirst =
-          item.nulls() == SortItem.Nulls.FIRST
-              || (item.nulls() == SortItem.Nulls.DEFAULT && isDescending);
-      Expression isNullBefore =
-          new Expression.And(
-              List.of(
-                  new Expression.NullTest(key, !nullsFirst, position),
-                  new Expression.NullTest(supposed, nullsFirst, position)),
-              position);
-      Expression isLess = operator(isDescending ? ">" : "<", key, supposed);
-      var all = new ArrayList<>(same);
-      all.add(new Expression.Or(List.of(isNullBefore, isLess), position));
-      cases.add(all.size() == 1 ? all.getFirst() : new Expression.And(all, position));
-      same.add(new Expression.DistinctTest(key, supposed, true, position));
+  private RexNode isBefore(boolean orSame) {
+    RexNode isBefore = orSame ? analysis.bool(true) : null;
+    for (int i = keys.size() - 1; i >= 0; i--) {
+      Bound.Value key = value(keys.get(i));
+      Bound.Value other = value(supposed.get(i));
+      boolean nullsFirst = directions.get(i).nullsFirst();
+      RexNode isLess =
+          or(
+              operator(directions.get(i).isDescending() ? "<" : ">", other, key).rex(),
+              and(isNull(key, nullsFirst), isNull(other, !nullsFirst)));
+      RexNode isSame =
+          or(operator("=", other, key).rex(), and(isNull(key, true), isNull(other, true)));
+      isBefore = isBefore == null ? isLess : or(isLess, and(isSame, isBefore));
     }
-    if (orSame) {
-      cases.add(same.size() == 1 ? same.getFirst() : new Expression.And(same, position));
-    }
-    return cases.size() == 1 ? cases.getFirst() : new Expression.Or(cases, position);
+    return Objects.requireNonNull(isBefore);
+  }
+
+  private RexNode isNull(Bound.Value value, boolean isNull) {
+    return analysis.rex.makeCall(
+        isNull ? SqlStdOperatorTable.IS_NULL : SqlStdOperatorTable.IS_NOT_NULL, value.rex());
+  }
+
+  private RexNode and(RexNode left, RexNode right) {
+    return analysis.logic(SqlStdOperatorTable.AND, List.of(left, right));
+  }
+
+  private RexNode or(RexNode left, RexNode right) {
+    return analysis.logic(SqlStdOperatorTable.OR, List.of(left, right));
   }
 }

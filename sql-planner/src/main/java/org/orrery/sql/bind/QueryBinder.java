@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -308,11 +309,13 @@ final class QueryBinder {
           .at(position);
     }
     var commons = new ArrayList<UnionTypes.Common>();
+    var shapes = new ArrayList<List<OutputColumn>>();
     for (int i = 0; i < width; i++) {
       Bound a = left.columns().get(i).value();
       Bound b = right.columns().get(i).value();
       UnionTypes.Common common = UnionTypes.of(analysis.coercion, List.of(a, b), construct);
       commons.add(common);
+      shapes.add(Composites.common(left.columns().get(i), right.columns().get(i)));
       settle(left, i, a, common, construct);
       settle(right, i, b, common, construct);
     }
@@ -334,7 +337,7 @@ final class QueryBinder {
                           List.of(column.value(), rightQuery.columns().get(i).value()))),
               0,
               0,
-              Composites.common(column.fields(), rightQuery.columns().get(i).fields()),
+              shapes.get(i),
               collation(operation, column, rightQuery.columns().get(i))));
     }
     return new SetOperands(

@@ -23,12 +23,33 @@ final class RecordKeys {
   private RecordKeys() {}
 
   /**
-   * What stands for a record in a comparison; the value itself if its bytes can.
+   * What stands for a record, or an array of anonymous ones, in a comparison; the value itself if
+   * its bytes can.
    *
    * @param written the expression that gave the value
    */
   static RexNode of(Analysis analysis, RexNode value, RexNode written, SqlKind comparison) {
-    return of(analysis, value, written, comparison, false);
+    if (PgRelType.typeOf(value.getType()) != BuiltinTypes.RECORD_ARRAY) {
+      return of(analysis, value, written, comparison, false);
+    }
+    RexNode element = analysis.rex.makeInputRef(analysis.relType(BuiltinTypes.RECORD), 0);
+    RexNode key =
+        of(analysis, element, ofShape(analysis, Composites.shape(written)), comparison, false);
+    return key.equals(element)
+        ? value
+        : analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(value));
+  }
+
+  /** The result of a subquery, with the fields of its records if their order depends on them. */
+  static RexNode shaped(Analysis analysis, RexNode result, List<OutputColumn> fields) {
+    return hasEnums(fields)
+        ? analysis.form(
+            new PgForm.Shaped(fields), PgRelType.typeOf(result.getType()), List.of(result))
+        : result;
+  }
+
+  private static boolean hasEnums(List<OutputColumn> fields) {
+    return fields.stream().anyMatch(each -> placesOf(each.type()) != null);
   }
 
   private static RexNode of(
@@ -109,7 +130,7 @@ final class RecordKeys {
         fields.isEmpty()
             && record.getType() instanceof PgRelType type
             && type.type() == BuiltinTypes.RECORD
-            && Composites.shape(record).stream().anyMatch(each -> placesOf(each.type()) != null);
+            && hasEnums(Composites.shape(record));
     return hasEnums ? selected(analysis, record) : fields;
   }
 

@@ -103,7 +103,11 @@ final class SubqueryBinder {
     RexNode rex = RexSubQuery.scalar(query.rel()).clone(analysis.relType(type), ImmutableList.of());
     analysis.collations.column(rex, column.collation(), subquery.position());
     return new Bound.Value(
-        rex, type, column.value().typmod(), subquery.position(), column.value().declared());
+        RecordKeys.shaped(analysis, rex, column.fields()),
+        type,
+        column.value().typmod(),
+        subquery.position(),
+        column.value().declared());
   }
 
   /**
@@ -163,7 +167,8 @@ final class SubqueryBinder {
 
   Bound array(Expression.ArraySubquery subquery) {
     BoundQuery query = query(subquery.query(), subquery.position());
-    Bound column = onlyColumn(query, subquery.position()).value();
+    Target target = onlyColumn(query, subquery.position());
+    Bound column = target.value();
     SqlType element = column.type();
     // A domain over an array is an element like any other.
     boolean isDomain = column.declared().variety() == SqlType.Variety.DOMAIN;
@@ -173,8 +178,12 @@ final class SubqueryBinder {
             : Polymorphism.arrayOf(
                 element.isArray() ? column.declared() : element, subquery.position());
     RexNode rex = RexSubQuery.array(query.rel()).clone(analysis.relType(type), ImmutableList.of());
-    analysis.collations.column(rex, query.columns().getFirst().collation(), subquery.position());
-    return new Bound.Value(rex, type, column.typmod(), subquery.position())
+    analysis.collations.column(rex, target.collation(), subquery.position());
+    return new Bound.Value(
+            RecordKeys.shaped(analysis, rex, target.fields()),
+            type,
+            column.typmod(),
+            subquery.position())
         .as(element.isArray() ? null : column.declared().array());
   }
 

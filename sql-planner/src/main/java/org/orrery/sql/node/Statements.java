@@ -459,6 +459,7 @@ final class Statements {
     var current = new ArrayList<ResultColumn>();
     for (ResultColumn column : columns) {
       SqlType type = session.access().catalog().type(column.type().oid());
+      SqlType declared = session.access().catalog().type(column.declared().oid());
       current.add(
           new ResultColumn(
               column.name(),
@@ -467,7 +468,8 @@ final class Statements {
               type == null ? column.type() : type,
               column.typmod(),
               column.format(),
-              column.collationOid()));
+              column.collationOid(),
+              declared == null ? column.declared() : declared));
     }
     return current;
   }

@@ -133,11 +133,16 @@ final class LimitedWindows {
   private @Nullable PhysicalPlan first(PhysicalPlan.Window window, boolean withPeers) {
     long ahead =
         window.calls().stream().mapToLong(call -> rowsAhead(call, window.input())).max().orElse(0);
-    if (ahead == ALL || (ahead > 0 && withPeers)) {
+    boolean isUnordered = window.order().isEmpty();
+    // Without an order all rows are peers.
+    boolean needsAll =
+        isUnordered && (withPeers || window.calls().stream().anyMatch(LimitedWindows::readsPeers));
+    if (ahead == ALL || needsAll || (ahead > 0 && withPeers)) {
       return null;
     }
     // Ties are peers, which a frame may hold.
-    var sorted = new PhysicalPlan.Sort(window.input(), window.order());
+    PhysicalPlan sorted =
+        isUnordered ? window.input() : new PhysicalPlan.Sort(window.input(), window.order());
     var read = new PhysicalPlan.Limit(sorted, null, countAnd(ahead), window.order());
     var computed = new PhysicalPlan.Window(read, List.of(), window.order(), window.calls());
     // The rows that are read only to be looked at must not take the place of a peer.
@@ -174,9 +179,18 @@ final class LimitedWindows {
   private static boolean suits(PhysicalPlan.Window window, List<SortKey> order) {
     int common = Math.min(order.size(), window.order().size());
     return window.partition().isEmpty()
-        && !window.order().isEmpty()
         && order.subList(0, common).equals(window.order().subList(0, common))
         && !Plans.hasEffects(window.input());
+  }
+
+  /** Whether a call reads a frame that takes peers together. */
+  private static boolean readsPeers(WindowCall call) {
+    boolean readsFrame =
+        !(call.function().implementation() instanceof Implementation.Window(var function))
+            || function == WindowFunction.FIRST_VALUE
+            || function == WindowFunction.LAST_VALUE
+            || function == WindowFunction.NTH_VALUE;
+    return readsFrame && call.frame().unit() != WindowFrame.Unit.ROWS;
   }
 
   /** How many rows after the current row a call may read, apart from the row's peers. */

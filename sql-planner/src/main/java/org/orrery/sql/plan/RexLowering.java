@@ -181,6 +181,7 @@ final class RexLowering {
           new Expr.ArrayCast(
               operands.getFirst(), lowerAll(List.of(element), i -> i).getFirst(), type);
       case PgForm.Relabel _ -> new Expr.Relabel(operands.getFirst(), type);
+      case PgForm.Shaped _, PgForm.Direct _ -> operands.getFirst();
       case PgForm.IsDistinct(FunctionDef equality, boolean isNegated) ->
           new Expr.IsDistinct(operands.get(0), operands.get(1), equality, isNegated);
       case PgForm.In(FunctionDef equality) -> in(operands, equality);

@@ -15,7 +15,6 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
-import org.w3c.dom.CharacterData;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -33,6 +32,7 @@ final class XmlTree extends DefaultHandler2 {
   private static final long TREE_BYTES = 20;
 
   private static final String ORDER = "order";
+  private static final String CDATA = "cdata";
   private static final String FEATURES = "http://xml.org/sax/features/";
 
   private final Document document;
@@ -77,6 +77,11 @@ final class XmlTree extends DefaultHandler2 {
    */
   static List<String> attributes(Element element) {
     return element.getUserData(ORDER) instanceof String[] names ? List.of(names) : List.of();
+  }
+
+  /** Whether a text was written as a CDATA section. */
+  static boolean isCdata(Node text) {
+    return text.getUserData(CDATA) != null;
   }
 
   static boolean isDeclaration(String attribute) {
@@ -133,7 +138,9 @@ final class XmlTree extends DefaultHandler2 {
 
   @Override
   public void endCDATA() {
-    CharacterData data = document.createCDATASection(text.toString());
+    // As a node of its own kind, a section would be missed by the JDK's //text().
+    Node data = document.createTextNode(text.toString());
+    data.setUserData(CDATA, true, null);
     text.setLength(0);
     add(data);
   }

@@ -23,8 +23,11 @@ final class XmlWriter {
   static void write(Node node, boolean isTop, StringBuilder out) {
     switch (node.getNodeType()) {
       case Node.ELEMENT_NODE -> element((Element) node, isTop, out);
-      case Node.TEXT_NODE -> out.append(XmlText.escaped(value(node)));
-      case Node.CDATA_SECTION_NODE -> out.append("<![CDATA[").append(value(node)).append("]]>");
+      case Node.TEXT_NODE ->
+          out.append(
+              XmlTree.isCdata(node)
+                  ? "<![CDATA[" + value(node) + "]]>"
+                  : XmlText.escaped(value(node)));
       case Node.COMMENT_NODE -> out.append("<!--").append(value(node)).append("-->");
       case Node.PROCESSING_INSTRUCTION_NODE ->
           out.append("<?").append(node.getNodeName()).append(' ').append(value(node)).append("?>");

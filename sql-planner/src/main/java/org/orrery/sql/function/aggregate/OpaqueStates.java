@@ -17,52 +17,78 @@ public final class OpaqueStates {
 
   private static final String ORDERED = "ordered_set_transition(internal,any)";
 
-  private static final List<Opaque> OPAQUE =
-      List.of(
-          new Opaque("numeric_avg_accum(internal,numeric)", "numeric_avg(internal)", "avg"),
-          new Opaque("numeric_avg_accum(internal,numeric)", "numeric_sum(internal)", "sum"),
-          new Opaque("numeric_accum(internal,numeric)", "numeric_var_pop(internal)", "var_pop"),
-          new Opaque("numeric_accum(internal,numeric)", "numeric_var_samp(internal)", "var_samp"),
-          new Opaque(
-              "numeric_accum(internal,numeric)", "numeric_stddev_pop(internal)", "stddev_pop"),
-          new Opaque(
-              "numeric_accum(internal,numeric)", "numeric_stddev_samp(internal)", "stddev_samp"),
-          new Opaque("int8_avg_accum(internal,int8)", "numeric_poly_avg(internal)", "avg"),
-          new Opaque("int8_avg_accum(internal,int8)", "numeric_poly_sum(internal)", "sum"),
-          new Opaque(
-              "array_agg_transfn(internal,anynonarray)",
-              "array_agg_finalfn(internal,anynonarray)",
-              "array_agg"),
-          new Opaque(
-              "array_agg_array_transfn(internal,anyarray)",
-              "array_agg_array_finalfn(internal,anyarray)",
-              "array_agg"),
-          new Opaque(
-              "string_agg_transfn(internal,text,text)",
-              "string_agg_finalfn(internal)",
-              "string_agg"),
-          new Opaque(
-              "json_agg_transfn(internal,anyelement)", "json_agg_finalfn(internal)", "json_agg"),
-          new Opaque(
-              "jsonb_agg_transfn(internal,anyelement)", "jsonb_agg_finalfn(internal)", "jsonb_agg"),
-          new Opaque(
-              ORDERED, "percentile_disc_final(internal,float8,anyelement)", "percentile_disc"),
-          new Opaque(
-              ORDERED,
-              "percentile_disc_multi_final(internal,_float8,anyelement)",
-              "percentile_disc"),
-          new Opaque(ORDERED, "percentile_cont_float8_final(internal,float8)", "percentile_cont"),
-          new Opaque(ORDERED, "percentile_cont_interval_final(internal,float8)", "percentile_cont"),
-          new Opaque(ORDERED, "mode_final(internal,anyelement)", "mode"));
+  private static final List<Opaque> OPAQUE = Stream.concat(variances(), others().stream()).toList();
 
   /** They serve parallel plans, which users' aggregates never have. */
   private static final List<String> OF_PARTS =
-      List.of(
-          "numeric_avg_combine(internal,internal)",
-          "numeric_avg_serialize(internal)",
-          "numeric_avg_deserialize(bytea,internal)");
+      Stream.of("numeric", "numeric_avg", "numeric_poly", "int8_avg")
+          .flatMap(
+              state ->
+                  Stream.of(
+                      state + "_combine(internal,internal)",
+                      state + "_serialize(internal)",
+                      state + "_deserialize(bytea,internal)"))
+          .toList();
 
   private OpaqueStates() {}
+
+  private static Stream<Opaque> variances() {
+    return Stream.of("var_pop", "var_samp", "stddev_pop", "stddev_samp")
+        .flatMap(
+            name ->
+                Stream.of(
+                    new Opaque(
+                        "numeric_accum(internal,numeric)", "numeric_" + name + "(internal)", name),
+                    new Opaque("int8_accum(internal,int8)", "numeric_" + name + "(internal)", name),
+                    new Opaque(
+                        "int4_accum(internal,int4)", "numeric_poly_" + name + "(internal)", name),
+                    new Opaque(
+                        "int2_accum(internal,int2)", "numeric_poly_" + name + "(internal)", name)));
+  }
+
+  private static List<Opaque> others() {
+    return List.of(
+        new Opaque("numeric_avg_accum(internal,numeric)", "numeric_avg(internal)", "avg"),
+        new Opaque("numeric_avg_accum(internal,numeric)", "numeric_sum(internal)", "sum"),
+        new Opaque(
+            "bytea_string_agg_transfn(internal,bytea,bytea)",
+            "bytea_string_agg_finalfn(internal)",
+            "string_agg"),
+        new Opaque(
+            "json_object_agg_transfn(internal,any,any)",
+            "json_object_agg_finalfn(internal)",
+            "json_object_agg"),
+        new Opaque(
+            "jsonb_object_agg_transfn(internal,any,any)",
+            "jsonb_object_agg_finalfn(internal)",
+            "jsonb_object_agg"),
+        new Opaque("int8_avg_accum(internal,int8)", "numeric_poly_avg(internal)", "avg"),
+        new Opaque("int8_avg_accum(internal,int8)", "numeric_poly_sum(internal)", "sum"),
+        new Opaque(
+            "array_agg_transfn(internal,anynonarray)",
+            "array_agg_finalfn(internal,anynonarray)",
+            "array_agg"),
+        new Opaque(
+            "array_agg_array_transfn(internal,anyarray)",
+            "array_agg_array_finalfn(internal,anyarray)",
+            "array_agg"),
+        new Opaque(
+            "string_agg_transfn(internal,text,text)", "string_agg_finalfn(internal)", "string_agg"),
+        new Opaque(
+            "json_agg_transfn(internal,anyelement)", "json_agg_finalfn(internal)", "json_agg"),
+        new Opaque(
+            "jsonb_agg_transfn(internal,anyelement)", "jsonb_agg_finalfn(internal)", "jsonb_agg"),
+        new Opaque(ORDERED, "percentile_disc_final(internal,float8,anyelement)", "percentile_disc"),
+        new Opaque(
+            ORDERED, "percentile_disc_multi_final(internal,_float8,anyelement)", "percentile_disc"),
+        new Opaque(ORDERED, "percentile_cont_float8_final(internal,float8)", "percentile_cont"),
+        new Opaque(ORDERED, "percentile_cont_interval_final(internal,float8)", "percentile_cont"),
+        new Opaque(
+            ORDERED, "percentile_cont_float8_multi_final(internal,_float8)", "percentile_cont"),
+        new Opaque(
+            ORDERED, "percentile_cont_interval_multi_final(internal,_float8)", "percentile_cont"),
+        new Opaque(ORDERED, "mode_final(internal,anyelement)", "mode"));
+  }
 
   /** The name of the built-in aggregate that two functions make up; null for none. */
   public static @Nullable String aggregate(FunctionDef transition, FunctionDef finisher) {

@@ -2,12 +2,15 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
+import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
@@ -17,6 +20,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
+import org.orrery.sql.function.time.TimeArithmetic;
 
 /**
  * The steps and the final functions of PostgreSQL's own aggregates, of which users build theirs
@@ -67,9 +71,21 @@ final class TransitionFunctions {
             }),
         "int2_sum(int8,int2)",
         "int4_sum(int8,int4)");
+    to.scalar(Kernels.longs(TransitionFunctions::next), "int4inc(int4)");
+    to.scalar(
+        Kernels.rows((_, a, row, result) -> result.set(row, sum(a[0].get(row), a[1].get(row)))),
+        "int8_sum(numeric,int8)");
     bindMeans(to);
+    bindIntervals(to);
     bindMoments(to);
     bindPairs(to);
+  }
+
+  private static long next(long count) {
+    if (count == Integer.MAX_VALUE) {
+      throw Errors.outOfRange("integer");
+    }
+    return count + 1;
   }
 
   private static long counted(long count, long step) {
@@ -79,6 +95,68 @@ final class TransitionFunctions {
       throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "bigint out of range")
           .causedBy(e);
     }
+  }
+
+  private static @Nullable Object sum(@Nullable Object state, @Nullable Object value) {
+    if (!(value instanceof Long number)) {
+      return state;
+    }
+    return state instanceof Numeric sum
+        ? Numerics.add(sum, Numeric.of(number))
+        : Numeric.of(number);
+  }
+
+  /** A state is the sum and the count, which is kept as microseconds. */
+  private static void bindIntervals(Bindings to) {
+    to.scalar(
+        Kernels.rows(
+            (_, a, row, result) ->
+                add(a[0], Kernels.intervalAt(a, 1, row), 1, TimeArithmetic::plus, result, row)),
+        "interval_accum(_interval,interval)");
+    to.scalar(
+        Kernels.rows(
+            (_, a, row, result) ->
+                add(a[0], Kernels.intervalAt(a, 1, row), 1, TimeArithmetic::minus, result, row)),
+        "interval_accum_inv(_interval,interval)");
+    to.scalar(
+        Kernels.rows(
+            (_, a, row, result) -> {
+              IntervalVector other = sumAndCount(a[1], row);
+              long count = other.getInterval(1).micros();
+              add(a[0], other.getInterval(0), count, TimeArithmetic::plus, result, row);
+            }),
+        "interval_combine(_interval,_interval)");
+    to.scalar(
+        Kernels.rows(
+            (_, a, row, result) -> {
+              IntervalVector state = sumAndCount(a[0], row);
+              long count = state.getInterval(1).micros();
+              result.set(
+                  row,
+                  count == 0 ? null : TimeArithmetic.divide(state.getInterval(0), (double) count));
+            }),
+        "interval_avg(_interval)");
+  }
+
+  private static IntervalVector sumAndCount(Vector states, int row) {
+    var state = ArrayValue.read(BuiltinTypes.INTERVAL, (BytesVector) states, row);
+    if (!isState(state, 2)) {
+      throw OrreryException.of(SqlState.INTERNAL_ERROR, "expected 2-element interval array");
+    }
+    return (IntervalVector) state.elements();
+  }
+
+  private static void add(
+      Vector states,
+      Interval sum,
+      long count,
+      BinaryOperator<Interval> step,
+      Vector result,
+      int row) {
+    IntervalVector state = sumAndCount(states, row);
+    state.set(0, step.apply(state.getInterval(0), sum));
+    state.set(1, step.apply(state.getInterval(1), new Interval(0, 0, count)));
+    ArrayValue.of(BuiltinTypes.INTERVAL, state, 2).store((BytesVector) result, row);
   }
 
   /** A state is the count and the sum. */

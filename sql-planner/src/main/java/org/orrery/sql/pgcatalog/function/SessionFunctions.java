@@ -41,7 +41,6 @@ import org.orrery.sql.session.RoleSwitch;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
-import org.orrery.storage.api.TableAccess;
 
 /** Functions that tell about the session and the server. */
 final class SessionFunctions {
@@ -56,17 +55,6 @@ final class SessionFunctions {
       Set.of("transaction_isolation", "transaction_read_only", "transaction_deferrable");
 
   private SessionFunctions() {}
-
-  private static void bindLog(Contributions to) {
-    for (String kind : List.of("", "_insert", "_flush")) {
-      to.count(
-          "pg_current_wal" + kind + "_lsn()",
-          (context, _, _) -> context.session(TableAccess.class).durableLsn());
-    }
-    // Nothing is replayed: this is no standby.
-    to.nothing(
-        "pg_last_wal_receive_lsn()", "pg_last_wal_replay_lsn()", "pg_last_xact_replay_timestamp()");
-  }
 
   private static void bindResets(Contributions to) {
     for (String name : List.of("pg_stat_clear_snapshot()", "pg_stat_force_next_flush()")) {
@@ -142,6 +130,8 @@ final class SessionFunctions {
     to.count("mxid_age(xid)", (_, _, _) -> 0L);
     // Blocks of columns are compressed, never one value by itself.
     to.nothing("pg_column_compression(any)");
+    // No one file holds a relation, and the order of C.UTF-8 has no versions.
+    to.nothing("pg_relation_filepath(regclass)", "pg_database_collation_actual_version(oid)");
     to.answer("pg_reload_conf()", (context, _, _) -> reload(context));
     to.answer(
         "row_security_active(oid)",
@@ -149,8 +139,7 @@ final class SessionFunctions {
     to.answer(
         "row_security_active(text)",
         (context, a, row) -> isFiltered(context, Lookups.relation(context, textAt(a, 0, row))));
-    bindLog(to);
-    to.answer("pg_is_in_recovery()", (_, _, _) -> false);
+    WalFunctions.addTo(to);
     SnapshotFunctions.addTo(to);
     to.count("pg_my_temp_schema()", (context, _, _) -> temporarySchema(context));
     to.answer("pg_is_other_temp_schema(oid)", (_, _, _) -> false);

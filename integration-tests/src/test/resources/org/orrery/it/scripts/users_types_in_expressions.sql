@@ -1,0 +1,84 @@
+-- Enums and domains keep their meaning inside rows, arrays and calls.
+
+CREATE TYPE mood AS ENUM ('sad', 'ok', 'glad');
+CREATE TABLE t (id int, m mood);
+INSERT INTO t VALUES (1, 'glad'), (2, 'sad'), (3, 'ok');
+--> 3 rows
+
+SELECT (SELECT ROW(m, id)) FROM t ORDER BY 1;
+--> (row record)
+--> (sad,2)
+--> (ok,3)
+--> (glad,1)
+SELECT coalesce(CASE WHEN id > 1 THEN ROW(m) END, ROW(m)) FROM t ORDER BY 1;
+--> (coalesce record)
+--> (sad)
+--> (ok)
+--> (glad)
+SELECT ROW(m) FROM t UNION SELECT NULL ORDER BY 1;
+--> (row record)
+--> (sad)
+--> (ok)
+--> (glad)
+--> NULL
+SELECT ARRAY[ROW(m)] FROM t ORDER BY 1;
+--> (array _record)
+--> {(sad)}
+--> {(ok)}
+--> {(glad)}
+SELECT array_agg(x ORDER BY x) FROM (SELECT (ARRAY[ROW(m)])[1] AS x FROM t) rows;
+--> (array_agg _record)
+--> {(sad),(ok),(glad)}
+WITH RECURSIVE r (m, k) AS (SELECT m, 0 FROM t UNION ALL SELECT m, k + 1 FROM r WHERE k < 1) SEARCH DEPTH FIRST BY m SET way SELECT * FROM r ORDER BY way;
+--> (m mood, k int4, way _record)
+--> sad | 0 | {(sad)}
+--> sad | 1 | {(sad),(sad)}
+--> ok | 0 | {(ok)}
+--> ok | 1 | {(ok),(ok)}
+--> glad | 0 | {(glad)}
+--> glad | 1 | {(glad),(glad)}
+
+-- A conversion written as a call.
+CREATE DOMAIN positive AS int CHECK (VALUE > 0);
+SELECT positive(1), pg_typeof(positive('2'));
+--> (positive int4, pg_typeof regtype)
+--> 1 | positive
+SELECT positive(-1);
+--> ERROR | 23514 | value for domain positive violates check constraint "positive_check"
+--> schema: users_types_in_expressions
+--> type: positive
+--> constraint: positive_check
+PREPARE days AS SELECT date($1), text($2);
+SELECT parameter_types FROM pg_prepared_statements WHERE name = 'days';
+--> (parameter_types _regtype)
+--> {"timestamp with time zone",text}
+
+-- Rows that are filled from JSON.
+CREATE TYPE part AS (weight positive, sizes positive[]);
+CREATE DOMAIN light AS part CHECK ((VALUE).weight < 10);
+SELECT json_populate_record(NULL::light, '{"weight": 1, "sizes": [2]}');
+--> (json_populate_record part)
+--> (1,{2})
+SELECT weight, sizes[1] FROM json_populate_record(NULL::light, '{"weight": 1, "sizes": [2]}');
+--> (weight int4, sizes int4)
+--> 1 | 2
+SELECT json_populate_record(NULL::part, '{"weight": 0}');
+--> ERROR | 23514 | value for domain positive violates check constraint "positive_check"
+--> schema: users_types_in_expressions
+--> type: positive
+--> constraint: positive_check
+SELECT jsonb_populate_recordset(NULL::light, '[{"weight": 10}]');
+--> ERROR | 23514 | value for domain light violates check constraint "light_check"
+--> schema: users_types_in_expressions
+--> type: light
+--> constraint: light_check
+SELECT * FROM jsonb_populate_record(NULL::light, '{"weight": 10}');
+--> ERROR | 23514 | value for domain light violates check constraint "light_check"
+--> schema: users_types_in_expressions
+--> type: light
+--> constraint: light_check
+SELECT * FROM jsonb_populate_recordset(NULL::part, '[{"sizes": [0]}]');
+--> ERROR | 23514 | value for domain positive violates check constraint "positive_check"
+--> schema: users_types_in_expressions
+--> type: positive
+--> constraint: positive_check

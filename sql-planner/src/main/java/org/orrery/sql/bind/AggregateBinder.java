@@ -1,0 +1,239 @@
+package org.orrery.sql.bind;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.bind.CallBinder.Resolved;
+import org.orrery.sql.function.CastDef;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Expression.FunctionCall;
+
+/** One call of an aggregate without OVER. */
+final class AggregateBinder {
+  private final ExpressionBinder binder;
+  private final Analysis analysis;
+  private final FunctionCall call;
+  private final @Nullable RexNode filter;
+
+  AggregateBinder(ExpressionBinder binder, FunctionCall call) {
+    this.binder = binder;
+    this.analysis = binder.analysis;
+    this.call = call;
+    Expression condition = call.filter();
+    this.filter =
+        condition == null
+            ? null
+            : ExpressionBinder.plain(binder.scope, Clause.FILTER).condition(condition, "FILTER");
+  }
+
+  /** The condition of the call's FILTER; null without one. */
+  @Nullable RexNode filter() {
+    return filter;
+  }
+
+  Bound bind(Resolved resolved) {
+    List<AggregateCalls.Order> order = order(resolved);
+    var read = new ArrayList<>(resolved.arguments());
+    order.forEach(each -> read.add(each.rex()));
+    Owner owner = owner(read);
+    checkArguments(resolved);
+    var arguments = new ArrayList<>(resolved.arguments());
+    for (int i = 0; i < call.arguments().size(); i++) {
+      if (call.distinct()) {
+        binder.operators.requireEquality(
+            typeOf(resolved, Math.min(i, resolved.arguments().size() - 1)),
+            Positions.start(call.arguments().get(i).value()));
+      } else if (call.withinGroup()) {
+        arguments.set(i, owner.direct(arguments.get(i)));
+      }
+    }
+    RexNode value =
+        owner.add(
+            new AggregateCalls.Call(
+                resolved.function(), resolved.type(), arguments, filter, call.distinct(), order));
+    return new Bound.Value(
+            analysis.collations.result(value, resolved.arguments()),
+            resolved.type(),
+            -1,
+            call.position())
+        .as(resolved.domain());
+  }
+
+  /** The query that computes the call, which reads these values and its FILTER. */
+  Owner owner(List<RexNode> values) {
+    var read = new ArrayList<>(values);
+    if (filter != null) {
+      read.add(filter);
+    }
+    OuterReferences references = OuterReferences.of(read);
+    AggregateLevel outer = AggregateLevel.of(binder.scope, read, references);
+    AggregateCalls collector =
+        outer == null ? binder.aggregates : outer.aggregates(call.position());
+    if (collector == null) {
+      throw OrreryException.of(
+              SqlState.GROUPING_ERROR,
+              "aggregate functions are not allowed in %s",
+              binder.clause.label())
+          .at(call.position());
+    }
+    for (OuterAggregate nested : references.aggregates()) {
+      if (nested.owner() == collector) {
+        throw nestedAggregate(nested.call());
+      }
+    }
+    return new Owner(collector, outer);
+  }
+
+  /** The query that an aggregate belongs to: the one that has the call, or an enclosing one. */
+  final class Owner {
+    private final AggregateCalls collector;
+    private final @Nullable AggregateLevel outer;
+
+    private Owner(AggregateCalls collector, @Nullable AggregateLevel outer) {
+      this.collector = collector;
+      this.outer = outer;
+    }
+
+    /** Has the query compute an aggregate; gives what stands for its result. */
+    RexNode add(AggregateCalls.Call written) {
+      AggregateCalls.Call aggregate = analysis.collations.aggregate(written);
+      return outer == null
+          ? collector.add(aggregate, call.position())
+          : new OuterAggregate(
+              analysis.nextNumber(),
+              collector,
+              collector.add(outer.own(aggregate), call.position()),
+              outer.rows());
+    }
+
+    /** Marks an argument before WITHIN GROUP, which reads the group and not its rows. */
+    RexNode direct(RexNode argument) {
+      RexNode own = outer == null ? argument : outer.own(argument);
+      collector.addDirect(own);
+      return RexUtil.containsInputRef(own)
+          ? analysis.form(
+              new PgForm.Direct(), PgRelType.typeOf(argument.getType()), List.of(argument))
+          : argument;
+    }
+  }
+
+  private void checkArguments(Resolved resolved) {
+    if (!call.star() && resolved.arguments().isEmpty()) {
+      throw OrreryException.of(
+              SqlState.WRONG_OBJECT_TYPE,
+              "%s(*) must be used to call a parameterless aggregate function",
+              CallBinder.name(call))
+          .at(call.position());
+    }
+    resolved.arguments().forEach(AggregateBinder::checkNested);
+  }
+
+  private static SqlType typeOf(Resolved resolved, int argument) {
+    return PgRelType.typeOf(resolved.arguments().get(argument).getType());
+  }
+
+  private List<AggregateCalls.Order> order(Resolved resolved) {
+    var order = new ArrayList<AggregateCalls.Order>();
+    int ordered = call.arguments().size();
+    for (var item : call.orderBy()) {
+      RexNode rex =
+          call.withinGroup()
+              ? resolved.arguments().get(ordered++)
+              : analysis.coercion.value(binder.bind(item.expression())).rex();
+      checkNested(rex);
+      if (call.distinct()) {
+        rex = argument(resolved, rex);
+      }
+      SqlType type = PgRelType.typeOf(rex.getType());
+      SortDirections.Direction direction =
+          SortDirections.of(binder.operators, item, type, item.expression().position());
+      RexNode sorted = SortDirections.isBytewise(item) ? analysis.collations.plain(rex) : rex;
+      order.add(new AggregateCalls.Order(sorted, direction.isDescending(), direction.nullsFirst()));
+      if (call.distinct() && !resolved.arguments().contains(rex)) {
+        throw OrreryException.of(
+                SqlState.INVALID_COLUMN_REFERENCE,
+                "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list")
+            .at(item.expression().position());
+      }
+    }
+    if (call.distinct() && keepsOrder(resolved.function())) {
+      addArguments(resolved, order);
+    }
+    return order;
+  }
+
+  /** The argument that an expression is but for an implicit conversion; else the expression. */
+  private RexNode argument(Resolved resolved, RexNode expression) {
+    var value =
+        new Bound.Value(
+            expression, PgRelType.typeOf(expression.getType()), -1, OrreryException.NO_POSITION);
+    for (RexNode argument : resolved.arguments()) {
+      Bound.Value converted =
+          analysis.coercion.tryConvert(
+              value, PgRelType.typeOf(argument.getType()), -1, CastDef.Context.IMPLICIT);
+      if (bare(argument).equals(bare(expression))
+          || (converted != null && bare(argument).equals(bare(converted.rex())))) {
+        return argument;
+      }
+    }
+    return expression;
+  }
+
+  private static RexNode bare(RexNode expression) {
+    return expression instanceof RexCall call
+            && call.getOperator() instanceof PgForm form
+            && form.form() instanceof PgForm.Relabel
+        ? bare(call.getOperands().getFirst())
+        : expression;
+  }
+
+  private static boolean keepsOrder(FunctionDef function) {
+    return function.implementation() instanceof FunctionDef.Implementation.Aggregate(var aggregate)
+        && aggregate.keepsOrder();
+  }
+
+  /** DISTINCT sorts, which shows in the results of aggregates that keep the order of their rows. */
+  private static void addArguments(Resolved resolved, List<AggregateCalls.Order> order) {
+    for (RexNode argument : resolved.arguments()) {
+      if (order.stream().noneMatch(sorted -> sorted.rex().equals(argument))) {
+        order.add(new AggregateCalls.Order(argument, false, false));
+      }
+    }
+  }
+
+  private static OrreryException nestedAggregate(Placeholder inner) {
+    return OrreryException.of(SqlState.GROUPING_ERROR, "aggregate function calls cannot be nested")
+        .at(inner.position());
+  }
+
+  static void checkNested(RexNode argument) {
+    Placeholder aggregate = Placeholder.findIn(argument, true);
+    if (aggregate != null) {
+      throw nestedAggregate(aggregate);
+    }
+    Placeholder window = Placeholder.findWindowIn(argument);
+    if (window != null) {
+      throw OrreryException.of(
+              SqlState.GROUPING_ERROR,
+              "aggregate function calls cannot contain window function calls")
+          .at(window.position());
+    }
+    Placeholder set = Placeholder.findIn(argument, false);
+    if (set != null) {
+      throw OrreryException.notSupported(
+              "aggregate function calls cannot contain set-returning function calls")
+          .withHint(
+              "You might be able to move the set-returning function into a LATERAL FROM item.")
+          .at(set.position());
+    }
+  }
+}
