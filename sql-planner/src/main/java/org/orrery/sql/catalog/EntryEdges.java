@@ -243,11 +243,17 @@ final class EntryEdges {
         .on(ObjectAddress.relation(other), Kind.AUTOMATIC)
         .onColumns(trigger.tableOid(), trigger.columns(), Kind.NORMAL)
         .onExpression(trigger.whenSql(), catalog.relation(trigger.tableOid()));
+
     if (trigger.parentOid() != 0) {
       part(
           ObjectAddress.of(trigger),
           ObjectAddress.of(SystemClasses.PG_TRIGGER, trigger.parentOid()),
           trigger.tableOid());
+    }
+    if (trigger.constraint() != null) {
+      edges
+          .object(ObjectAddress.constraint(trigger.oid()))
+          .on(ObjectAddress.of(trigger), Kind.INTERNAL);
     }
   }
 

@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +91,28 @@ public record TriggerEntry(
    * A constraint trigger's own.
    *
    * @param referencedOid the table of FROM; 0 for none
+   * @param name of the constraint once it or the trigger has been renamed; null for the trigger's
    */
-  public record Constraint(int referencedOid, boolean isDeferrable, boolean isDeferred) {}
+  public record Constraint(
+      int referencedOid, boolean isDeferrable, boolean isDeferred, @Nullable String name) {}
+
+  /**
+   * The name of a constraint trigger's constraint, which has the trigger's OID; null for others.
+   */
+  public @Nullable String constraintName() {
+    return constraint == null ? null : Objects.requireNonNullElse(constraint.name, name);
+  }
+
+  /** A copy whose constraint, if it has one, has another name. */
+  public TriggerEntry withConstraintName(@Nullable String newName) {
+    var copy = new Copy();
+    copy.constraint =
+        constraint == null
+            ? null
+            : new Constraint(
+                constraint.referencedOid, constraint.isDeferrable, constraint.isDeferred, newName);
+    return copy.build();
+  }
 
   /** {@code pg_trigger.tgtype}. */
   public int type() {
@@ -102,11 +123,11 @@ public record TriggerEntry(
     return type;
   }
 
-  /** A copy under another name. */
+  /** A copy under another name; its constraint keeps the name that it has. */
   public TriggerEntry withName(String newName) {
     var copy = new Copy();
     copy.name = newName;
-    return copy.build();
+    return copy.build().withConstraintName(constraintName());
   }
 
   /** A copy that is enabled in another way. */

@@ -20,7 +20,6 @@ import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
-import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.OperatorEntry;
@@ -342,19 +341,9 @@ final class CommentCommand {
       return domainConstraint(name, owner);
     }
     if (relation instanceof TableEntry table) {
-      for (TableEntry.CheckEntry check : table.checks()) {
-        if (check.name().equals(name)) {
-          return new Target(SystemClasses.PG_CONSTRAINT, check.oid(), 0, table);
-        }
-      }
-      ForeignKeyEntry key = new ForeignKeyCommands(session).find(table, name);
-      if (key != null) {
-        return new Target(SystemClasses.PG_CONSTRAINT, key.oid(), 0, table);
-      }
-      for (IndexEntry index : session.catalog().indexes(table.oid())) {
-        if (index.constraintOid() != 0 && index.name().equals(name)) {
-          return new Target(SystemClasses.PG_CONSTRAINT, index.constraintOid(), 0, table);
-        }
+      Integer oid = ForeignKeyCommands.constraintsOf(session.catalog(), table).get(name);
+      if (oid != null) {
+        return new Target(SystemClasses.PG_CONSTRAINT, oid, 0, table);
       }
     }
     throw OrreryException.of(

@@ -128,7 +128,7 @@ final class SchemaCommands {
   /** Runs statements as the owner of a schema, which unqualified names are looked up in first. */
   private void runWithin(String schema, RoleEntry owner, Runnable statements) {
     String path = session.settings().text("search_path");
-    String within = Deparser.identifier(schema) + (path.isBlank() ? "" : ", " + path);
+    String within = Deparser.identifier(schema) + ", pg_temp" + (path.isBlank() ? "" : ", " + path);
     Runnable resetPath = session.settings().setWhile("search_path", within);
     try {
       session.runner().refresh();

@@ -91,9 +91,15 @@ final class TransactionCommands {
       portals.endTransaction();
       transaction.rollback();
     } else {
-      portals.beforeCommit();
-      portals.endTransaction();
-      transaction.commit(session.access()::beforeCommit);
+      transaction.commit(
+          () -> {
+            try {
+              portals.beforeCommit();
+            } finally {
+              portals.endTransaction();
+            }
+            session.access().beforeCommit();
+          });
     }
     chain(statement, modes);
     return isFailed ? "ROLLBACK" : "COMMIT";

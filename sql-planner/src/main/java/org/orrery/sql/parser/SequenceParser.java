@@ -3,6 +3,8 @@ package org.orrery.sql.parser;
 import static org.orrery.sql.parser.lexer.PgKeyword.*;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -36,6 +38,15 @@ final class SequenceParser {
     while (cursor.is(RESTART) || cursor.is(SET)) {
       if (cursor.accept(SET) && cursor.accept(GENERATED)) {
         generated.onGenerated();
+      } else if (cursor.is(AS) || cursor.is(OWNED) || cursor.is(SEQUENCE)) {
+        throw OrreryException.of(
+                SqlState.SYNTAX_ERROR,
+                cursor.is(SEQUENCE)
+                    ? "invalid sequence option SEQUENCE NAME"
+                    : cursor.is(AS)
+                        ? "sequence option \"as\" not supported here"
+                        : "sequence option \"owned_by\" not supported here")
+            .at(cursor.position());
       } else if (!builder.clause()) {
         throw cursor.syntaxError();
       }

@@ -113,9 +113,15 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
         new TriggerEntry.Constraint(
             isReferenced ? key.tableOid() : key.referencedOid(),
             mayWait && key.isDeferrable(),
-            mayWait && key.isDeferred()),
+            mayWait && key.isDeferred(),
+            null),
         inherited == null || inherited.parents().isEmpty()
             ? 0
             : oidIn(inherited.parents().getFirst()));
+  }
+
+  /** Whether a trigger fires before the triggers of foreign keys, as the order of names has it. */
+  public static boolean isBefore(TriggerEntry trigger) {
+    return trigger.name().compareTo("RI_ConstraintTrigger") < 0;
   }
 }

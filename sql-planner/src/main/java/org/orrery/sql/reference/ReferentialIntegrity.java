@@ -77,7 +77,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (isRunning) {
       queue.add(due);
     } else {
-      run(due, false);
+      run(due);
     }
   }
 
@@ -128,7 +128,7 @@ public final class ReferentialIntegrity implements KeyListener {
   private void check(Predicate<KeyChanges> isDue) {
     List<KeyChanges> due = deferred.take(isDue);
     if (!due.isEmpty()) {
-      run(merged(due), true);
+      run(merged(due));
     }
   }
 
@@ -172,27 +172,22 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  /**
-   * Does what changes ask for, and what that asks for.
-   *
-   * @param isLate whether rows may have changed since
-   */
-  private void run(List<KeyChanges> changes, boolean isLate) {
+  /** Does what changes ask for, and what that asks for. */
+  private void run(List<KeyChanges> changes) {
     isRunning = true;
     try {
-      boolean mayBeGone = isLate;
+
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
         for (KeyChanges each : next) {
           ForeignKeyEntry entry = session.catalog().foreignKey(each.watched().constraintOid());
           IndexEntry index = session.catalog().index(each.watched().constraintOid());
           RowStore after = each.after();
           if (entry != null) {
-            run(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
+            run(ForeignKey.of(entry, session.catalog()), each);
           } else if (index != null && index.exclusion() != null && after != null) {
             excluding.check(index, after);
           }
         }
-        mayBeGone = true;
       }
     } finally {
       isRunning = false;
@@ -200,12 +195,12 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  private void run(ForeignKey key, KeyChanges changes, boolean mayBeGone) {
+  private void run(ForeignKey key, KeyChanges changes) {
     RowStore before = changes.before();
     RowStore after = changes.after();
     if (before == null) {
       if (after != null) {
-        requirePresent(key, after, mayBeGone);
+        requirePresent(key, after, true);
       }
       return;
     }
@@ -238,7 +233,11 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  /** Throws {@code 23503} unless all keys that rows reference are there. */
+  /**
+   * Throws {@code 23503} unless all keys that rows reference are there.
+   *
+   * @param mayBeGone whether a trigger or a later statement may have changed the rows
+   */
   private void requirePresent(ForeignKey key, RowStore wanted, boolean mayBeGone) {
     int mixed = key.entry().isFull() ? firstMixed(wanted) : -1;
     KeySet keys = KeySet.complete(wanted);

@@ -58,11 +58,14 @@ public final class TableRewrite {
    * sealed.
    */
   public void cluster(TableEntry table, IndexEntry index) {
+    // COALESCE keeps a constant key from being read as the number of a column.
     String order =
         index.keys().stream()
             .map(
                 key ->
-                    IndexText.column(session.catalog(), index, key)
+                    (key.column() == 0 ? "COALESCE(" : "(")
+                        + IndexText.column(session.catalog(), index, key)
+                        + ")"
                         + (key.isDescending() ? " DESC" : "")
                         + (key.nullsFirst() ? " NULLS FIRST" : " NULLS LAST"))
             .collect(Collectors.joining(", ", " ORDER BY ", ""));

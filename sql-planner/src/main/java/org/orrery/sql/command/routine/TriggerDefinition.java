@@ -188,7 +188,8 @@ final class TriggerDefinition {
     return new TriggerEntry.Constraint(
         referenced == null ? 0 : Names.relation(session, referenced, LockMode.ACCESS_SHARE).oid(),
         create.initiallyDeferred() || Boolean.TRUE.equals(create.deferrable()),
-        create.initiallyDeferred());
+        create.initiallyDeferred(),
+        null);
   }
 
   /** Adds the name of a transition table to the known names, by whether it has new rows. */

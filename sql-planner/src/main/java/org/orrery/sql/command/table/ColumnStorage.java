@@ -51,7 +51,7 @@ final class ColumnStorage {
     if (table.column(command.column()) == null && command.column().matches("[0-9]+")) {
       throw OrreryException.notSupported("cannot refer to non-index column by number");
     }
-    int target = target(command);
+    int target = target(command.target());
     change(
         table,
         ColumnCommands.column(table, command.column()),
@@ -61,7 +61,7 @@ final class ColumnStorage {
   /** SET STATISTICS of an index's expression, by its number or name. */
   void set(IndexEntry index, AlterTableCommand.ColumnStatistics command) {
     CatalogValue catalog = session.catalog();
-    int target = target(command);
+    int target = target(command.target());
     boolean isNumber = command.column().matches("[0-9]+");
     for (int i = 0; i < IndexColumns.count(index); i++) {
       String name = IndexColumns.name(catalog, index, i);
@@ -93,17 +93,17 @@ final class ColumnStorage {
   }
 
   /** The target of SET STATISTICS, within its limits. */
-  private int target(AlterTableCommand.ColumnStatistics command) {
-    if (command.target() < -1) {
-      throw invalid("statistics target " + command.target() + " is too low");
+  int target(int target) {
+    if (target < -1) {
+      throw invalid("statistics target " + target + " is too low");
     }
-    if (command.target() > STATISTICS_TARGET_MAX) {
+    if (target > STATISTICS_TARGET_MAX) {
       session.notice(
           Notice.warning(
               SqlState.INVALID_PARAMETER_VALUE,
               "lowering statistics target to " + STATISTICS_TARGET_MAX));
     }
-    return Math.min(command.target(), STATISTICS_TARGET_MAX);
+    return Math.min(target, STATISTICS_TARGET_MAX);
   }
 
   void set(TableEntry table, AlterTableCommand.ColumnOptions command) {

@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
 import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SequenceEntry;
@@ -130,7 +131,10 @@ final class ColumnTypeChange {
       refuse(table, table.hypertable(), column, type.type());
     }
     int collation = collation(alter, type.type());
-    if (given != BuiltinTypes.UNKNOWN
+    if (ForeignTableEntry.isOne(session.catalog(), table)) {
+      // It has no rows to convert.
+      using = new Expression.NullLiteral(OrreryException.NO_POSITION);
+    } else if (given != BuiltinTypes.UNKNOWN
         && !session
             .planner()
             .isAssignable(given == null ? column.type() : given, type.type(), session.planning())) {
@@ -271,7 +275,11 @@ final class ColumnTypeChange {
     }
     var checks = new RowChecks(session);
     try {
-      TableRows.insert(session, TableRows.target(session, after), rows);
+      // Generated columns keep their values, which are converted like all others.
+      List<ColumnEntry> plain =
+          after.columns().stream().map(each -> each.asGenerated(null)).toList();
+      TableEntry target = after.with(plain, after.lastColumnNumber(), after.checks());
+      TableRows.insert(session, TableRows.target(session, target), rows);
     } catch (OrreryException e) {
       if (e.getCause() instanceof DuplicateKey duplicate) {
         throw notUnique(e, duplicate);

@@ -29,6 +29,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.inheritance.ReferencedParts;
 import org.orrery.sql.inheritance.TableTree;
@@ -254,10 +255,16 @@ public final class ForeignKeyCommands {
   }
 
   /** OIDs of the constraints of a table, by name. */
-  static Map<String, Integer> constraintsOf(CatalogValue catalog, TableEntry table) {
+  public static Map<String, Integer> constraintsOf(CatalogValue catalog, TableEntry table) {
     var oids = new HashMap<String, Integer>();
     table.checks().forEach(check -> oids.put(check.name(), check.oid()));
     catalog.foreignKeys(table.oid()).forEach(key -> oids.put(key.name(), key.oid()));
+    for (TriggerEntry trigger : catalog.triggers(table.oid())) {
+      String name = trigger.constraintName();
+      if (name != null) {
+        oids.putIfAbsent(name, trigger.oid());
+      }
+    }
     for (IndexEntry index : catalog.indexes(table.oid())) {
       if (index.constraintOid() != 0) {
         oids.put(index.name(), index.constraintOid());

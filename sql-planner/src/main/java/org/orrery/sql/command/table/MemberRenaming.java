@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.type.AttributeCommands;
 import org.orrery.sql.inheritance.TableTree;
@@ -164,6 +165,8 @@ public final class MemberRenaming {
       change.put(index.withPlace(index.schemaOid(), newName));
     } else if (holder instanceof ForeignKeyEntry key) {
       change.put(key.withName(newName));
+    } else if (holder instanceof TriggerEntry trigger) {
+      change.put(trigger.withConstraintName(newName));
     }
     session.apply(change);
   }

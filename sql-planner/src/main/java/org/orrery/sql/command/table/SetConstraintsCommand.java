@@ -58,17 +58,6 @@ public final class SetConstraintsCommand {
             && ForeignKeyCommands.namesOf(session.catalog(), table).contains(name.name())) {
           addWithParts(deferrable(table, name.name(), isDeferred), found);
         }
-        for (TriggerEntry trigger : session.catalog().triggers(relation.oid())) {
-          TriggerEntry.Constraint constraint = trigger.constraint();
-          if (relation.schemaOid() == schema
-              && constraint != null
-              && trigger.name().equals(name.name())) {
-            if (isDeferred && !constraint.isDeferrable()) {
-              throw notDeferrable(name.name());
-            }
-            found.add(trigger.oid());
-          }
-        }
       }
       if (!found.isEmpty()) {
         return found;
@@ -88,14 +77,20 @@ public final class SetConstraintsCommand {
   }
 
   /**
-   * OID of a foreign key, or of the index of another constraint; 0 for one that is always
-   * immediate.
+   * OID of a foreign key, a constraint trigger, or the index of another constraint; 0 for one that
+   * is always immediate.
    */
   private int deferrable(TableEntry table, String name, boolean isDeferred) {
     for (IndexEntry index : session.catalog().indexes(table.oid())) {
       RowExclusion exclusion = index.exclusion();
       if (index.name().equals(name) && exclusion != null && exclusion.isDeferrable()) {
         return index.oid();
+      }
+    }
+    for (TriggerEntry trigger : session.catalog().triggers(table.oid())) {
+      TriggerEntry.Constraint own = trigger.constraint();
+      if (own != null && own.isDeferrable() && name.equals(trigger.constraintName())) {
+        return trigger.oid();
       }
     }
     ForeignKeyEntry key = new ForeignKeyCommands(session).find(table, name);

@@ -50,8 +50,6 @@ public final class StatisticsCommands {
   /** Columns and expressions of one object, as in PostgreSQL. */
   private static final int PARTS_MAX = 8;
 
-  private static final int TARGET_MAX = 10_000;
-
   private final SessionAccess session;
 
   public StatisticsCommands(SessionAccess session) {
@@ -320,7 +318,7 @@ public final class StatisticsCommands {
   public String alter(AlterStatement.AlterStatistics alter) {
     if (!skips(alter.ifExists(), alter.name())) {
       Found found = owned(alter.name());
-      int target = Math.min(alter.target(), TARGET_MAX);
+      int target = new ColumnStorage(session).target(alter.target());
       put(found.table(), found.statistics(), found.statistics().withTarget(target));
     }
     return "ALTER STATISTICS";

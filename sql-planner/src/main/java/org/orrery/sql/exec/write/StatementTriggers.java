@@ -48,7 +48,7 @@ public interface StatementTriggers extends AutoCloseable {
   @Nullable OfRelation of(TableTarget.Triggered relation);
 
   /**
-   * Keeps the foreign keys true, then fires the AFTER triggers, unless the statement has more to
+   * Keeps the foreign keys true and fires the AFTER triggers, unless the statement has more to
    * write.
    *
    * @param keyActions the writes that it runs belong to this statement

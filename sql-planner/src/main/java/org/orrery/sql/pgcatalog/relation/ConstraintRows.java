@@ -73,7 +73,8 @@ final class ConstraintRows {
     for (TriggerEntry trigger : catalog.triggers()) {
       TriggerEntry.Constraint own = trigger.constraint();
       if (own != null && catalog.relation(trigger.tableOid()) instanceof TableEntry table) {
-        constraint(rows, trigger.oid(), trigger.name(), 't', table)
+        constraint(
+                rows, trigger.oid(), Objects.requireNonNull(trigger.constraintName()), 't', table)
             .set("condeferrable", own.isDeferrable())
             .set("condeferred", own.isDeferred())
             .set("connoinherit", true);

@@ -114,6 +114,8 @@ public final class ObjectDescriptions implements ObjectNaming {
           check(domain.checks(), object);
       case IndexEntry index -> on("constraint " + index.name(), index.tableOid());
       case ForeignKeyEntry key -> on("constraint " + key.name(), key.tableOid());
+      case TriggerEntry trigger when object.classOid() == SystemClasses.PG_CONSTRAINT ->
+          on("constraint " + trigger.constraintName(), trigger.tableOid());
       case TriggerEntry trigger -> on("trigger " + trigger.name(), trigger.tableOid());
       case RowSecurityEntry security ->
           security.policies().stream()

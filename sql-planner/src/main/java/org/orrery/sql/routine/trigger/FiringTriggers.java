@@ -448,13 +448,21 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     queue.addRows(this, action(event), from, rows.pairs.rowCount());
   }
 
-  /** Fires the triggers for the kept rows from number {@code from} to before {@code to}. */
-  void fireRows(Event event, int from, int to) {
+  /**
+   * Fires the triggers for the kept rows from number {@code from} to before {@code to}, each once.
+   *
+   * @return false when it has stopped at a trigger that is not due
+   */
+  boolean fireRows(Event event, int from, int to, Predicate<TriggerEntry> isDue) {
     Queued rows = Objects.requireNonNull(queued.get(event));
     for (int i = from; i < to; i++) {
       for (TriggerEntry trigger : triggers) {
         BitSet numbers = rows.byTrigger.get(trigger.oid());
         if (numbers != null && numbers.get(i)) {
+          if (!isDue.test(trigger)) {
+            return false;
+          }
+          numbers.clear(i);
           fire(
               trigger,
               event,
@@ -467,6 +475,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
         }
       }
     }
+    return true;
   }
 
   /** Calls a trigger's function, for a deferred constraint when the transaction ends. */

@@ -111,6 +111,9 @@ public final class SessionTriggers implements StatementTriggers.Source {
 
     @Override
     public void finish(Runnable keyActions) {
+      if (writes == 1) {
+        queue.fireBeforeKeys();
+      }
       int before = writesAtActions;
       writesAtActions = writes;
       try {

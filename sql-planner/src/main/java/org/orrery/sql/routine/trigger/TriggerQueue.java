@@ -12,6 +12,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.pgcatalog.KeyTrigger;
 
 /** The AFTER triggers that a statement has yet to fire, in order, and its transition tables. */
 final class TriggerQueue {
@@ -76,6 +77,19 @@ final class TriggerQueue {
     entries.add(new Entry(triggers, action, STATEMENT, STATEMENT));
   }
 
+  /**
+   * Fires the row triggers at the head of the queue whose names come before those of foreign keys'
+   * triggers. The first other trigger ends this, so that triggers keep their order.
+   */
+  void fireBeforeKeys() {
+    for (Entry each : entries) {
+      if (each.to == STATEMENT
+          || !each.triggers.fireRows(each.action.event, each.from, each.to, KeyTrigger::isBefore)) {
+        return;
+      }
+    }
+  }
+
   /** Fires what is queued. */
   void fire() {
     for (int i = 0; i < entries.size(); i++) {
@@ -83,7 +97,7 @@ final class TriggerQueue {
       if (each.to == STATEMENT) {
         each.triggers.fireStatement(TriggerEntry.Timing.AFTER, each.action.event);
       } else {
-        each.triggers.fireRows(each.action.event, each.from, each.to);
+        boolean _ = each.triggers.fireRows(each.action.event, each.from, each.to, _ -> true);
       }
     }
     entries.clear();
