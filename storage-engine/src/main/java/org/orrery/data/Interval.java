@@ -20,6 +20,15 @@ public record Interval(int months, int days, long micros) implements Comparable<
     return months * 30L + days + Math.floorDiv(micros, MICROS_PER_DAY);
   }
 
+  /** The comparison value in µs; the least or the greatest number when it does not fit. */
+  public long clampedMicros() {
+    long days = wholeDays();
+    if (Math.abs(days) >= Long.MAX_VALUE / MICROS_PER_DAY) {
+      return days < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
+    }
+    return days * MICROS_PER_DAY + microsOfDay();
+  }
+
   /** What {@link #wholeDays()} leaves, in [0, one day). */
   public long microsOfDay() {
     return Math.floorMod(micros, MICROS_PER_DAY);

@@ -36,3 +36,23 @@ SELECT * FROM qualified ORDER BY 1;
 --> 2020-01-02 00:00:00+00 | 20
 SELECT _timescaledb_functions.cagg_watermark(-1);
 --> ERROR | 22023 | invalid materialized hypertable ID: -1
+
+-- Spellings of generated queries: a cast to the column's own type, a named join, an unused window.
+CREATE TABLE spelled (t timestamptz NOT NULL, k int) WITH (tsdb.hypertable, tsdb.partition_column = 't');
+CREATE TABLE spelled_names (k int, name text);
+INSERT INTO spelled VALUES ('2024-01-01 10:00+00', 1), ('2024-01-01 11:00+00', 1);
+--> 2 rows
+INSERT INTO spelled_names VALUES (1, 'one');
+--> 1 rows
+CREATE MATERIALIZED VIEW spelled_cast WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t::timestamptz) AS day, count(*) FROM spelled GROUP BY 1 WINDOW unused AS ();
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_cast" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+SELECT count FROM spelled_cast;
+--> (count int8)
+--> 2
+CREATE MATERIALIZED VIEW spelled_other WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t::date) AS day, count(*) FROM spelled GROUP BY 1;
+--> ERROR | 0A000 | time bucket function must reference the primary hypertable dimension column
+CREATE MATERIALIZED VIEW spelled_join WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS SELECT j.name AS time_partition_col, count(*) FROM (spelled JOIN spelled_names USING (k)) AS j GROUP BY 1, time_bucket('1 day', j.t);
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_join" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+SELECT * FROM spelled_join;
+--> (time_partition_col text, count int8)
+--> one | 2

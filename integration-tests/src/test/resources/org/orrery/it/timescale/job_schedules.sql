@@ -44,7 +44,7 @@ SELECT * FROM runs ORDER BY job;
 SELECT add_job('fail', interval '1 day', config => '{"job": "failing"}', scheduled => false) > 0 AS added;
 --> (added bool)
 --> t
-SELECT add_job('fail', interval '1 minute', config => '{"job": "capped"}', scheduled => false) > 0 AS added;
+SELECT add_job('fail', interval '1 minute', config => '{"job": "capped"}', scheduled => false, fixed_schedule => false) > 0 AS added;
 --> (added bool)
 --> t
 SELECT add_job('fail', interval '1 day', config => '{"job": "tried once"}', scheduled => false) > 0 AS added;

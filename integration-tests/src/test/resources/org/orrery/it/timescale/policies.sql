@@ -21,9 +21,9 @@ SELECT timescaledb_experimental.alter_policies('h', drop_after => interval '2 ye
 --> t
 SELECT timescaledb_experimental.show_policies('h');
 --> (show_policies jsonb)
---> {"policy_name": "policy_refresh_continuous_aggregate", "refresh_interval": "01:00:00", "refresh_end_offset": "01:00:00", "refresh_start_offset": "1 mon"}
 --> {"policy_name": "policy_compression", "compress_after": "2 mons", "compress_interval": "12:00:00"}
---> {"drop_after": "2 years", "policy_name": "policy_retention", "drop_interval": "1 day"}
+--> {"policy_name": "policy_refresh_continuous_aggregate", "refresh_interval": "01:00:00", "refresh_end_offset": "01:00:00", "refresh_start_offset": "1 mon"}
+--> {"drop_after": "2 years", "policy_name": "policy_retention", "retention_interval": "1 day"}
 
 -- Jobs go with their table to its new owner.
 CREATE ROLE gardener LOGIN;

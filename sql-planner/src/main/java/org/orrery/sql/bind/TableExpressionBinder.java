@@ -178,6 +178,23 @@ public final class TableExpressionBinder {
     return computed;
   }
 
+  /** Computes the keys of indexes that storage does not keep, since a row may make them fail. */
+  static List<TableTarget.Check> trials(Analysis analysis, TableEntry table) {
+    var trials = new ArrayList<TableTarget.Check>();
+    for (IndexEntry index : analysis.catalog.indexes(table.oid())) {
+      String sql = index.trialSql();
+      if (sql != null) {
+        Scope scope = CatalogExpressions.over(analysis, table);
+        RexNode trial = convertCheck(analysis, CatalogExpressions.bind(scope, Clause.INDEX, sql));
+        trials.add(
+            new TableTarget.Check(
+                index.name(),
+                RowExpressions.lower(List.of(trial), analysis.rex, analysis.catalog).getFirst()));
+      }
+    }
+    return trials;
+  }
+
   /** The expressions of dimensions and of indexes whose values storage keeps. */
   static List<KeptExpression> kept(Analysis analysis, TableEntry table) {
     List<IndexEntry> indexes = analysis.catalog.indexes(table.oid());

@@ -542,6 +542,7 @@ final class WriteTarget {
               isRange ? TableTarget.Check.Origin.CHUNK : TableTarget.Check.Origin.CONSTRAINT,
               TableTarget.Check.Rows.WRITTEN));
     }
+    checks.addAll(TableExpressionBinder.trials(analysis, table));
     TableSchema schema = analysis.catalog.storageSchema(table);
     boolean inserts =
         kind == PhysicalPlan.Modify.Kind.INSERT || merged.contains(PhysicalPlan.Modify.Kind.INSERT);

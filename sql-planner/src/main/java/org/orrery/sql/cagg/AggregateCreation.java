@@ -56,8 +56,8 @@ public final class AggregateCreation {
 
   private static final String TAG = "CREATE MATERIALIZED VIEW";
 
-  /** The bucket's column where the query does not show it. */
-  private static final String HIDDEN_BUCKET = "time_partition_col";
+  /** How the name of the bucket's column begins where the query does not show it. */
+  private static final String HIDDEN_BUCKET = "time_partition";
 
   /** A chunk of kept rows is as wide as this many chunks of the source. */
   private static final int CHUNKS_PER_CHUNK = 10;
@@ -380,7 +380,13 @@ public final class AggregateCreation {
     if (bucket < 0) {
       bucket = columns.size();
       SqlType type = query.timeColumn().type();
-      columns.add(new ColumnEntry(bucket + 1, HIDDEN_BUCKET, type, -1, true, null, null));
+      String name =
+          Names.choose(
+              HIDDEN_BUCKET,
+              null,
+              "col",
+              taken -> shown.stream().anyMatch(each -> each.name().equals(taken)));
+      columns.add(new ColumnEntry(bucket + 1, name, type, -1, true, null, null));
     }
     var hypertable =
         new Hypertable(

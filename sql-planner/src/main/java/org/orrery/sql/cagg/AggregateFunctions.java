@@ -34,6 +34,7 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -151,6 +152,9 @@ public final class AggregateFunctions {
               result.setNull(row);
             } else {
               long value = ((LongVector) arguments[0]).getLong(row);
+              if (from == INT8 && value != InternalTime.MIN && value < Timestamps.MIN) {
+                throw Timestamps.outOfRange();
+              }
               ((LongVector) result).setLong(row, InternalTime.value(to, value));
             }
           }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.form.Typmods;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
@@ -80,18 +81,23 @@ final class AggregateQuery {
         Objects.requireNonNull(written.groupBy()).elements().stream()
             .map(each -> ((GroupingElement.GroupingExpression) each).expression());
     if (Stream.concat(written.targets().stream().map(TargetItem::expression), keys)
-        .anyMatch(AggregateQuery::convertsTime)) {
+        .anyMatch(resolved::convertsTime)) {
       throw notOfTime();
     }
     return resolved;
   }
 
-  private static boolean convertsTime(Expression expression) {
-    return isBucket(expression)
+  /** Whether an expression is a bucket of a column that is cast to another type than the time's. */
+  private boolean convertsTime(Expression expression) {
+    if (isBucket(expression)
         && expression instanceof Expression.FunctionCall call
         && timeArgument(call) < call.arguments().size()
         && call.arguments().get(timeArgument(call)).value()
-            instanceof Expression.TypeCast(Expression.ColumnRef _, var _, int _);
+            instanceof Expression.TypeCast(Expression.ColumnRef _, var name, int _)) {
+      var target = session.planner().type(name, session.planning());
+      return target.type() != timeColumn().type() || target.typmod() != Typmods.NONE;
+    }
+    return false;
   }
 
   private static OrreryException notOfTime() {
@@ -237,9 +243,8 @@ final class AggregateQuery {
 
   /** Whether it has window functions, whose results depend on which buckets are refreshed. */
   boolean hasWindow() {
-    return !body.windows().isEmpty()
-        || body.targets().stream()
-            .anyMatch(target -> ExpressionSearch.hasWindow(target.expression()));
+    return body.targets().stream()
+        .anyMatch(target -> ExpressionSearch.hasWindow(target.expression()));
   }
 
   /** The relations in FROM. */

@@ -44,6 +44,9 @@ final class AggregateSources {
   private final List<Item> items = new ArrayList<>();
   private final Item main;
 
+  /** The aliases of joins that show the hypertable's columns under their own names. */
+  private final List<String> joinNames = new ArrayList<>();
+
   /**
    * Looks up what FROM names, in one version of the catalog.
    *
@@ -87,8 +90,15 @@ final class AggregateSources {
         if (!isSupported) {
           throw invalid("only INNER or LEFT joins are supported in continuous aggregates");
         }
+        int first = items.size();
         collect(join.left());
         collect(join.right());
+        TableRef.Alias alias = join.alias();
+        if (alias != null
+            && alias.columns().isEmpty()
+            && items.subList(first, items.size()).stream().anyMatch(this::isHypertable)) {
+          joinNames.add(alias.name());
+        }
       }
       case TableRef.Subquery subquery when !subquery.lateral() ->
           throw invalid("Sub-queries are not supported in FROM clause.");
@@ -155,7 +165,8 @@ final class AggregateSources {
     if (index < 0 || index >= now.size() || !now.get(index).equals(time)) {
       return false;
     }
-    return names.size() == 1 || names.get(names.size() - 2).equals(main.alias());
+    String qualifier = names.size() == 1 ? main.alias() : names.get(names.size() - 2);
+    return qualifier.equals(main.alias()) || joinNames.contains(qualifier);
   }
 
   /**

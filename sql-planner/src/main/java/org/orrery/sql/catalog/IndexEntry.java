@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
@@ -84,6 +85,24 @@ public record IndexEntry(
   /** What storage calls the columns of the keys, 0 for an expression that it does not keep. */
   public List<Integer> storedColumns() {
     return keys.stream().map(key -> key.storedAs() == 0 ? key.column() : key.storedAs()).toList();
+  }
+
+  /**
+   * A condition that computes the expressions that storage does not keep, so that a row fails as it
+   * would in PostgreSQL. It is never false. Null when there are no such expressions.
+   */
+  public @Nullable String trialSql() {
+    List<String> expressions =
+        keys.stream()
+            .filter(key -> key.storedAs() == 0)
+            .map(Key::expressionSql)
+            .filter(Objects::nonNull)
+            .toList();
+    if (expressions.isEmpty()) {
+      return null;
+    }
+    String trial = "pg_catalog.num_nulls(" + String.join(", ", expressions) + ") >= 0";
+    return predicateSql == null ? trial : "CASE WHEN " + predicateSql + " THEN " + trial + " END";
   }
 
   /** Whether storage keeps values of keys beside the rows. */

@@ -2,6 +2,7 @@ package org.orrery.sql.job;
 
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,24 @@ public record JobConfig(Map<String, JsonValue> members) {
       throw missing(key);
     }
     return interval(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A member that says how old something is: a Long or an Interval; null when there is none. */
+  public @Nullable Object age(String key) {
+    if (!has(key)) {
+      return null;
+    }
+    return text(key) == null ? (Object) number(key) : interval(key);
+  }
+
+  /** Whether some {@link #age ages} are as long as another configuration's, however written. */
+  public boolean agreesWith(JobConfig other, List<String> ages) {
+    return ages.stream()
+        .allMatch(
+            key ->
+                (age(key) instanceof Interval own && other.age(key) instanceof Interval theirs)
+                    ? own.compareTo(theirs) == 0
+                    : Objects.equals(age(key), other.age(key)));
   }
 
   /** An interval from its text in any style. */

@@ -20,6 +20,9 @@ public final class Schedule {
   /** Retries are spread by one part in this many, either way. */
   private static final int JITTER = 8;
 
+  /** Some ten thousand years: longer periods mean never, and sums of them would overflow. */
+  private static final long WAIT_MAX = 3_650_000 * Timestamps.DAY;
+
   private static final int MONTH_DAYS_MAX = 31;
 
   private final Job job;
@@ -32,6 +35,9 @@ public final class Schedule {
   public long afterSuccess(long finish) {
     Interval interval = job.interval(Job.Column.SCHEDULE_INTERVAL);
     Long initial = job.initialStart();
+    if (interval.clampedMicros() > WAIT_MAX) {
+      return Timestamps.INFINITY;
+    }
     return job.isFixed() && initial != null
         ? slotAfter(initial, interval, finish)
         : TimeArithmetic.plus(finish, interval, job.zone());
@@ -41,6 +47,9 @@ public final class Schedule {
   private long slotAfter(long initial, Interval interval, long time) {
     if (initial > time) {
       return initial;
+    }
+    if (!Timestamps.isFinite(initial)) {
+      return TimeArithmetic.plus(time, interval, job.zone());
     }
     long width =
         Math.max(
@@ -62,17 +71,18 @@ public final class Schedule {
     return slot;
   }
 
-  /** The start after failures, the last at {@code finish}. */
+  /** The start after failures, the last at {@code finish}. A fixed schedule misses no start. */
   public long afterFailures(int count, long finish, Rng rng) {
-    long retry = micros(job.interval(Job.Column.RETRY_PERIOD), finish);
-    long most = micros(job.interval(Job.Column.SCHEDULE_INTERVAL), finish);
+    long retry = micros(Job.Column.RETRY_PERIOD);
+    long most = micros(Job.Column.SCHEDULE_INTERVAL);
     long wait = Math.clamp(count, 1, FAILURES_MAX) * retry;
     if (most > 0) {
       wait = Math.min(wait, INTERVALS_MAX * most);
     }
     int spread = (int) Math.min(Integer.MAX_VALUE / 2, wait / 1_000 / JITTER);
     long jitter = spread == 0 ? 0 : rng.nextInt(2 * spread + 1) - spread;
-    return finish + wait + 1_000 * jitter;
+    long next = finish + wait + 1_000 * jitter;
+    return job.isFixed() ? Math.min(next, afterSuccess(finish)) : next;
   }
 
   /** The start after a run of which nobody knows how it ended. */
@@ -80,7 +90,7 @@ public final class Schedule {
     return Math.max(now + AFTER_CRASH, afterFailures(count, now, rng));
   }
 
-  private long micros(Interval interval, long from) {
-    return TimeArithmetic.plus(from, interval, job.zone()) - from;
+  private long micros(Job.Column period) {
+    return Math.clamp(job.interval(period).clampedMicros(), 0, WAIT_MAX);
   }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.data.Interval;
+import org.orrery.sql.function.kernel.Timestamps;
 
 /** When jobs run next. */
 class ScheduleTest {
@@ -85,6 +86,34 @@ class ScheduleTest {
       assertThat(schedule.afterCrash(1, finish, random) - finish)
           .isGreaterThanOrEqualTo(Schedule.AFTER_CRASH);
     }
+  }
+
+  @Test
+  void aFailedJobMissesNoStartOfItsFixedSchedule() {
+    Schedule schedule = new Schedule(retried(HOUR).with(Job.Column.FIXED_SCHEDULE, true));
+
+    long next = schedule.afterFailures(3, micros("2026-03-01T10:20:00Z"), new SimRng(1));
+
+    assertThat(time(next)).isEqualTo("2026-03-01T11:00:00Z");
+  }
+
+  @Test
+  void periodsBelowZeroOrBeyondAllTimesStillGiveAStart() {
+    var ages = new Interval(Integer.MAX_VALUE, 0, 0);
+    long finish = micros("2026-03-01T10:20:00Z");
+    var rng = new SimRng(1);
+
+    assertThat(new Schedule(retried(new Interval(0, -1, 0))).afterFailures(1, finish, rng))
+        .isEqualTo(finish);
+    assertThat(minutes(new Schedule(retried(ages)).afterFailures(20, finish, rng) - finish))
+        .isBetween(262.0, 338.0);
+    assertThat(schedule(ages, null, "UTC").afterSuccess(finish)).isEqualTo(Timestamps.INFINITY);
+  }
+
+  private static Job retried(Interval period) {
+    return Job.of(1_000, "Test", "test", 10, HOUR)
+        .with(Job.Column.INITIAL_START, 0L)
+        .with(Job.Column.RETRY_PERIOD, period);
   }
 
   private static double minutes(long micros) {

@@ -220,6 +220,10 @@ public final class IndexCommands {
     }
     InheritedKeys.check(session.catalog(), table, written);
     IndexEntry index = stored(table, written);
+    String trial = index.trialSql();
+    if (trial != null) {
+      boolean _ = new RowChecks(session).breaks(table, trial);
+    }
     var change = new CatalogChange(session.catalog()).put(index);
     if (index.hasStoredKeys()) {
       if (index.isUnique()) {

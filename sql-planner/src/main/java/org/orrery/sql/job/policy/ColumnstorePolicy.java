@@ -169,13 +169,7 @@ public final class ColumnstorePolicy {
       EvaluationContext context, PolicyTarget target, JobConfig config, boolean isAgain) {
     SessionAccess session = SessionAccess.of(context);
     boolean isByCreation = AGE.isByCreation(config);
-    long bound =
-        target.isInteger() && !isByCreation
-            ? target.integerNow(session) - config.number(AGE.byTime())
-            : PolicyTarget.ago(context, AGE.interval(config));
-    if (target.time() == BuiltinTypes.DATE && !isByCreation) {
-      bound = Math.floorDiv(bound, Timestamps.DAY);
-    }
+    long bound = AGE.bound(context, target, config);
     var chunks = new ArrayList<Long>();
     for (ChunkInfo info : session.tables().chunks(target.table().storageId(), session.snapshot())) {
       boolean isOld = isByCreation ? info.createdMicros() < bound : info.rangeEnd() <= bound;

@@ -43,7 +43,7 @@ final class ExperimentalPolicies {
 
   /** In the order in which they are shown. */
   private static final List<PolicyKind> KINDS =
-      List.of(PolicyKind.REFRESH, PolicyKind.COLUMNSTORE, PolicyKind.RETENTION);
+      List.of(PolicyKind.COLUMNSTORE, PolicyKind.REFRESH, PolicyKind.RETENTION);
 
   private ExperimentalPolicies() {}
 
@@ -56,7 +56,7 @@ final class ExperimentalPolicies {
         Volatility.VOLATILE,
         (context, a, types) -> {
           PolicyFunctions.checkWritable(context, "add_policies()");
-          return add(context, a, types, PolicyFunctions.isTrue(a[1]));
+          return add(context, a, types, PolicyFunctions.isTrue(a[1]), HOURLY);
         });
     list.scalar(
         "alter_policies",
@@ -106,7 +106,11 @@ final class ExperimentalPolicies {
   }
 
   private static Object add(
-      EvaluationContext context, @Nullable Object[] a, SqlType[] types, boolean ifNotExists) {
+      EvaluationContext context,
+      @Nullable Object[] a,
+      SqlType[] types,
+      boolean ifNotExists,
+      Interval refreshes) {
     target(context, a[0]);
     if (a[2] == null && a[3] == null && a[4] == null && a[5] == null) {
       return 0L;
@@ -115,7 +119,7 @@ final class ExperimentalPolicies {
     SqlType none = BuiltinTypes.UNKNOWN;
     if (a[2] != null || a[3] != null) {
       @Nullable Object[] arguments = {
-        a[0], a[2], a[3], HOURLY, flag, null, null, null, null, null, null
+        a[0], a[2], a[3], refreshes, flag, null, null, null, null, null, null
       };
       RefreshPolicy.add(context, arguments, new SqlType[] {none, types[2], types[3]});
     }
@@ -136,14 +140,23 @@ final class ExperimentalPolicies {
     boolean ifExists = PolicyFunctions.isTrue(a[1]);
     var arguments = a.clone();
     var argumentTypes = types.clone();
+    Interval refreshes = HOURLY;
     if (a[2] != null || a[3] != null) {
-      // An offset that is not given stays.
+      // The schedule stays, and so does an offset that is not given.
       List<Job> there = new Policies(context, PolicyKind.REFRESH).of(target);
+      if (there.size() > 1) {
+        throw OrreryException.of(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "continuous aggregate \"%s\" has several refresh policies",
+                target.name())
+            .withHint("Use alter_job() to change one of them.");
+      }
       if (!there.isEmpty()) {
+        refreshes = there.getFirst().interval(Job.Column.SCHEDULE_INTERVAL);
         JobConfig old = JobConfig.of(there.getFirst().get(Job.Column.CONFIG));
         for (int i = 2; i < 4; i++) {
           if (a[i] == null) {
-            Object offset = RefreshPolicy.offset(old, i == 2 ? "start_offset" : "end_offset");
+            Object offset = old.age(i == 2 ? RefreshPolicy.START : RefreshPolicy.END);
             arguments[i] = offset;
             argumentTypes[i] = offset instanceof Long ? BuiltinTypes.INT8 : BuiltinTypes.INTERVAL;
           }
@@ -157,7 +170,7 @@ final class ExperimentalPolicies {
     if (a[5] != null) {
       new Policies(context, PolicyKind.RETENTION).remove(target, ifExists);
     }
-    return add(context, arguments, argumentTypes, false);
+    return add(context, arguments, argumentTypes, false, refreshes);
   }
 
   private static List<@Nullable String> names(@Nullable Object array) {
@@ -227,7 +240,7 @@ final class ExperimentalPolicies {
         switch (kind) {
           case REFRESH -> "refresh";
           case COLUMNSTORE -> "compress";
-          case RETENTION, REORDER -> "drop";
+          case RETENTION, REORDER -> "retention";
         };
     Map<String, JsonValue> old = JobConfig.of(job.get(Job.Column.CONFIG)).members();
     var members = new LinkedHashMap<String, JsonValue>();

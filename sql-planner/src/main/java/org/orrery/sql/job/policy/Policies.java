@@ -1,6 +1,5 @@
 package org.orrery.sql.job.policy;
 
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -69,10 +68,7 @@ final class Policies {
     }
     boolean isSame =
         there.stream()
-            .anyMatch(
-                job ->
-                    job.get(Job.Column.CONFIG) instanceof byte[] old
-                        && Arrays.equals(old, config.toJsonb()));
+            .anyMatch(job -> kind.isSame(JobConfig.of(job.get(Job.Column.CONFIG)), config));
     context.notice(skipped(message, isSame));
     return true;
   }

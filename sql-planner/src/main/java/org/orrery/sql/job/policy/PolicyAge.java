@@ -1,14 +1,15 @@
 package org.orrery.sql.job.policy;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.Interval;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.TimeDimension;
 
 /**
  * From which age on a policy does something with a chunk: by its time or by its creation. What the
@@ -94,13 +95,23 @@ record PolicyAge(String byTime, String byCreation) {
     }
   }
 
+  /** The members of a configuration that may hold the age. */
+  List<String> keys() {
+    return List.of(byTime, byCreation);
+  }
+
   /** Whether chunks are chosen by their creation. */
   boolean isByCreation(JobConfig config) {
     return config.has(byCreation);
   }
 
-  /** The age as an interval. */
-  Interval interval(JobConfig config) {
-    return config.interval(isByCreation(config) ? byCreation : byTime);
+  /** The time until which chunks are old enough: µs of creation, or in the time column's unit. */
+  long bound(EvaluationContext context, PolicyTarget target, JobConfig config) {
+    if (isByCreation(config)) {
+      return TimeDimension.creationBound(
+          context, config.interval(byCreation), BuiltinTypes.INTERVAL);
+    }
+    return target.ago(
+        context, target.isInteger() ? (Object) config.number(byTime) : config.interval(byTime));
   }
 }

@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -70,9 +72,16 @@ public final class PolicyFunctions {
   private static @Nullable Object beforeNow(
       SessionAccess session, @Nullable Object oid, @Nullable Object lag) {
     TableEntry table = Hypertables.hypertable(session, oid);
-    return lag instanceof Long back
-        ? (Object) (new PolicyTarget(table, table.name()).integerNow(session) - back)
-        : null;
+    if (!(lag instanceof Long back)) {
+      return null;
+    }
+    var target = new PolicyTarget(table, table.name());
+    long now = target.integerNow(session);
+    long most = target.time().integerMax();
+    if (back < 0 ? now > most + back : now < ~most + back) {
+      throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "integer time overflow");
+    }
+    return now - back;
   }
 
   /** The procedure that is a policy's body, and the function that checks its configuration. */

@@ -1,5 +1,9 @@
 package org.orrery.sql.job.policy;
 
+import java.util.List;
+import java.util.Objects;
+import org.orrery.sql.job.JobConfig;
+
 /** The kinds of policies. */
 enum PolicyKind {
   RETENTION("retention policy", "Retention Policy", "policy_retention"),
@@ -33,6 +37,16 @@ enum PolicyKind {
   /** The procedure that is its body. */
   String procedure() {
     return procedure;
+  }
+
+  /** Whether two policies of this kind work on the same rows, whatever else has been tuned. */
+  boolean isSame(JobConfig a, JobConfig b) {
+    return switch (this) {
+      case RETENTION -> a.agreesWith(b, PolicyAge.OF_RETENTION.keys());
+      case COLUMNSTORE -> a.agreesWith(b, PolicyAge.OF_COLUMNSTORE.keys());
+      case REFRESH -> a.agreesWith(b, List.of(RefreshPolicy.START, RefreshPolicy.END));
+      case REORDER -> Objects.equals(a.text(ReorderPolicy.INDEX), b.text(ReorderPolicy.INDEX));
+    };
   }
 
   /** What messages call the thing that it is for. */

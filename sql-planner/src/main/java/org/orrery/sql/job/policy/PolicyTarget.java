@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.Interval;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
@@ -13,11 +13,11 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.time.TimeArithmetic;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
+import org.orrery.sql.timeseries.hypertable.WindowBound;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
@@ -130,9 +130,19 @@ record PolicyTarget(TableEntry table, String name) {
     return source;
   }
 
-  /** The time that was {@code age} ago, µs. */
-  static long ago(EvaluationContext context, Interval age) {
-    var back = new Interval(-age.months(), -age.days(), -age.micros());
-    return TimeArithmetic.plus(context.transactionMicros(), back, context.format().timeZone());
+  /**
+   * The time that was {@code age} ago, in the unit of the time column. An integer stays at the end
+   * of the numbers instead of wrapping around.
+   *
+   * @param age an interval or, where time is a number, a number
+   */
+  long ago(EvaluationContext context, Object age) {
+    if (!(age instanceof Long number)) {
+      return WindowBound.of(context, time(), age, BuiltinTypes.INTERVAL, 0);
+    }
+    long now = integerNow(SessionAccess.of(context));
+    long difference = now - number;
+    boolean hasWrapped = ((now ^ number) & (now ^ difference)) < 0;
+    return hasWrapped ? (now < 0 ? Long.MIN_VALUE : Long.MAX_VALUE) : difference;
   }
 }

@@ -1,6 +1,5 @@
 package org.orrery.sql.job.policy;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -17,7 +16,6 @@ import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.privilege.Privilege;
@@ -29,9 +27,8 @@ import org.orrery.sql.timeseries.hypertable.WindowBound;
 /** Refreshes a continuous aggregate between two ages. An aggregate may have several. */
 final class RefreshPolicy {
 
-  private static final String START = "start_offset";
-  private static final String END = "end_offset";
-  private static final int MONTH_DAYS = 30;
+  static final String START = "start_offset";
+  static final String END = "end_offset";
 
   private RefreshPolicy() {}
 
@@ -128,11 +125,7 @@ final class RefreshPolicy {
   /** How long ago an offset is, in µs or the unit of an integer time. */
   private static long width(@Nullable Object offset, long none) {
     if (offset instanceof Interval interval) {
-      double days = interval.months() * (double) MONTH_DAYS + interval.days();
-      double micros = days * Timestamps.DAY + (double) interval.micros();
-      return Math.abs(micros) < Long.MAX_VALUE / 2.0
-          ? ((long) days) * Timestamps.DAY + interval.micros()
-          : (long) micros;
+      return interval.clampedMicros();
     }
     return offset instanceof Long number ? number : none;
   }
@@ -175,9 +168,7 @@ final class RefreshPolicy {
       boolean ifNotExists) {
     for (Job job : policies.of(target)) {
       JobConfig old = JobConfig.of(job.get(Job.Column.CONFIG));
-      boolean isSame =
-          Objects.equals(old.members().get(START), config.members().get(START))
-              && Objects.equals(old.members().get(END), config.members().get(END));
+      boolean isSame = PolicyKind.REFRESH.isSame(old, config);
       if (!isSame && !overlap(old, config)) {
         continue;
       }
@@ -203,23 +194,15 @@ final class RefreshPolicy {
   }
 
   private static boolean overlap(JobConfig a, JobConfig b) {
-    return width(offset(a, START), Long.MAX_VALUE) > width(offset(b, END), Long.MIN_VALUE)
-        && width(offset(b, START), Long.MAX_VALUE) > width(offset(a, END), Long.MIN_VALUE);
-  }
-
-  /** An offset as a configuration has it. */
-  static @Nullable Object offset(JobConfig config, String key) {
-    if (!config.has(key)) {
-      return null;
-    }
-    return config.text(key) == null ? (Object) config.number(key) : config.interval(key);
+    return width(a.age(START), Long.MAX_VALUE) > width(b.age(END), Long.MIN_VALUE)
+        && width(b.age(START), Long.MAX_VALUE) > width(a.age(END), Long.MIN_VALUE);
   }
 
   /** Refuses a configuration that no run could follow. */
   static void check(SessionAccess session, JobConfig config) {
     PolicyTarget target = PolicyTarget.of(session.catalog(), config.number("mat_hypertable_id"));
     int _ = viewOid(session, target);
-    checkWidth(session, target, offset(config, START), offset(config, END));
+    checkWidth(session, target, config.age(START), config.age(END));
     RefreshOptions _ = AggregateFunctions.options(config, false);
   }
 
@@ -230,8 +213,8 @@ final class RefreshPolicy {
     PolicyTarget target = target(session, config.number("mat_hypertable_id"));
     var window =
         new Window(
-            bound(context, session, target, offset(config, START), Window.ALL.start()),
-            bound(context, session, target, offset(config, END), Window.ALL.end()));
+            bound(context, target, config.age(START), Window.ALL.start()),
+            bound(context, target, config.age(END), Window.ALL.end()));
     int viewOid = viewOid(session, target);
     var refresh = new AggregateRefresh(session, viewOid);
     RefreshOptions options = AggregateFunctions.options(config, false);
@@ -259,20 +242,7 @@ final class RefreshPolicy {
   }
 
   private static long bound(
-      EvaluationContext context,
-      SessionAccess session,
-      PolicyTarget target,
-      @Nullable Object offset,
-      long none) {
-    return offset instanceof Long number
-        ? before(target.integerNow(session), number)
-        : WindowBound.of(context, target.time(), offset, BuiltinTypes.INTERVAL, none);
-  }
-
-  /** A difference that stays at the end of the numbers instead of wrapping around. */
-  private static long before(long now, long age) {
-    long difference = now - age;
-    boolean hasWrapped = ((now ^ age) & (now ^ difference)) < 0;
-    return hasWrapped ? (now < 0 ? Long.MIN_VALUE : Long.MAX_VALUE) : difference;
+      EvaluationContext context, PolicyTarget target, @Nullable Object offset, long none) {
+    return offset == null ? none : target.ago(context, offset);
   }
 }

@@ -30,6 +30,8 @@ import org.orrery.storage.api.lock.LockMode;
  */
 final class ReorderPolicy {
 
+  static final String INDEX = "index_name";
+
   private static final Interval FOUR_DAYS = new Interval(0, 4, 0);
   private static final Interval MINUTES = new Interval(0, 0, 5 * Timestamps.MINUTE);
 
@@ -52,7 +54,7 @@ final class ReorderPolicy {
     JobConfig config =
         JobConfig.EMPTY
             .with("hypertable_id", Long.valueOf(target.id()), context.format())
-            .with("index_name", index, context.format());
+            .with(INDEX, index, context.format());
     var policies = new Policies(context, PolicyKind.REORDER);
     if (policies.isThere(target, config, PolicyFunctions.isTrue(a[2]))) {
       return Policies.SKIPPED;
@@ -80,7 +82,7 @@ final class ReorderPolicy {
   /** Refuses a configuration that no run could follow. */
   static PolicyTarget check(SessionAccess session, JobConfig config) {
     PolicyTarget target = PolicyTarget.of(session.catalog(), config.number("hypertable_id"));
-    checkIndex(session, target, config.text("index_name"));
+    checkIndex(session, target, config.text(INDEX));
     return target;
   }
 
@@ -88,7 +90,7 @@ final class ReorderPolicy {
   static void run(EvaluationContext context, JobConfig config) {
     SessionAccess session = SessionAccess.of(context);
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
-    checkIndex(session, target, config.text("index_name"));
+    checkIndex(session, target, config.text(INDEX));
     List<ChunkInfo> chunks =
         session.tables().chunks(target.table().storageId(), session.snapshot()).stream()
             .sorted(Comparator.comparingLong(ChunkInfo::rangeStart))

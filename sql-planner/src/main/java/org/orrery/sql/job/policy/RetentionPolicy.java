@@ -47,13 +47,13 @@ final class RetentionPolicy {
   static void run(EvaluationContext context, JobConfig config) {
     SessionAccess session = SessionAccess.of(context);
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
-    String bound = AGE.isByCreation(config) ? "created_before" : "older_than";
-    boolean isNumber = target.isInteger() && !AGE.isByCreation(config);
-    SqlType type = isNumber ? target.time() : BuiltinTypes.INTERVAL;
-    Object value =
-        isNumber
-            ? (Object) (target.integerNow(session) - config.number(AGE.byTime()))
-            : AGE.interval(config);
+    boolean isByCreation = AGE.isByCreation(config);
+    String bound = isByCreation ? "created_before" : "older_than";
+    SqlType type =
+        isByCreation
+            ? BuiltinTypes.TIMESTAMPTZ
+            : target.isInteger() ? BuiltinTypes.INT8 : target.time();
+    long value = AGE.bound(context, target, config);
     var statements = new InternalStatements(session);
     statements.run(
         statements.plan(

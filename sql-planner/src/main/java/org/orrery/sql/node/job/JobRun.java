@@ -9,7 +9,6 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
-import org.orrery.data.Interval;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.Job;
@@ -35,7 +34,8 @@ final class JobRun {
   /** How often one run of a policy begins before a deadlock counts as its failure. */
   private static final int POLICY_ATTEMPTS_MAX = 10;
 
-  private static final int MONTH_DAYS = 30;
+  /** A century: a longer {@code max_runtime} is no limit, and would overflow in nanoseconds. */
+  private static final long RUNTIME_MICROS_MAX = 36_500 * Timestamps.DAY;
 
   private final SqlNode node;
   private final DatabaseEntry database;
@@ -187,10 +187,8 @@ final class JobRun {
 
   /** Stops the run when it has taken as long as it may. */
   private Scheduler.@Nullable Task limit(Job current) {
-    Interval most = current.interval(Job.Column.MAX_RUNTIME);
-    long micros =
-        (most.months() * (long) MONTH_DAYS + most.days()) * Timestamps.DAY + most.micros();
-    if (micros <= 0) {
+    long micros = current.interval(Job.Column.MAX_RUNTIME).clampedMicros();
+    if (micros <= 0 || micros > RUNTIME_MICROS_MAX) {
       return null;
     }
     var reason =

@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.time.TimeArithmetic;
 
@@ -20,7 +21,6 @@ public final class TimeDimension {
 
   private static final long DEFAULT_MICROS = 7 * Dates.MICROS_PER_DAY;
   private static final String DEFAULT_SETTING = "timescaledb.default_chunk_time_interval";
-  private static final int DAYS_PER_MONTH = 30;
 
   private TimeDimension() {}
 
@@ -68,9 +68,10 @@ public final class TimeDimension {
     }
     long interval;
     if (value instanceof Interval given && WindowBound.isTime(type)) {
-      interval =
-          (given.months() * (long) DAYS_PER_MONTH + given.days()) * Dates.MICROS_PER_DAY
-              + given.micros();
+      interval = given.clampedMicros();
+      if (interval == Long.MAX_VALUE) {
+        throw outOfRange(type);
+      }
     } else if (value instanceof Long given && valueType.isInteger()) {
       interval = given;
       if (WindowBound.isTime(type) && interval > 0 && interval < Dates.MICROS_PER_SECOND) {
@@ -90,17 +91,21 @@ public final class TimeDimension {
                   : "Use an interval of type integer.");
     }
     if (interval < 1 || interval > type.integerMax()) {
-      throw OrreryException.of(
-          SqlState.INVALID_PARAMETER_VALUE,
-          "invalid interval: must be between 1 and %d",
-          type.integerMax());
+      throw outOfRange(type);
     }
     if (type == BuiltinTypes.DATE) {
       // A date's chunks hold whole days.
-      long days = Math.max(1, Math.ceilDiv(interval, Dates.MICROS_PER_DAY));
-      return days * Dates.MICROS_PER_DAY;
+      long days = Math.ceilDiv(interval, Dates.MICROS_PER_DAY);
+      return Math.min(days, Long.MAX_VALUE / Dates.MICROS_PER_DAY) * Dates.MICROS_PER_DAY;
     }
     return interval;
+  }
+
+  private static OrreryException outOfRange(SqlType type) {
+    return OrreryException.of(
+        SqlState.INVALID_PARAMETER_VALUE,
+        "invalid interval: must be between 1 and %d",
+        type.integerMax());
   }
 
   /** The default, which a setting may say for times. */
@@ -124,7 +129,7 @@ public final class TimeDimension {
       return WindowBound.of(context, type, value, argument, 0);
     }
     if (value instanceof Interval interval && WindowBound.isTime(type)) {
-      var back = new Interval(-interval.months(), -interval.days(), -interval.micros());
+      Interval back = Timestamps.negate(interval);
       long micros =
           TimeArithmetic.plus(context.transactionMicros(), back, context.format().timeZone());
       if (type != BuiltinTypes.TIMESTAMPTZ) {
@@ -137,7 +142,7 @@ public final class TimeDimension {
         return number;
       }
       if (argument == BuiltinTypes.DATE && WindowBound.isTime(type)) {
-        return number * Dates.MICROS_PER_DAY;
+        return Timestamps.dateToMicrosClamped(number);
       }
       boolean isCoercible = argument == BuiltinTypes.TIMESTAMP && type == BuiltinTypes.TIMESTAMPTZ;
       if (isCoercible) {
