@@ -297,9 +297,12 @@ final class ConditionBounds {
   /** The value as storage's statistics of a column of the type order it; null when they do not. */
   private @Nullable Expr comparable(SqlType column, Comparison comparison, Expr value) {
     if (comparison == Comparison.ANY) {
-      return ScanOrder.isSame(column, Objects.requireNonNull(value.type().element()))
-          ? value
-          : null;
+      var element = new Expr.Input(0, Objects.requireNonNull(value.type().element()));
+      Expr each = comparable(column, Comparison.EQUAL, element);
+      if (each == null || each.equals(element)) {
+        return each == null ? null : value;
+      }
+      return new Expr.ArrayCast(value, each, Objects.requireNonNull(BuiltinTypes.arrayOf(column)));
     }
     if (ScanOrder.isSame(column, value.type())) {
       return value;

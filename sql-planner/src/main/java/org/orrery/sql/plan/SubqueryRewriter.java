@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.type.RelDataType;
@@ -17,6 +18,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
@@ -89,8 +91,8 @@ final class SubqueryRewriter {
         operators.add(comparison(subquery, operands.get(i), plan, i));
       }
       boolean isCorrelated = !captures.fields.isEmpty();
-      if (kind == Expr.Subquery.Kind.EXISTS && isCorrelated && OuterValues.isRepeatable(plan)) {
-        plan = unlimited(plan);
+      if (kind == Expr.Subquery.Kind.EXISTS && OuterValues.isRepeatable(plan)) {
+        plan = existing(plan);
       }
       operands.addAll(captures.fields.values());
       RelDataType type = type(kind, plan, subquery);
@@ -102,18 +104,26 @@ final class SubqueryRewriter {
     }
 
     /**
-     * The rows of an EXISTS without a LIMIT that cannot change its answer, as ORMs write one. A
+     * The rows of an EXISTS without the sorts, groups and limits that cannot change its answer. A
      * LIMIT over FOR UPDATE stays, because it says how many rows are locked.
      */
-    private static RelNode unlimited(RelNode plan) {
-      RelNode rows = plan instanceof LogicalProject project ? project.getInput() : plan;
-      if (!(rows instanceof Rels.Limit limit)
-          || limit.getInput() instanceof Rels.LockRows
-          || limit.offset() != null
-          || !isPositive(limit.fetch())) {
-        return plan;
+    private static RelNode existing(RelNode plan) {
+      RelNode rows = plan;
+      while (rows instanceof LogicalProject project) {
+        rows = project.getInput();
       }
-      return limit.getInput() instanceof LogicalSort sort ? sort.getInput() : limit.getInput();
+      boolean isNeedless =
+          switch (rows) {
+            case LogicalSort _, Rels.DistinctOn _, Rels.Window _ -> true;
+            case LogicalAggregate groups ->
+                groups.getGroupSets().stream().noneMatch(ImmutableBitSet::isEmpty);
+            case Rels.Limit limit ->
+                !(limit.getInput() instanceof Rels.LockRows)
+                    && limit.offset() == null
+                    && isPositive(limit.fetch());
+            default -> false;
+          };
+      return isNeedless ? existing(rows.getInput(0)) : plan;
     }
 
     /** Whether an expression is a positive constant, perhaps widened to bigint. */

@@ -1,10 +1,12 @@
 package org.orrery.data.json;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
@@ -49,6 +51,62 @@ public final class JsonOrder {
               fromB + b.lengths()[rowB] - 1));
     }
     return compareRoots(JsonParser.parse(a.getString(rowA)), JsonParser.parse(b.getString(rowB)));
+  }
+
+  /** Writes bytes whose order is the values' order, so that a sort parses each value once. */
+  public static void writeSortKey(BytesVector values, int row, ByteSink key) {
+    JsonValue value = JsonParser.parse(values.getString(row));
+    if (!(value instanceof JsonArray(var elements) && elements.isEmpty())) {
+      write(value, key);
+    }
+  }
+
+  private static void write(JsonValue value, ByteSink key) {
+    key.writeByte(rank(value));
+    switch (value) {
+      case JsonNull _ -> {}
+      case JsonString(var text) -> write(text, key);
+      case JsonNumber(var number) -> write(number.value(), key);
+      case JsonBoolean(var isTrue) -> key.writeByte(isTrue ? 1 : 0);
+      case JsonArray(var elements) -> {
+        key.writeInt(elements.size());
+        for (JsonValue element : elements) {
+          write(element, key);
+        }
+      }
+      case JsonObject(var members) -> {
+        key.writeInt(members.size());
+        for (Map.Entry<String, JsonValue> member : members.entrySet()) {
+          write(member.getKey(), key);
+          write(member.getValue(), key);
+        }
+      }
+    }
+  }
+
+  /** No text has the byte 0. */
+  private static void write(String text, ByteSink key) {
+    key.writeString(text);
+    key.writeByte(0);
+  }
+
+  /** The sign, then the magnitude and the digits, which are inverted below zero. */
+  private static void write(BigDecimal number, ByteSink key) {
+    key.writeByte(number.signum() + 1);
+    if (number.signum() == 0) {
+      return;
+    }
+    int inverted = number.signum() < 0 ? -1 : 0;
+    key.writeInt((number.precision() - number.scale()) ^ Integer.MIN_VALUE ^ inverted);
+    String digits = number.unscaledValue().abs().toString();
+    int end = digits.length();
+    while (digits.charAt(end - 1) == '0') {
+      end--;
+    }
+    for (int i = 0; i < end; i++) {
+      key.writeByte(digits.charAt(i) ^ inverted);
+    }
+    key.writeByte(inverted);
   }
 
   private static boolean isDigit(byte character) {

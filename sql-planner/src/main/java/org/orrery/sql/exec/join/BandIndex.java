@@ -135,6 +135,16 @@ final class BandIndex {
     }
   }
 
+  /** How many rows have no NULL in their key and limits. */
+  int rowCount() {
+    return firstOfKey[firstOfKey.length - 1];
+  }
+
+  /** The right row at an index. */
+  int row(int index) {
+    return rows[index];
+  }
+
   long retainedBytes() {
     return (long) ROW_BYTES * rows.length + (long) Integer.BYTES * firstOfKey.length;
   }
@@ -157,11 +167,6 @@ final class BandIndex {
         latestStarts = latestStart == null ? null : evaluated(latestStart, left, positions, count);
         earliestEnds = earliestEnd == null ? null : evaluated(earliestEnd, left, positions, count);
       }
-    }
-
-    /** The right row at an index of a range. */
-    int row(int index) {
-      return rows[index];
     }
 
     /** The index of the first candidate for a left row with a key. */

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.join;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -26,6 +27,7 @@ public final class HashJoinOperator implements Operator {
 
   private final JoinBuild build;
   private final boolean isOneEnough;
+  private final boolean decidesRight;
   private final @Nullable UndecidedRows undecided;
   private final Operators factory;
   private final List<JoinTable> tables;
@@ -63,6 +65,9 @@ public final class HashJoinOperator implements Operator {
 
   private int candidatesEnd;
 
+  /** All right rows before this one have a partner. */
+  private int firstUnmatched;
+
   /**
    * An operator that reads the left rows once, or once for each table.
    *
@@ -90,16 +95,20 @@ public final class HashJoinOperator implements Operator {
     this.pairs = new JoinPairs(join.kind(), join.left().types(), join.right().types(), residual);
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
-    boolean decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
-    this.undecided =
-        decidesRight && residual != null && tables.size() == 1
-            ? new UndecidedRows(pairs.rightMatched(), build.rows().rowCount())
-            : null;
+    this.decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
+    BandIndex sorted = build.band();
+    if (!decidesRight || residual == null || tables.size() > 1) {
+      this.undecided = null;
+    } else {
+      this.undecided =
+          sorted == null
+              ? UndecidedRows.of(tables.getFirst(), pairs.rightMatched(), build.rows().rowCount())
+              : UndecidedRows.of(sorted, pairs.rightMatched());
+    }
     this.single =
         tables.size() == 1 && ((isOneEnough && residual == null) || tables.getFirst().isUnique())
             ? new SinglePartners(build, residual, read, pairs.rightMatched())
             : null;
-    BandIndex sorted = build.band();
     this.band = sorted == null ? null : sorted.new Search(factory.expressions());
     build.beginProbe();
   }
@@ -138,7 +147,7 @@ public final class HashJoinOperator implements Operator {
     if (left == null) {
       left = leftOfTable.apply(firstTable);
     }
-    Batch batch = left.next();
+    Batch batch = areAllDecided() ? null : left.next();
     if (batch == null) {
       close();
       firstTable += tablesAReading;
@@ -146,6 +155,15 @@ public final class HashJoinOperator implements Operator {
       isLast = isProbed && build.endProbe(pairs.rightMatched());
     }
     return batch;
+  }
+
+  /** Whether no further left row could change the result. */
+  private boolean areAllDecided() {
+    if (!decidesRight) {
+      return false;
+    }
+    firstUnmatched = pairs.rightMatched().nextClearBit(firstUnmatched);
+    return firstUnmatched == build.rows().rowCount();
   }
 
   /** The next output of a left batch whose rows may have many partners; null for none yet. */
@@ -191,12 +209,12 @@ public final class HashJoinOperator implements Operator {
       while (chain != JoinTable.NONE || ++index < foundCounts[table]) {
         int position = finder.positions()[index];
         if (chain == JoinTable.NONE && !pairs.isKeyDecided(finder.first(index))) {
-          chain = open(of, finder.first(index));
+          chain = open(finder.first(index));
           partner = 0;
         }
         for (;
             chain != JoinTable.NONE && !pairs.isDecided(position);
-            chain = open(of, of.next(chain))) {
+            chain = open(of.next(chain))) {
           if (pairs.isFull()) {
             return false;
           }
@@ -217,30 +235,44 @@ public final class HashJoinOperator implements Operator {
   }
 
   /** The first right row of a chain, from {@code row} on, that a partner could still change. */
-  private int open(JoinTable of, int row) {
-    return undecided == null ? row : undecided.from(of, row);
+  private int open(int row) {
+    return undecided == null ? row : undecided.from(row);
   }
 
   /** Collects pairs for a join with a band, which has one table. */
   private boolean collect(Batch batch, BandIndex.Search search) {
     JoinTable.Finder finder = finders[0];
+    BandIndex sorted = Objects.requireNonNull(build.band());
     while (true) {
-      for (;
-          candidate < candidatesEnd && !pairs.isDecided(finder.positions()[index]);
-          candidate++) {
+      for (; hasCandidate() && !pairs.isDecided(finder.positions()[index]); candidate++) {
         if (pairs.isFull()) {
           return false;
         }
-        pairs.add(batch, finder.positions()[index], build.rows(), search.row(candidate));
+        pairs.add(batch, finder.positions()[index], build.rows(), sorted.row(candidate));
       }
       candidatesEnd = 0;
       if (index + 1 == foundCounts[0]) {
         return true;
       }
       index++;
-      candidate = search.from(finder.positions()[index], finder.key(index));
-      candidatesEnd = search.to(finder.positions()[index], finder.key(index));
+      int position = finder.positions()[index];
+      if (!pairs.isDecided(position)) {
+        int from = search.from(position, finder.key(index));
+        int to = search.to(position, finder.key(index));
+        candidate = from + partnersSkipped;
+        candidatesEnd = from + Math.min(to - from, partnersTried);
+        hasMorePartners |= candidatesEnd < to;
+      }
     }
+  }
+
+  /** Moves on to a candidate that a partner could still change; false when none is left. */
+  private boolean hasCandidate() {
+    if (candidate < candidatesEnd) {
+      int open = open(candidate);
+      candidate = open == JoinTable.NONE ? candidatesEnd : open;
+    }
+    return candidate < candidatesEnd;
   }
 
   /** Whether an earlier table has found a right row for the same left one. */

@@ -11,7 +11,6 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -135,7 +134,8 @@ final class EdgeRows implements Operator {
   private static @Nullable SortKey key(AggregateCall call, PhysicalPlan input) {
     FirstOfKeys.Edge edge = FirstOfKeys.edge(call);
     // Columns of these types are compared without a function.
-    return !edge.equals(FirstOfKeys.NO_EDGE) && ScanOrder.isKept(input.types().get(edge.column()))
+    return !edge.equals(FirstOfKeys.NO_EDGE)
+            && OrderedScanOperator.mayOrder(input.types().get(edge.column()))
         ? new SortKey(edge.column(), call.function(), edge.isLast(), false)
         : null;
   }

@@ -1,13 +1,16 @@
 package org.orrery.sql.exec.sort;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.json.JsonOrder;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -56,6 +59,9 @@ final class RankedColumn {
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
+    if (type == BuiltinTypes.JSONB) {
+      return new RankedColumn(sortKeys(pages, rows.rowCount()), key, type, 0);
+    }
     int scale =
         switch (type.kind()) {
           case LONG, DOUBLE -> TypeOrder.isUnsigned(type) ? NO_SCALE : 0;
@@ -64,6 +70,28 @@ final class RankedColumn {
           case INTERVAL -> NO_SCALE;
         };
     return scale == NO_SCALE ? null : new RankedColumn(pages, key, type, scale);
+  }
+
+  /** Bytes in the order of some jsonb values. */
+  private static Vector[] sortKeys(Vector[] pages, int rowCount) {
+    var keys = new Vector[pages.length];
+    var key = new ByteSink(64);
+    for (int page = 0; page < pages.length; page++) {
+      HeapGuard.require(pages[page].retainedBytes());
+      int count = Math.min(Batch.ROWS_MAX, rowCount - page * Batch.ROWS_MAX);
+      var ofPage = new BytesVector(count);
+      for (int at = 0; at < count; at++) {
+        if (pages[page].isNull(at)) {
+          ofPage.setNull(at);
+        } else {
+          key.truncate(0);
+          JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
+          ofPage.setBytes(at, key.array(), 0, key.length());
+        }
+      }
+      keys[page] = ofPage;
+    }
+    return keys;
   }
 
   /** The largest scale of some numerics, if with it all their mantissas fit a long. */

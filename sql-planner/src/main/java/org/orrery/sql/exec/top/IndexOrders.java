@@ -12,7 +12,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.storage.api.IndexOrder;
@@ -40,8 +39,10 @@ final class IndexOrders {
    * @param index the order of the index
    * @param keyCount how many of the sort's keys it has; rows equal in them come in any order
    * @param valueCount how many of the index's fixed columns are not NULL
+   * @param padded the sort's column that is the last of these keys if it is of {@code character};
+   *     else -1. The index has its order only among values without control characters
    */
-  record Match(IndexOrder index, int keyCount, int valueCount) {}
+  record Match(IndexOrder index, int keyCount, int valueCount, int padded) {}
 
   private IndexOrders(PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request) {
     this.sort = sort;
@@ -115,12 +116,14 @@ final class IndexOrders {
     int next = fixed;
     int keys = afterFixed(0);
     SortKey first = null;
-    while (keys < sort.keys().size() && next < index.size()) {
+    int padded = -1;
+    while (keys < sort.keys().size() && next < index.size() && padded < 0) {
       SortKey key = sort.keys().get(keys);
       if (column(key) != schema.indexOf(index.get(next)) || !isAlong(key, first)) {
         break;
       }
       first = first == null ? key : first;
+      padded = sort.types().get(key.column()) == BuiltinTypes.BPCHAR ? key.column() : -1;
       next++;
       keys = afterFixed(keys + 1);
     }
@@ -129,7 +132,8 @@ final class IndexOrders {
         : new Match(
             new IndexOrder(index, fixed, first.isDescending(), isAgainstNulls(first)),
             keys,
-            values);
+            values,
+            padded);
   }
 
   /** The first key from {@code key} on that differs between rows. */
@@ -143,8 +147,7 @@ final class IndexOrders {
 
   /** Whether a walk through the index meets a key's values in its order. */
   private boolean isAlong(SortKey key, @Nullable SortKey first) {
-    boolean isKept = ScanOrder.isKept(sort.types().get(key.column()));
-    return isKept
+    return OrderedScanOperator.mayOrder(sort.types().get(key.column()))
         && (first == null || (key.isDescending() == first.isDescending() && !isAgainstNulls(key)));
   }
 

@@ -6,12 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.LookupBudget;
@@ -66,6 +69,11 @@ public final class OrderedScanOperator implements Operator {
   private final int keyCount;
   private final boolean isComplete;
 
+  /** See {@link IndexOrders.Match#padded}. */
+  private final int padded;
+
+  private boolean isMisordered;
+
   /** By the keys that the index has. */
   private final RowOrder prefix;
 
@@ -88,7 +96,7 @@ public final class OrderedScanOperator implements Operator {
 
   private OrderedScanOperator(
       PhysicalPlan.Sort sort,
-      int keyCount,
+      IndexOrders.Match match,
       long rowsNeeded,
       Demand demand,
       Operators factory,
@@ -104,12 +112,18 @@ public final class OrderedScanOperator implements Operator {
     this.whole = whole;
     this.memory = factory.context().memory().share("A sort");
     this.order = new RowOrder(sort.keys(), sort.types());
+    this.keyCount = match.keyCount();
+    this.padded = match.padded();
     this.prefix = new RowOrder(sort.keys().subList(0, keyCount), sort.types());
     // A sort can take over only behind the last of some equal rows.
-    this.isComplete = keyCount == sort.keys().size() && demand != Demand.ANY;
-    this.keyCount = keyCount;
-    this.mayGroup = !isComplete && demand != Demand.ANY;
+    this.isComplete = keyCount == sort.keys().size() && demand != Demand.ANY && padded < 0;
+    this.mayGroup = !isComplete && demand != Demand.ANY && padded < 0;
     this.rows = new RowStore(sort.types());
+  }
+
+  /** Whether an index may give the values of a type in order. */
+  public static boolean mayOrder(SqlType type) {
+    return ScanOrder.isKept(type) || type == BuiltinTypes.BPCHAR;
   }
 
   /**
@@ -186,8 +200,7 @@ public final class OrderedScanOperator implements Operator {
         OrderedChunks.of(sort, factory, reads, request, index, splits.all(), budget);
     return input == null
         ? null
-        : new OrderedScanOperator(
-            sort, match.keyCount(), rowsNeeded, demand, factory, input, budget, whole);
+        : new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
   }
 
   private static @Nullable Operator topOfChunks(
@@ -221,7 +234,7 @@ public final class OrderedScanOperator implements Operator {
         return batch;
       }
       read(1);
-      if (budget.isSpent()) {
+      if (isMisordered || budget.isSpent()) {
         giveUp();
       }
     }
@@ -240,7 +253,7 @@ public final class OrderedScanOperator implements Operator {
       }
       isDamaged = true;
     }
-    if (isDamaged || budget.isSpent()) {
+    if (isDamaged || isMisordered || budget.isSpent()) {
       giveUp();
     }
     budget.lift();
@@ -277,6 +290,10 @@ public final class OrderedScanOperator implements Operator {
         break;
       }
       factory.context().checkCancelled();
+      isMisordered = padded >= 0 && hasControlCharacter(batch);
+      if (isMisordered) {
+        return;
+      }
       batch = afterGroup(batch);
       if (batch.size() == 0) {
         continue;
@@ -300,6 +317,24 @@ public final class OrderedScanOperator implements Operator {
       }
     }
     ready = SortedRows.sort(complete, order);
+  }
+
+  /**
+   * Whether a padded key has a byte that sorts before the padding. Two values whose bytes are in
+   * the wrong order are such a value and its beginning, and all values between them are such too.
+   * So a row is in its place once it and a row of a later key have none.
+   */
+  private boolean hasControlCharacter(Batch batch) {
+    var keys = (BytesVector) batch.column(padded);
+    for (int i = 0; i < batch.size(); i++) {
+      int row = batch.position(i);
+      for (int at = 0; !keys.isNull(row) && at < keys.lengths()[row]; at++) {
+        if ((keys.data()[keys.offsets()[row] + at] & 0xff) < ' ') {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /**
