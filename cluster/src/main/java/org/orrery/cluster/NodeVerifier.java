@@ -14,6 +14,7 @@ import org.orrery.cluster.log.GroupId;
 import org.orrery.cluster.log.LogVerifier;
 import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.placement.ChunkPlace;
+import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.chunk.check.ChunkVerifier;
 import org.orrery.storage.chunk.check.OrphanSweeper;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -109,6 +110,15 @@ public final class NodeVerifier {
         && place.info().rangeEnd() == chunk.info().rangeEnd();
   }
 
+  /**
+   * Only the catalog knows a chunk's number, and the table and range that it has by now. A chunk
+   * that was moved to another table, as by a restore, may also have another time of creation there.
+   */
+  private static boolean isAnother(ChunkInfo listed, ChunkInfo stored) {
+    return listed.storageId() == stored.storageId()
+        && listed.createdMicros() != stored.createdMicros();
+  }
+
   private String verifyShard(int shard) {
     log.requireFollows(new GroupId(shard), LocalNode.checkpointOf(files, shard).index());
     Collection<ChunkState> chunks = Manifest.read(files, LocalNode.manifestOf(shard));
@@ -130,10 +140,7 @@ public final class NodeVerifier {
       ChunkPlace place = places.get(chunk.info().chunkId());
       rows +=
           hasFirstRange(chunk, place) ? verifier.verify(chunk) : verifier.verifyInAnyRange(chunk);
-      // Only the catalog knows a chunk's number, and the table and range that it has by now.
-      if (place != null
-          && (place.shard() != shard
-              || place.info().createdMicros() != chunk.info().createdMicros())) {
+      if (place != null && (place.shard() != shard || isAnother(place.info(), chunk.info()))) {
         damage.accept(
             "shard %d: chunk %d is another one in the catalog"
                 .formatted(shard, chunk.info().chunkId()));

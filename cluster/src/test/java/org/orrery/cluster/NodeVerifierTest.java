@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.schema.Slice;
 
 class NodeVerifierTest {
 
@@ -42,6 +45,36 @@ class NodeVerifierTest {
     assertThat(progress)
         .filteredOn(line -> !line.contains("extra file"))
         .hasSize(2 + NodeOptions.SHARDS);
+  }
+
+  /** A restore moves chunks to their hypertable, with the times of creation that the dump gives. */
+  @Test
+  void aChunkThatWasPlacedIntoAnotherTableIsSound() {
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          try (LocalNode node =
+              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+            TestTables.insert(node.tables(), TestTables.SERIES, TestTables.range(0, 20, "a"));
+            try (Transaction moving = node.tables().begin(Transaction.Isolation.READ_COMMITTED)) {
+              ChunkInfo chunk =
+                  node.tables().chunks(TestTables.SERIES.storageId(), moving.snapshot()).getFirst();
+              ChunkInfo _ =
+                  moving.place(
+                      TestTables.KEYED.storageId(),
+                      chunk.chunkId(),
+                      1,
+                      Slice.ofTime(0, 1000),
+                      List.of(),
+                      42);
+              moving.commit();
+            }
+            node.sealAll();
+          }
+          return true;
+        });
+
+    assertThat(damage(disk)).isEmpty();
   }
 
   @Test
