@@ -17,8 +17,8 @@ import org.orrery.base.error.Invariant;
  * The stored components of a record class, with their names. A class is inspected once, when the
  * first of its records is written or read.
  *
- * <p>This is the server's only use of reflection. A record's declaration already lists all that
- * must be stored; a hand-written codec repeats the list twice and can disagree with it.
+ * <p>It uses reflection, because a record's declaration already lists all that must be stored; a
+ * hand-written codec repeats the list twice and can disagree with it.
  */
 public final class RecordShape {
 
