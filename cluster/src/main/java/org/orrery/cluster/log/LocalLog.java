@@ -60,6 +60,7 @@ public final class LocalLog implements ReplicatedLog {
   private final boolean isNew;
   private final LogWriter writer;
   private final Scheduler.Task writing;
+  private final Scheduler.Task syncing;
 
   private LocalLog(
       FileStore store,
@@ -80,6 +81,7 @@ public final class LocalLog implements ReplicatedLog {
     this.credits = new Credits("log", options.pendingBytesMax(), clock, scheduler);
     this.writer = new LogWriter(end, intake, pool, credits, this::fail);
     this.writing = scheduler.spawn("log-writer", writer);
+    this.syncing = scheduler.spawn("log-syncer", writer.sync());
   }
 
   /**
@@ -303,7 +305,9 @@ public final class LocalLog implements ReplicatedLog {
     OrreryException reason = OrreryException.of(SqlState.ADMIN_SHUTDOWN, "the log is closed");
     intake.close(reason);
     credits.refuse(reason);
+    writer.sync().stop();
     try {
+      syncing.join();
       writing.join();
       for (LogGroup group : groups.values()) {
         group.stop();

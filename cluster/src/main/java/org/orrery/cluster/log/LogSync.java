@@ -13,13 +13,14 @@ import org.orrery.base.seam.StoredFile;
 
 /**
  * How far the log is written and durable. A caller that needs more has the writer's buffer written
- * and syncs the file. Callers that come meanwhile wait in a list. After its sync the caller wakes
- * those whose entries are durable now, and one of the others to make the next sync. So a commit
- * wakes up once, and a group of commits costs one write and one sync. Safe for all threads.
+ * and syncs the file. Callers that come meanwhile wait in a list, and a thread of the log's own
+ * syncs for them until the list is empty: if one of them had to wake up for each sync, the disk
+ * would be idle until it has a processor. So a lone commit changes no threads, any other wakes up
+ * once, and a group of commits costs one write and one sync. Safe for all threads.
  *
  * <p>After a failed write or sync nobody knows what the disk has, so nothing is synced any more.
  */
-final class LogSync {
+final class LogSync implements Runnable {
   /** The writer's buffer. */
   interface Buffer {
     /** Writes all buffered records to the file. Whatever goes wrong, it calls {@link #fail}. */
@@ -27,7 +28,7 @@ final class LogSync {
   }
 
   /**
-   * A thread that waits for a running sync.
+   * A thread that waits for another one's sync.
    *
    * @param then runs once the log is durable up to {@code lsn}
    * @param woken completes with whether {@code then} has run
@@ -40,6 +41,9 @@ final class LogSync {
   /** Signalled when a sync ends; only the thread that writes waits for it. */
   private final Condition ended = lock.newCondition();
 
+  /** Signalled when a sync has left waiters behind; only {@link #run} waits for it. */
+  private final Condition needed = lock.newCondition();
+
   @GuardedBy("lock")
   private final List<Waiter> waiters = new ArrayList<>();
 
@@ -48,6 +52,13 @@ final class LogSync {
 
   @GuardedBy("lock")
   private boolean isSyncing;
+
+  @GuardedBy("lock")
+  private boolean isStopped;
+
+  /** Whether {@link #run} waits until it is needed. */
+  @GuardedBy("lock")
+  private boolean isAsleep;
 
   private volatile @Nullable IOException failure;
   private volatile long writtenLsn;
@@ -106,6 +117,50 @@ final class LogSync {
     then.run();
   }
 
+  /** Syncs for the waiters that a sync leaves behind, until {@link #stop}. */
+  @Override
+  public void run() {
+    try {
+      while (awaitWaiters()) {
+        buffer.flush();
+        StoredFile file = takeTurn(writtenLsn);
+        if (file != null) {
+          sync(file, () -> {});
+        }
+      }
+    } catch (IOException e) {
+      fail(e);
+    } finally {
+      stop();
+    }
+  }
+
+  private boolean awaitWaiters() {
+    Locks.lockSoon(lock);
+    try {
+      while (!isStopped && (isSyncing || waiters.isEmpty())) {
+        isAsleep = true;
+        needed.awaitUninterruptibly();
+      }
+      isAsleep = false;
+      return !isStopped;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Ends {@link #run}; from now on each caller syncs for itself. Idempotent. */
+  void stop() {
+    lock.lock();
+    try {
+      isStopped = true;
+      needed.signal();
+      wakeNext();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /**
    * Makes all that is written durable. Called by the log's writer, so it waits for no other waiter.
    */
@@ -130,11 +185,11 @@ final class LogSync {
     }
   }
 
-  /** Puts the caller on the list; null when there is no running sync to wait for. */
+  /** Puts the caller on the list; null when no sync runs or is about to. */
   private @Nullable Waiter enlist(long lsn, Runnable then) {
     Locks.lockSoon(lock);
     try {
-      if (!isSyncing || syncedLsn >= lsn) {
+      if ((!isSyncing && waiters.isEmpty()) || syncedLsn >= lsn) {
         return null;
       }
       var waiter = new Waiter(lsn, then, new CompletableFuture<>());
@@ -221,14 +276,17 @@ final class LogSync {
     }
   }
 
-  /** Wakes a waiter to make the next sync; after a failure all of them, to learn of it. */
+  /**
+   * Has the next sync made. Waiters try it by themselves where the log's thread will not, and so
+   * does a single one, which would otherwise wait for two threads to wake up.
+   */
   @GuardedBy("lock")
   private void wakeNext() {
-    while (!waiters.isEmpty()) {
-      waiters.removeFirst().woken.complete(false);
-      if (failure == null) {
-        return;
-      }
+    if (failure != null || isStopped || (isAsleep && waiters.size() == 1)) {
+      waiters.forEach(each -> each.woken.complete(false));
+      waiters.clear();
+    } else if (!waiters.isEmpty()) {
+      needed.signal();
     }
   }
 

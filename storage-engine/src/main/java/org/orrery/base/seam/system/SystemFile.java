@@ -22,7 +22,11 @@ import org.orrery.base.seam.StoredFile;
  */
 final class SystemFile implements StoredFile {
 
-  private static final int ZERO_BYTES = 1 << 20;
+  /**
+   * Linux caches a file in pieces as large as the writes that filled it, and each later write and
+   * sync of a few bytes goes through all blocks of their piece.
+   */
+  private static final int ZERO_BYTES = 32 << 10;
 
   private final Path path;
   private final boolean isWritable;
