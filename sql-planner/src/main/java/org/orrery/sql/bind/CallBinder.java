@@ -148,18 +148,7 @@ final class CallBinder {
                     !(each.value() instanceof Expression.Parameter parameter)
                         || !analysis.parameters.isVoid(parameter.number()))
             .toList();
-    return arguments.size() == call.arguments().size()
-        ? call
-        : new FunctionCall(
-            call.name(),
-            arguments,
-            call.star(),
-            call.distinct(),
-            call.orderBy(),
-            call.withinGroup(),
-            call.filter(),
-            call.over(),
-            call.position());
+    return arguments.size() == call.arguments().size() ? call : call.withArguments(arguments);
   }
 
   /** Whether it is what a CALL calls. */

@@ -14,6 +14,7 @@ import org.orrery.sql.function.array.ArrayAssignment;
 import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeSubscripts;
 import org.orrery.sql.function.json.JsonbAssignment;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.AssignmentTarget.Indirection;
@@ -131,8 +132,7 @@ final class PartAssignment {
       operands.add(converted(value, parts.partType(), -1, requires, whole.position()));
       operands.addAll(binder.arrays().numbersOfParts(indexes));
       if (indexes.size() > 1) {
-        throw OrreryException.of(
-            SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+        throw Errors.wrongSubscripts();
       }
       return analysis.call(parts.setter(), whole.type(), operands);
     }

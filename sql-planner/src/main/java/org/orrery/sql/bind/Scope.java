@@ -25,6 +25,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ChunkNames;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.ViewEntry;
@@ -423,8 +424,7 @@ final class Scope {
     if (row != null) {
       return wholeRow(row, position);
     }
-    OrreryException missing =
-        OrreryException.of(SqlState.UNDEFINED_COLUMN, "column \"%s\" does not exist", name);
+    OrreryException missing = ColumnErrors.undefined(name);
     String hint = Suggestions.forColumn(this, null, name);
     throw (hint == null ? missing : missing.withHint(hint)).at(position);
   }

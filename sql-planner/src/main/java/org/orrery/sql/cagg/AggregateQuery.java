@@ -223,16 +223,7 @@ final class AggregateQuery {
         isLast = false;
       }
     }
-    return new Expression.FunctionCall(
-        call.name(),
-        arguments,
-        call.star(),
-        call.distinct(),
-        call.orderBy(),
-        call.withinGroup(),
-        call.filter(),
-        call.over(),
-        call.position());
+    return call.withArguments(arguments);
   }
 
   private static boolean isNull(Expression expression) {

@@ -12,6 +12,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.time.TimeArithmetic;
@@ -63,10 +64,7 @@ final class Distances {
             (a, b) -> {
               long distance = Math.max(a, b) - Math.min(a, b);
               if (distance < 0 || distance > type.integerMax()) {
-                throw OrreryException.of(
-                    SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-                    "%s out of range",
-                    TypeNames.format(type, -1));
+                throw Errors.outOfRange(TypeNames.format(type, -1));
               }
               return distance;
             });
@@ -79,8 +77,7 @@ final class Distances {
             (a, b) -> {
               double distance = Math.abs(type == BuiltinTypes.FLOAT4 ? (float) (a - b) : a - b);
               if (Double.isInfinite(distance) && Double.isFinite(a) && Double.isFinite(b)) {
-                throw OrreryException.of(
-                    SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value out of range: overflow");
+                throw Errors.floatOverflow();
               }
               return distance;
             });

@@ -38,6 +38,7 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.array.TextArrays;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -268,7 +269,7 @@ final class HstoreFunctions {
   private static Hstore ofPairs(Vector[] a, int row) {
     int[] sizes = ArrayValue.read(TEXT, (BytesVector) a[0], row).sizes();
     if (sizes.length > 2) {
-      throw OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+      throw Errors.wrongSubscripts();
     } else if (sizes.length == 2 && sizes[1] != 2) {
       throw OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "array must have two columns");
     }

@@ -21,6 +21,7 @@ import org.orrery.pgwire.spi.ResultSink.CopyOutput;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SequenceEntry;
@@ -225,13 +226,7 @@ public final class CopyCommand {
           table.columns().stream()
               .filter(each -> each.name().equals(name))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      OrreryException.of(
-                          SqlState.UNDEFINED_COLUMN,
-                          "column \"%s\" of relation \"%s\" does not exist",
-                          name,
-                          shown));
+              .orElseThrow(() -> ColumnErrors.undefined(name, shown));
       if (column.isGenerated()) {
         throw OrreryException.of(
                 SqlState.INVALID_COLUMN_REFERENCE, "column \"%s\" is a generated column", name)

@@ -13,6 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.storage.api.Split;
 
 /**
@@ -145,12 +146,8 @@ final class PlanFigures {
   }
 
   private PlanMeasures.@Nullable Measure scan(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Filter filter -> scan(filter.input());
-      case PhysicalPlan.Project project -> scan(project.input());
-      case PhysicalPlan.TableScan scan -> measures == null ? null : measures.find(scan);
-      default -> null;
-    };
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    return scan == null || measures == null ? null : measures.find(scan);
   }
 
   /** What the nodes did for a shared scan, a map of figures for each; none for other operators. */

@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.job.Job.Column;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -86,11 +87,11 @@ final class JobAlteration {
     job =
         JobChanges.scheduled(
             job, isFixed, initial, a[12] == null ? job.get(Column.TIMEZONE) : a[12]);
-    String name = JobChanges.text(a[13]);
+    String name = Kernels.textOrNull(a[13]);
     if (name != null) {
       job = job.with(Column.APPLICATION_NAME, name + " [" + job.id() + "]");
     }
-    String merged = JobChanges.text(a[14]);
+    String merged = Kernels.textOrNull(a[14]);
     return merged == null ? job : job.with(Column.CONFIG, merged(job.config(), merged));
   }
 

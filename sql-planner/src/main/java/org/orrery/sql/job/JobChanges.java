@@ -1,6 +1,5 @@
 package org.orrery.sql.job;
 
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -8,6 +7,7 @@ import org.orrery.data.Interval;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.job.Job.Column;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.Privilege;
@@ -48,7 +48,7 @@ public final class JobChanges {
     }
     boolean isFixed = !isFalse(a[6]);
     int id = store.nextId();
-    String name = text(a[8]);
+    String name = Kernels.textOrNull(a[8]);
     Job job =
         Job.of(
                 id,
@@ -69,7 +69,7 @@ public final class JobChanges {
   /** Sets how a job is scheduled, from arguments. */
   public static Job scheduled(
       Job job, boolean isFixed, @Nullable Object initialStart, @Nullable Object timezone) {
-    String zone = text(timezone);
+    String zone = Kernels.textOrNull(timezone);
     if (zone != null) {
       checkZone(zone);
     }
@@ -211,10 +211,6 @@ public final class JobChanges {
             "insufficient permissions to %s job %d",
             verb,
             job.id());
-  }
-
-  static @Nullable String text(@Nullable Object value) {
-    return value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : null;
   }
 
   static boolean isFalse(@Nullable Object value) {

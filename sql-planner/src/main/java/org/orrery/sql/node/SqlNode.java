@@ -21,6 +21,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.JobControl;
+import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.storage.api.TableAccess;
@@ -74,7 +75,7 @@ public record SqlNode(
   public void setPassword(String name, String password) {
     RoleEntry role = role(name);
     if (role == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "role \"%s\" does not exist", name);
+      throw Roles.undefined(name);
     }
     catalog.setPassword(tables, role, StoredPassword.of(password, name, false, rng));
   }

@@ -62,10 +62,9 @@ final class ConditionBounds {
   void addOptional(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
     List<Expr> ofRow =
         or.operands().stream().filter(each -> !ScanLowering.isKnownAtStart(each)).toList();
-    var isFixed = new boolean[] {true};
-    Exprs.visit(
-        or, node -> isFixed[0] &= !(node instanceof Expr.Outer || node instanceof Expr.Subquery));
-    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed[0]) {
+    boolean isFixed =
+        !Exprs.has(or, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
+    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed) {
       return;
     }
     var bounds = new ArrayList<Bound>();

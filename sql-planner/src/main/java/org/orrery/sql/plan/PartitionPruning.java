@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PartitionChoice.Wanted;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
 import org.orrery.sql.inheritance.PartitionKeys;
 
@@ -36,7 +37,7 @@ final class PartitionPruning {
   /** Adds an input of the union unless it has no rows. */
   void add(PhysicalPlan input) {
     var open = new ArrayList<Test>();
-    PhysicalPlan.TableScan scan = scan(input);
+    PhysicalPlan.TableScan scan = Pipelines.scan(input);
     List<KeyRange> ranges = List.of();
     if (scan != null && catalog.relation(scan.table().tableOid()) instanceof TableEntry table) {
       ranges = PartitionKeys.of(catalog, table);
@@ -90,15 +91,6 @@ final class PartitionPruning {
             keys.stream().allMatch(List::isEmpty)
                 ? null
                 : new PartitionChoice(wanted, tests, keys));
-  }
-
-  private static PhysicalPlan.@Nullable TableScan scan(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> scan(project.input());
-      case PhysicalPlan.Filter filter -> scan(filter.input());
-      case PhysicalPlan.TableScan scan -> scan;
-      default -> null;
-    };
   }
 
   private static @Nullable List<Object> values(Expr value) {

@@ -2,8 +2,8 @@ package org.orrery.data.json;
 
 import java.math.BigDecimal;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
+import org.orrery.data.number.NumericText;
 
 /** Numbers of JSON as numerics. */
 public final class JsonNumbers {
@@ -23,17 +23,12 @@ public final class JsonNumbers {
       var value = new BigDecimal(token);
       if ((long) value.precision() - value.scale() > INTEGER_DIGITS_MAX
           || value.scale() > SCALE_MAX) {
-        throw overflow();
+        throw NumericText.overflow();
       }
       return Numeric.of(value);
     } catch (NumberFormatException e) {
       // The lexer accepts only JSON's numbers, so what is left is an exponent out of range.
-      throw overflow().causedBy(e);
+      throw NumericText.overflow().causedBy(e);
     }
-  }
-
-  private static OrreryException overflow() {
-    return OrreryException.of(
-        SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
   }
 }

@@ -189,7 +189,8 @@ public final class NumericText {
     return Numeric.of(value);
   }
 
-  private static OrreryException overflow() {
+  /** {@code 22003}: a value has more digits than a {@code numeric} can hold. */
+  public static OrreryException overflow() {
     return OrreryException.of(
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
   }

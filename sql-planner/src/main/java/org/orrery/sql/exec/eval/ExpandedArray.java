@@ -10,6 +10,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * An array that one variable of a routine owns, with its elements apart: reading, replacing and
@@ -113,7 +114,7 @@ public final class ExpandedArray {
       elements = new @Nullable Object[] {element};
       count = 1;
     } else if (sizes.length != subscripts.length) {
-      throw OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+      throw Errors.wrongSubscripts();
     } else {
       int place = place(subscripts);
       if (place < 0 && sizes.length > 1) {

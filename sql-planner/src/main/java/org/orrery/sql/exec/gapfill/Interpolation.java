@@ -19,6 +19,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.kernel.Errors;
 
 /** Linear interpolation of one column of one group. */
 final class Interpolation implements ColumnFiller {
@@ -179,10 +180,7 @@ final class Interpolation implements ColumnFiller {
             .divide(length, 0, RoundingMode.HALF_UP)
             .toBigInteger();
     if (mean.bitLength() >= type.length() * Byte.SIZE) {
-      throw OrreryException.of(
-          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-          "%s out of range",
-          TypeNames.format(type, Typmods.NONE));
+      throw Errors.outOfRange(TypeNames.format(type, Typmods.NONE));
     }
     return mean.longValue();
   }

@@ -62,14 +62,7 @@ abstract class ColumnAccumulator implements Accumulator {
       addRowsToGroup(arguments, selection, count, group);
       return;
     }
-    reserve(count);
-    int kept = 0;
-    for (int i = 0; i < count; i++) {
-      int row = selection == null ? i : selection[i];
-      if (!input.isNull(row)) {
-        rows[kept++] = row;
-      }
-    }
+    int kept = keepNotNull(input, selection, count);
     addRowsToGroup(arguments, rows, kept, group);
   }
 
@@ -81,15 +74,21 @@ abstract class ColumnAccumulator implements Accumulator {
   @Override
   public final boolean removeFromGroup(
       Vector[] arguments, int @Nullable [] selection, int count, int group) {
+    int kept = keepNotNull(arguments[0], selection, count);
+    return removeRows(arguments, rows, kept, group);
+  }
+
+  /** Puts the selected rows that are not NULL into {@link #rows}; returns how many they are. */
+  private int keepNotNull(Vector input, int @Nullable [] selection, int count) {
     reserve(count);
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
-      if (!arguments[0].isNull(row)) {
+      if (!input.isNull(row)) {
         rows[kept++] = row;
       }
     }
-    return removeRows(arguments, rows, kept, group);
+    return kept;
   }
 
   private void reserve(int count) {

@@ -2,13 +2,12 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.sql.function.kernel.Errors;
 
 /** {@code sum} and {@code avg} of float4 and float8. */
 final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAccumulator {
@@ -115,8 +114,7 @@ final class DoubleSumAccumulator extends ColumnAccumulator implements PortableAc
       double sum = isNegativeZero ? -0.0 : sums.get(group);
       double value = isAverage ? sum / counts[group] : isSingle ? (float) sum : sum;
       if (Double.isInfinite(value) && sums.isFinite(group)) {
-        throw OrreryException.of(
-            SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value out of range: overflow");
+        throw Errors.floatOverflow();
       }
       values[row] = value;
     }

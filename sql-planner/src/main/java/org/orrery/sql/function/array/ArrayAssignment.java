@@ -15,6 +15,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Arrays with another value in one place. */
@@ -58,8 +59,7 @@ public final class ArrayAssignment {
     int[] subscripts = new int[a.length - 2];
     for (int i = 0; i < subscripts.length; i++) {
       if (a[i + 2].isNull(row)) {
-        throw OrreryException.of(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "array subscript in assignment must not be null");
+        throw Errors.nullSubscript();
       }
       subscripts[i] = (int) ((LongVector) a[i + 2]).getLong(row);
     }
@@ -74,7 +74,7 @@ public final class ArrayAssignment {
       return made(element, sizes, subscripts, Collections.singletonList(value));
     }
     if (array.dimensions() != subscripts.length) {
-      throw wrong("wrong number of array subscripts");
+      throw Errors.wrongSubscripts();
     }
     List<@Nullable Object> elements = new ArrayList<>(ArrayElements.objects(array));
     if (subscripts.length == 1) {

@@ -24,6 +24,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Comparison;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Operators and functions of arrays. */
@@ -330,8 +331,7 @@ public final class ArrayFunctions {
   }
 
   private static OrreryException wrongSubscripts(String detail) {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts")
-        .withDetail(detail);
+    return Errors.wrongSubscripts().withDetail(detail);
   }
 
   /** How many elements an array has, if there can be such a one. */

@@ -12,6 +12,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Arrays with the elements of another in a part of them: {@code array[low:high]… = other}. */
@@ -50,8 +51,7 @@ public final class SliceAssignment {
       SqlType element, Vector[] a, int row, List<Boolean> given, BytesVector result) {
     for (int i = 0; i < given.size(); i++) {
       if (given.get(i) && a[i + 2].isNull(row)) {
-        throw OrreryException.of(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "array subscript in assignment must not be null");
+        throw Errors.nullSubscript();
       }
     }
 
@@ -67,7 +67,7 @@ public final class SliceAssignment {
     int written = given.size() / 2;
     int dimensions = array.dimensions() == 0 ? written : array.dimensions();
     if (dimensions < written) {
-      throw wrong("wrong number of array subscripts");
+      throw Errors.wrongSubscripts();
     }
     int[] lows = new int[dimensions];
     int[] highs = new int[dimensions];

@@ -5,9 +5,8 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Numerics;
 
 /** {@code to_char} of numbers: makes the digits that a template asks for and prints them. */
@@ -40,7 +39,7 @@ final class NumberTexts {
             ? BigInteger.valueOf(shiftedInt((int) value, template.shiftDigits()))
             : BigInteger.valueOf(value).multiply(BigInteger.TEN.pow(template.shiftDigits()));
     if (shifted.bitLength() >= bits) {
-      throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "%s out of range", type);
+      throw Errors.outOfRange(type);
     }
     String digits = shifted.abs().toString();
     int fraction = template.fractionDigits();

@@ -13,6 +13,7 @@ import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.Shape;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /**
@@ -88,8 +89,7 @@ public final class ShapeSubscripts {
 
   private void set(Vector[] arguments, int row, Vector result) {
     if (arguments[2].isNull(row)) {
-      throw OrreryException.of(
-          SqlState.NULL_VALUE_NOT_ALLOWED, "array subscript in assignment must not be null");
+      throw Errors.nullSubscript();
     }
     if (arguments[0].isNull(row) || arguments[1].isNull(row)) {
       result.copyFrom(arguments[0], row, row);

@@ -16,6 +16,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.array.ArrayElements;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Functions that make JSON of SQL values. */
@@ -154,7 +155,7 @@ final class JsonBuilding {
   private static void writePairs(Vector[] arguments, int row, ByteSink sink) {
     ArrayValue array = Jsons.array(arguments, 0, row);
     if (array.dimensions() > 2) {
-      throw Jsons.wrongSubscripts();
+      throw Errors.wrongSubscripts();
     }
     if (array.dimensions() == 2 && array.sizes()[1] != 2) {
       throw OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "array must have two columns");

@@ -12,6 +12,7 @@ import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Helpers that the families of JSON functions share. */
@@ -40,7 +41,7 @@ final class Jsons {
   static List<@Nullable String> path(Vector[] arguments, int index, int row) {
     ArrayValue array = array(arguments, index, row);
     if (array.dimensions() > 1) {
-      throw wrongSubscripts();
+      throw Errors.wrongSubscripts();
     }
     return texts(array);
   }
@@ -56,10 +57,6 @@ final class Jsons {
       texts.add(elements.isNull(i) ? null : elements.getString(i));
     }
     return texts;
-  }
-
-  static OrreryException wrongSubscripts() {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
   }
 
   static OrreryException invalid(String message) {

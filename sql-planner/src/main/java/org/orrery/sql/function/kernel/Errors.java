@@ -39,4 +39,20 @@ public final class Errors {
     }
     return (int) value;
   }
+
+  /** {@code 2202E}: an array has another number of dimensions than its use needs. */
+  public static OrreryException wrongSubscripts() {
+    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+  }
+
+  /** {@code 22004}: an assignment names an element by NULL. */
+  public static OrreryException nullSubscript() {
+    return OrreryException.of(
+        SqlState.NULL_VALUE_NOT_ALLOWED, "array subscript in assignment must not be null");
+  }
+
+  /** {@code 22011}: a part of a string would end before it begins. */
+  public static OrreryException negativeLength() {
+    return OrreryException.of(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+  }
 }

@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
 import org.orrery.data.Numeric.Kind;
+import org.orrery.data.number.NumericText;
 
 /**
  * Arithmetic on numerics with PostgreSQL's display scales and its rules for NaN and the infinities
@@ -39,14 +40,9 @@ public final class Numerics {
     BigDecimal result =
         value.scale() > SCALE_MAX ? value.setScale(SCALE_MAX, RoundingMode.HALF_UP) : value;
     if (result.signum() != 0 && result.precision() - result.scale() > INTEGER_DIGITS_MAX) {
-      throw overflow();
+      throw NumericText.overflow();
     }
     return Numeric.of(result);
-  }
-
-  public static OrreryException overflow() {
-    return OrreryException.of(
-        SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
   }
 
   /** {@code a + b}. */

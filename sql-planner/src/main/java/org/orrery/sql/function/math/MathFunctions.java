@@ -11,6 +11,7 @@ import java.util.function.DoubleUnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
+import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.RandomNumbers;
@@ -270,7 +271,7 @@ public final class MathFunctions {
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "factorial of a negative number is undefined");
     }
     if (n > 32_177) {
-      throw Numerics.overflow();
+      throw NumericText.overflow();
     }
     BigInteger result = BigInteger.ONE;
     for (long i = 2; i <= n; i++) {

@@ -9,6 +9,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Numeric;
 import org.orrery.data.Numeric.Kind;
+import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Numerics;
 
@@ -56,7 +57,7 @@ public final class NumericPowers {
     double approximate = value.doubleValue();
     if (Math.abs(approximate) >= RESULT_SCALE_MAX * 3) {
       if (approximate > 0) {
-        throw Numerics.overflow();
+        throw NumericText.overflow();
       }
       return BigDecimal.ZERO.setScale(scale);
     }
@@ -184,7 +185,7 @@ public final class NumericPowers {
     double approximate = rough.doubleValue();
     if (Math.abs(approximate) > RESULT_SCALE_MAX * 3.01) {
       if (approximate > 0) {
-        throw Numerics.overflow();
+        throw NumericText.overflow();
       }
       return BigDecimal.ZERO.setScale(Numerics.DISPLAY_SCALE_MAX);
     }
@@ -199,7 +200,7 @@ public final class NumericPowers {
   private static BigDecimal wholePower(BigDecimal base, int exponent) {
     double weight = base.signum() == 0 ? 0 : exponent * log10(base.abs());
     if (weight > (Short.MAX_VALUE + 1) * 4.0) {
-      throw Numerics.overflow();
+      throw NumericText.overflow();
     }
     int scale = resultScale(0, base.scale());
     if (weight + 1 < -scale) {

@@ -48,8 +48,7 @@ public final class ByteFunctions {
         bytes(
             (a, row) -> {
               if (intAt(a, 2, row) < 0) {
-                throw OrreryException.of(
-                    SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+                throw Errors.negativeLength();
               }
               return part(bytesAt(a, 0, row), intAt(a, 1, row), intAt(a, 2, row));
             }),
@@ -104,7 +103,7 @@ public final class ByteFunctions {
 
   private static byte[] overlay(byte[] bytes, byte[] replacement, int from, int length) {
     if (from <= 0) {
-      throw OrreryException.of(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+      throw Errors.negativeLength();
     }
     if ((long) from + length > Integer.MAX_VALUE) {
       throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "integer out of range");

@@ -168,7 +168,7 @@ public final class TextFunctions {
     int count = codePoints(text);
     long end = length == null ? count + 1L : (long) start + length;
     if (length != null && length < 0) {
-      throw OrreryException.of(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+      throw Errors.negativeLength();
     }
     long first = Math.max(1, start);
     long last = Math.min(count + 1L, end);
@@ -207,7 +207,7 @@ public final class TextFunctions {
 
   static String overlay(String text, String put, int start, long length) {
     if (start <= 0) {
-      throw OrreryException.of(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+      throw Errors.negativeLength();
     }
     long after = start + length;
     if (after > Integer.MAX_VALUE) {

@@ -160,7 +160,7 @@ public final class TimeFunctions {
   /** The difference in years, months, days and time, as a calendar shows it. */
   private static Interval age(long a, long b) {
     if (!Timestamps.isFinite(a) || !Timestamps.isFinite(b)) {
-      throw OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range");
+      throw Timestamps.outOfRange();
     }
     if (a < b) {
       return Timestamps.negate(ageForward(b, a));

@@ -28,6 +28,7 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.FunctionList.Parameter;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.pgcatalog.RowsOf;
@@ -176,7 +177,7 @@ final class ExperimentalPolicies {
   private static List<@Nullable String> names(@Nullable Object array) {
     var names = new ArrayList<@Nullable String>();
     ArrayValue.elementsOf(BuiltinTypes.TEXT, array)
-        .forEach(each -> names.add(PolicyFunctions.text(each)));
+        .forEach(each -> names.add(Kernels.textOrNull(each)));
     return names;
   }
 

@@ -14,7 +14,6 @@ import static org.orrery.data.type.BuiltinTypes.VOID;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -273,9 +272,5 @@ public final class PolicyFunctions {
 
   static boolean isTrue(@Nullable Object value) {
     return value instanceof Long flag && flag != 0;
-  }
-
-  static @Nullable String text(@Nullable Object value) {
-    return value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : null;
   }
 }

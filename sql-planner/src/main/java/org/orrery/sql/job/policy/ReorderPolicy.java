@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
@@ -49,7 +50,7 @@ final class ReorderPolicy {
   static long add(EvaluationContext context, @Nullable Object[] a) {
     SessionAccess session = SessionAccess.of(context);
     PolicyTarget target = PolicyTarget.locked(session, a[0]);
-    String index = PolicyFunctions.text(a[1]);
+    String index = Kernels.textOrNull(a[1]);
     checkIndex(session, target, index);
     JobConfig config =
         JobConfig.EMPTY

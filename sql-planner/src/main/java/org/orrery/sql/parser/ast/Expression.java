@@ -64,6 +64,12 @@ public sealed interface Expression extends AstNode {
           arguments.stream().map(e -> new Argument(null, e, false, e.position())).toList();
       return new FunctionCall(name, list, false, false, List.of(), false, null, null, position);
     }
+
+    /** The same call with other arguments. */
+    public FunctionCall withArguments(List<Argument> others) {
+      return new FunctionCall(
+          name, others, star, distinct, orderBy, withinGroup, filter, over, position);
+    }
   }
 
   /** An argument: positional, {@code name => value}, or VARIADIC value. */

@@ -7,8 +7,6 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -18,6 +16,7 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
@@ -303,11 +302,7 @@ final class Definitions {
     Relation relation =
         SessionInfo.of(context).catalog().relation(Lookups.relation(context, table));
     if (relation != null && relation.columns().stream().noneMatch(c -> c.name().equals(column))) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_COLUMN,
-          "column \"%s\" of relation \"%s\" does not exist",
-          column,
-          relation.name());
+      throw ColumnErrors.undefined(column, relation.name());
     }
     if (relation == null) {
       return null;

@@ -23,6 +23,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.RoleGraph;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.Roles;
 
 /** The family of {@code has_table_privilege}, and {@code pg_has_role}. */
 final class Privileges {
@@ -123,7 +124,7 @@ final class Privileges {
       return RoleEntry.of(0, name, Set.of());
     }
     if (role == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "role \"%s\" does not exist", name);
+      throw Roles.undefined(name);
     }
     return role;
   }

@@ -17,6 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.array.SliceAssignment;
 import org.orrery.sql.function.geometry.ShapeSubscripts;
 import org.orrery.sql.function.json.JsonbAssignment;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.scalar.HstoreSubscripts;
 import org.orrery.sql.routine.plpgsql.PlpgsqlStatement.Subscript;
 
@@ -45,8 +46,7 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
       if (subscripts.stream().anyMatch(Subscript::isSlice)) {
         throw OrreryException.notSupported("slices of fixed-length arrays not implemented");
       } else if (subscripts.size() > 1) {
-        throw OrreryException.of(
-            SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");
+        throw Errors.wrongSubscripts();
       }
       return withOnePart(parts.setter(), subscripts.getFirst(), part, partType);
     }
@@ -92,8 +92,7 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     for (int i = 0; i < places.length; i++) {
       Object place = evaluated(subscripts.get(i).upper(), BuiltinTypes.INT4);
       if (place == null) {
-        throw OrreryException.of(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "array subscript in assignment must not be null");
+        throw Errors.nullSubscript();
       }
       places[i] = (Long) place;
     }

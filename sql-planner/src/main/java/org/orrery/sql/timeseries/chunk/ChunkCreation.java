@@ -21,8 +21,8 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.sql.timeseries.hypertable.WindowBound;
@@ -55,7 +55,7 @@ public final class ChunkCreation {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid slices");
     }
     Map<String, JsonValue> given =
-        JsonParser.parse(Objects.requireNonNull(HypertableFunctions.text(slices)))
+        JsonParser.parse(Objects.requireNonNull(Kernels.textOrNull(slices)))
                 instanceof JsonValue.JsonObject object
             ? object.members()
             : Map.of();

@@ -9,10 +9,10 @@ import static org.orrery.data.type.BuiltinTypes.REGPROC;
 import static org.orrery.data.type.BuiltinTypes.VOID;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
+import static org.orrery.sql.function.kernel.Kernels.textOrNull;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.NO_INTERVAL;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.column;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.isTrue;
-import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.text;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -262,7 +262,7 @@ public final class DimensionFunctions {
     Hypertable hypertable = Hypertables.of(table);
     List<Dimension> open =
         hypertable.dimensions().stream().filter(each -> !each.isSpace()).toList();
-    Dimension chosen = choose(table, open, text(a[2]), "time");
+    Dimension chosen = choose(table, open, textOrNull(a[2]), "time");
     if (a[1] == null) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE,
@@ -289,7 +289,7 @@ public final class DimensionFunctions {
           DimensionAddition.PARTITIONS_MAX);
     }
     List<Dimension> spaces = hypertable.further().stream().filter(Dimension::isSpace).toList();
-    Dimension chosen = choose(table, spaces, text(a[2]), "space");
+    Dimension chosen = choose(table, spaces, textOrNull(a[2]), "space");
     apply(context, table, with(hypertable, chosen.with(count.intValue(), 0)));
     return nothing();
   }

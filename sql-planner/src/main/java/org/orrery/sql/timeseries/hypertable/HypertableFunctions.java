@@ -101,7 +101,7 @@ public final class HypertableFunctions {
       SqlType[] types,
       @Nullable Object timeFunction,
       DistributionRequest distribution) {
-    String space = text(a[2]);
+    String space = Kernels.textOrNull(a[2]);
     var request =
         new HypertableCreation.Request(
             a[0],
@@ -113,8 +113,8 @@ public final class HypertableFunctions {
                     space,
                     a[3] instanceof Long count ? count : distribution.partitions(context),
                     PartitioningFunctions.name(context, a[9])),
-            text(a[4]),
-            text(a[5]),
+            Kernels.textOrNull(a[4]),
+            Kernels.textOrNull(a[5]),
             isTrue(a[7]),
             isTrue(a[8]),
             isTrue(a[10]));
@@ -122,15 +122,11 @@ public final class HypertableFunctions {
   }
 
   static String column(@Nullable Object name) {
-    String text = text(name);
+    String text = Kernels.textOrNull(name);
     if (text == null) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "partition column cannot be NULL");
     }
     return text;
-  }
-
-  public static @Nullable String text(@Nullable Object value) {
-    return value == null ? null : Kernels.text(value);
   }
 
   public static boolean isTrue(@Nullable Object value) {

@@ -7,8 +7,8 @@ import static org.orrery.data.type.BuiltinTypes.REGCLASS;
 import static org.orrery.data.type.BuiltinTypes.VOID;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
+import static org.orrery.sql.function.kernel.Kernels.textOrNull;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.isTrue;
-import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class TablespaceFunctions {
   }
 
   private static TablespaceEntry named(SessionAccess session, @Nullable Object name) {
-    String text = text(name);
+    String text = textOrNull(name);
     if (text == null) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid tablespace name");
     }

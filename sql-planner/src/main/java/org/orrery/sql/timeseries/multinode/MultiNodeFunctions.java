@@ -11,8 +11,8 @@ import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.data.type.BuiltinTypes.VOID;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
+import static org.orrery.sql.function.kernel.Kernels.textOrNull;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.isTrue;
-import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.text;
 
 import java.util.List;
 import java.util.Objects;
@@ -131,7 +131,7 @@ public final class MultiNodeFunctions {
           new NodeMembership(context, "alter_data_node()")
               .alter(
                   DataNodes.name(a[0]),
-                  text(a[1]),
+                  textOrNull(a[1]),
                   (Long) a[3],
                   a[4] == null ? null : isTrue(a[4]));
           noteDatabase(context, a[2]);
@@ -144,15 +144,15 @@ public final class MultiNodeFunctions {
 
   private static void add(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     var members = new NodeMembership(context, "add_data_node()");
-    String host = Objects.requireNonNull(text(Hypertables.given(a[1], "host")));
+    String host = Objects.requireNonNull(textOrNull(Hypertables.given(a[1], "host")));
     members.add(DataNodes.name(a[0]), host, (Long) a[3], isTrue(a[4]));
     noteDatabase(context, a[2]);
   }
 
   private static void noteDatabase(EvaluationContext context, @Nullable Object database) {
-    if (database != null && !SessionInfo.of(context).databaseName().equals(text(database))) {
+    if (database != null && !SessionInfo.of(context).databaseName().equals(textOrNull(database))) {
       context.notice(
-          Notice.notice("database \"" + text(database) + "\" is not used")
+          Notice.notice("database \"" + textOrNull(database) + "\" is not used")
               .withDetail("Every node serves all databases, under the same names."));
     }
   }
@@ -208,7 +208,8 @@ public final class MultiNodeFunctions {
             optional("node_list", NAME_ARRAY, NULL),
             optional("transactional", BOOL, TRUE)),
         (context, a, _) -> {
-          new DistributedStatements(context).run(text(a[0]), a[1], a[2] == null || isTrue(a[2]));
+          new DistributedStatements(context)
+              .run(textOrNull(a[0]), a[1], a[2] == null || isTrue(a[2]));
           return null;
         });
     declare(

@@ -7,13 +7,12 @@ import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
 import java.util.List;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
 /** The toolkit's functions of plain times. Months follow the session's time zone. */
@@ -51,7 +50,7 @@ final class CalendarFunctions {
 
   private static int daysInMonth(EvaluationContext context, long micros) {
     if (!Dates.isFinite(micros)) {
-      throw OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range");
+      throw Timestamps.outOfRange();
     }
     long civil = Dates.civil(Dates.dayOf(Zones.toLocal(micros, context.format().timeZone())));
     return Dates.daysInMonth(Dates.year(civil), Dates.month(civil));

@@ -25,6 +25,7 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.FunctionList.Parameter;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.time.TimeArithmetic;
@@ -230,7 +231,7 @@ final class Heartbeats implements Summary<Heartbeats> {
       micros += span.end - span.start;
     }
     if (micros < 0) {
-      throw OrreryException.of(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range");
+      throw Errors.intervalOutOfRange();
     }
     return StateFunctions.interval(micros);
   }
