@@ -179,7 +179,8 @@ public final class ByteSink {
    * parts of the long at once, by multiplying: into two of four digits, four of two, eight of one.
    */
   private static long eightDigits(long value) {
-    long fours = value / 10_000 | (value % 10_000) << 32;
+    long upper = (value * 109_951_163) >>> 40;
+    long fours = upper | (value - 10_000 * upper) << 32;
     long hundreds = ((fours * 10_486) >>> 20) & 0x7F_0000_007FL;
     long twos = hundreds | (fours - 100 * hundreds) << 16;
     long tens = ((twos * 103) >>> 10) & 0x000F_000F_000F_000FL;
