@@ -14,6 +14,7 @@ SELECT count(*), sum(value) FROM readings WHERE value < 0 OR id + device < 0;
 
 -- Keys and grouping sets.
 SELECT time_bucket('1 hour', time), device, avg(value) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
+SELECT name, CASE WHEN id % 1000 > 0 THEN time_bucket('3 hours', time) END, sum(id) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
 SELECT time_bucket('1 day', time, 'Europe/Berlin'), date_trunc('day', time), time::date, count(*) FROM readings GROUP BY 1, 2, 3 ORDER BY 1, 2, 3;
 SELECT to_char(time, 'Dy HH24'), extract(hour FROM time), count(*) FROM readings GROUP BY 1, 2 ORDER BY 1, 2;
 SELECT is_on, small, grouping(is_on, small), sum(id) FROM readings GROUP BY CUBE (is_on, small) ORDER BY 1, 2, 3;

@@ -19,7 +19,11 @@ import org.orrery.storage.api.cluster.ScanNodes;
  * more ends the fragment, and the leader reads its rows.
  */
 public record FragmentSession(
-    Fragment fragment, FunctionRegistry builtins, Clock clock, BooleanSupplier isAbandoned)
+    FormatSettings format,
+    FragmentRun run,
+    FunctionRegistry builtins,
+    Clock clock,
+    BooleanSupplier isAbandoned)
     implements EvaluationContext, ScanSpread {
 
   /** Stands for the names of catalog objects, which only a session knows. */
@@ -41,18 +45,13 @@ public record FragmentSession(
   }
 
   @Override
-  public FormatSettings format() {
-    return fragment.format();
-  }
-
-  @Override
   public long transactionMicros() {
-    return fragment.transactionMicros();
+    return run.transactionMicros();
   }
 
   @Override
   public long statementMicros() {
-    return fragment.statementMicros();
+    return run.statementMicros();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -25,6 +26,9 @@ import org.orrery.sql.function.FunctionRegistry;
 public final class PortableReader {
   private static final Tag[] TAGS = Tag.values();
   private static final String OWN_CLASSES = "org.orrery.";
+
+  /** Asking the JVM for a class by its name takes longer than reading all else of a small value. */
+  private static final Map<String, Class<?>> NAMED = new ConcurrentHashMap<>();
 
   private final ByteBuffer source;
   private final FunctionRegistry builtins;
@@ -108,13 +112,21 @@ public final class PortableReader {
   private Class<?> readClass() throws ClassNotFoundException {
     int number = source.getShort();
     if (number == classes.size()) {
-      String name = read(String.class);
+      classes.add(named(read(String.class)));
+    }
+    return classes.get(number);
+  }
+
+  private static Class<?> named(String name) throws ClassNotFoundException {
+    Class<?> type = NAMED.get(name);
+    if (type == null) {
       if (!name.startsWith(OWN_CLASSES)) {
         throw new ClassNotFoundException(name);
       }
-      classes.add(Class.forName(name, false, PortableReader.class.getClassLoader()));
+      type = Class.forName(name, false, PortableReader.class.getClassLoader());
+      NAMED.put(name, type);
     }
-    return classes.get(number);
+    return type;
   }
 
   private String text() {

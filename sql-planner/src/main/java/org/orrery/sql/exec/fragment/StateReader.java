@@ -2,9 +2,13 @@ package org.orrery.sql.exec.fragment;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.StateTransfer;
 
 /** Reads what a {@link StateWriter} has written. */
@@ -45,16 +49,24 @@ public record StateReader(PortableReader values, int groups) implements StateTra
 
   @CanIgnoreReturnValue
   private long[] read(long[] numbers, int count) {
-    ByteBuffer source = values.source();
-    int width = source.get();
-    if (width == 0) {
-      Arrays.fill(numbers, 0, count, source.getLong());
-      return numbers;
-    }
-    for (int i = 0; i < count; i++) {
-      numbers[i] = width == Integer.BYTES ? source.getInt() : source.getLong();
-    }
+    PortableNumbers.read(values.source(), numbers, count);
     return numbers;
+  }
+
+  /** Appends the keys to a store. */
+  public void keys(RowStore keys) {
+    ByteBuffer source = values.source();
+    for (int first = 0; first < groups; first += Batch.ROWS_MAX) {
+      int count = Math.min(Batch.ROWS_MAX, groups - first);
+      var columns = new Vector[keys.types().size()];
+      for (int i = 0; i < columns.length; i++) {
+        columns[i] =
+            source.get() == 0
+                ? BatchBytes.read(List.of(keys.types().get(i)), source).column(0)
+                : new LongVector(read(new long[count], count));
+      }
+      keys.append(new Batch(columns, count));
+    }
   }
 
   @Override

@@ -3,13 +3,15 @@ package org.orrery.sql.exec.fragment;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.rows.BatchBytes;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.StateTransfer;
 
-/**
- * Writes the states of accumulators. An array of numbers begins with a width in bytes: 0 when one
- * number stands for all, as for counts and unused parts of sums. {@link StateReader} reads them.
- */
+/** Writes groups: their keys, and the states of accumulators. {@link StateReader} reads them. */
 public record StateWriter(PortableWriter values, int groups) implements StateTransfer {
   @Override
   public boolean isReading() {
@@ -41,25 +43,22 @@ public record StateWriter(PortableWriter values, int groups) implements StateTra
   }
 
   private void write(long[] numbers, int count) {
-    long first = count == 0 ? 0 : numbers[0];
-    long differences = 0;
-    long upperHalves = 0;
-    for (int i = 0; i < count; i++) {
-      differences |= numbers[i] ^ first;
-      upperHalves |= numbers[i] ^ (int) numbers[i];
-    }
-    int width = differences == 0 ? 0 : upperHalves == 0 ? Integer.BYTES : Long.BYTES;
+    PortableNumbers.write(numbers, count, values.sink());
+  }
+
+  /** Writes the keys, a row for each group. */
+  public void keys(RowStore keys) {
     ByteSink sink = values.sink();
-    sink.writeByte(width);
-    if (width == 0) {
-      sink.writeLong(first);
-      return;
-    }
-    for (int i = 0; i < count; i++) {
-      if (width == Integer.BYTES) {
-        sink.writeInt((int) numbers[i]);
-      } else {
-        sink.writeLong(numbers[i]);
+    RowStore.Reader pages = keys.reader();
+    for (Batch page = pages.next(); page != null; page = pages.next()) {
+      for (Vector column : page.columns()) {
+        if (column instanceof LongVector longs && !longs.mayHaveNulls()) {
+          sink.writeByte(1);
+          write(longs.values(), page.size());
+        } else {
+          sink.writeByte(0);
+          BatchBytes.write(new Vector[] {column}, page.size(), sink);
+        }
       }
     }
   }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -17,7 +18,6 @@ import org.orrery.sql.exec.fragment.StateReader;
 import org.orrery.sql.exec.fragment.StateWriter;
 import org.orrery.sql.exec.plan.DecidingKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -43,16 +43,19 @@ public final class Grouping {
   private final List<Integer> keyIndexes;
   private final List<SqlType> outputTypes;
   private final int setNumber;
+
+  /**
+   * Null without keys. Its store also takes keys that nobody will look up: the keys of another
+   * node, and keys that only one of several merged parts has. No row can be added after that.
+   */
   private final @Nullable KeyTable table;
+
   private final Vector[] keyColumns;
   private int[] groups = new int[0];
   private int[] runGroups = new int[0];
   private int[] runStarts = new int[0];
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
-
-  /** The keys of another node's groups. They are only merged, so they are in no table. */
-  private @Nullable RowStore received;
 
   /**
    * An empty grouping.
@@ -205,7 +208,10 @@ public final class Grouping {
         all.stream().map(grouping -> grouping.overflow).filter(Objects::nonNull).toList();
     overflow = null;
     // With all keys known, the states grow once.
-    List<int[]> numbers = others.stream().map(this::addKeys).toList();
+    List<int[]> numbers = others.stream().map(other -> new int[other.groupCount()]).toList();
+    if (table != null) {
+      addKeys(table, others.stream().map(Grouping::keys).toList(), overflows.isEmpty(), numbers);
+    }
     for (int call = 0; call < calls.size(); call++) {
       calls.get(call).ensureGroups(groupCount());
       for (int other = 0; other < others.size(); other++) {
@@ -226,20 +232,57 @@ public final class Grouping {
     }
   }
 
-  /** Adds another grouping's keys; returns the number that each of its groups has here. */
-  private int[] addKeys(Grouping other) {
-    int otherCount = other.groupCount();
-    var mapped = new int[otherCount];
-    if (table != null && other.table != null) {
-      ensureRows(Batch.ROWS_MAX);
-      RowStore keys = other.received == null ? other.table.keys() : other.received;
-      for (int start = 0; start < otherCount; start += Batch.ROWS_MAX) {
-        int count = Math.min(Batch.ROWS_MAX, otherCount - start);
-        table.assign(keys.pageOf(start), null, count, groups);
-        System.arraycopy(groups, 0, mapped, start, count);
+  /**
+   * Adds the keys of other groupings.
+   *
+   * @param isLast whether no rows will be added afterwards
+   * @param numbers takes the number that each of their groups has here
+   */
+  private void addKeys(KeyTable target, List<RowStore> parts, boolean isLast, List<int[]> numbers) {
+    Invariant.check(target.count() == groupCount(), "groups are merged into a whole table");
+    ensureRows(Batch.ROWS_MAX);
+    var all = new ArrayList<>(parts);
+    all.add(target.keys());
+    SharedKeys shared = isLast ? SharedKeys.of(all) : null;
+    for (int part = 0; part < parts.size(); part++) {
+      lookUp(target, parts.get(part), shared, numbers.get(part));
+    }
+    for (int part = 0; shared != null && part < parts.size(); part++) {
+      appendUnshared(parts.get(part), shared, numbers.get(part));
+    }
+  }
+
+  private void lookUp(KeyTable target, RowStore part, @Nullable SharedKeys shared, int[] numbers) {
+    RowStore.Reader pages = part.reader();
+    int first = 0;
+    for (Batch page = pages.next(); page != null; page = pages.next(), first += Batch.ROWS_MAX) {
+      if (shared != null) {
+        shared.select(page, true);
+      }
+      if (page.size() > 0) {
+        target.assign(page.columns(), page.selection(), page.size(), groups);
+      }
+      for (int i = 0; i < page.size(); i++) {
+        numbers[first + page.position(i)] = groups[i];
       }
     }
-    return mapped;
+  }
+
+  private void appendUnshared(RowStore part, SharedKeys shared, int[] numbers) {
+    RowStore.Reader pages = part.reader();
+    int first = 0;
+    for (Batch page = pages.next(); page != null; page = pages.next(), first += Batch.ROWS_MAX) {
+      shared.select(page, false);
+      int next = groupCount();
+      for (int i = 0; i < page.size(); i++) {
+        numbers[first + page.position(i)] = next + i;
+      }
+      keys().append(page);
+    }
+  }
+
+  private RowStore keys() {
+    return Objects.requireNonNull(table).keys();
   }
 
   /** See {@code PartReader.requirePortable}. */
@@ -254,10 +297,11 @@ public final class Grouping {
     if (overflow != null) {
       throw new NotPortable("too many groups");
     }
-    if (table != null) {
-      BatchBytes.writeAll(table.keys(), target.sink());
-    }
+    target.sink().writeInt(groupCount());
     var states = new StateWriter(target, groupCount());
+    if (table != null) {
+      states.keys(table.keys());
+    }
     calls.forEach(call -> call.portable().transfer(states));
   }
 
@@ -266,10 +310,10 @@ public final class Grouping {
    * into another.
    */
   public void read(PortableReader source) {
+    var states = new StateReader(source, source.source().getInt());
     if (table != null) {
-      received = BatchBytes.readAll(table.keys().types(), source.source());
+      states.keys(table.keys());
     }
-    var states = new StateReader(source, groupCount());
     for (GroupedCall call : calls) {
       call.ensureGroups(groupCount());
       call.portable().transfer(states);
@@ -277,16 +321,12 @@ public final class Grouping {
   }
 
   private int groupCount() {
-    if (received != null) {
-      return received.rowCount();
-    }
-    return table == null ? 1 : table.count();
+    return table == null ? 1 : table.keys().rowCount();
   }
 
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
     long bytes = table == null ? 0 : table.retainedBytes();
-    bytes += received == null ? 0 : received.retainedBytes();
     for (GroupedCall call : calls) {
       bytes += call.retainedBytes();
     }

@@ -15,7 +15,9 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.fragment.Fragment;
+import org.orrery.sql.exec.fragment.FragmentRun;
 import org.orrery.sql.exec.fragment.FragmentSession;
+import org.orrery.sql.exec.fragment.KnownFragments;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
@@ -43,6 +45,7 @@ public final class FragmentRunner {
   private static final Snapshot ALL = new Snapshot(Long.MAX_VALUE, 0);
 
   private final FunctionRegistry builtins;
+  private final KnownFragments fragments;
   private final MemoryPool memory;
   private final Scheduler scheduler;
   private final Clock clock;
@@ -59,23 +62,28 @@ public final class FragmentRunner {
   public FragmentRunner(
       FunctionRegistry builtins, MemoryPool memory, Scheduler scheduler, Clock clock) {
     this.builtins = builtins;
+    this.fragments = new KnownFragments(builtins);
     this.memory = memory;
     this.scheduler = scheduler;
     this.clock = clock;
   }
 
   /**
-   * Answers a request: a {@link Fragment}, the rows of its work tables, its pieces.
+   * Answers a request: the bytes of a {@link Fragment}, a {@link FragmentRun}, the rows of its work
+   * tables, its pieces.
    *
    * @throws OrreryException when the leader has to read the pieces, for whatever reason
    */
   public byte[] run(ByteBuffer request, PieceReader files, BooleanSupplier isAbandoned) {
-    Fragment fragment = new PortableReader(request, builtins).read(Fragment.class);
-    var session = new FragmentSession(fragment, builtins, clock, isAbandoned);
-    QueryMemory held = memory.query(fragment.bytesMax(), 1, memory.files());
+    var head = new PortableReader(request, builtins);
+    Fragment fragment = fragments.read(head.read(byte[].class));
+    FragmentRun run = head.read(FragmentRun.class);
+    var session = new FragmentSession(fragment.format(), run, builtins, clock, isAbandoned);
+    QueryMemory held = memory.query(run.bytesMax(), 1, memory.files());
     try (var context =
-        new ExecutionContext(session, null, null, ALL, new Object[0], scheduler, held)) {
-      if (fragment.isMeasured()) {
+        new ExecutionContext(
+            session, null, null, ALL, run.parameters().toArray(), scheduler, held)) {
+      if (run.isMeasured()) {
         context.measure(new PlanMeasures());
       }
       for (int table = 0; table < fragment.tables().size(); table++) {
@@ -84,9 +92,9 @@ public final class FragmentRunner {
       var factory = new OperatorFactory(context);
       var counters = new ReadCounters();
       List<?> pieces = new PortableReader(request, builtins).read(List.class);
-      factory.readPieces(bound -> splits(fragment, pieces, files, bound, counters));
+      factory.readPieces(bound -> splits(fragment.plan(), run, pieces, files, bound, counters));
       try (Operator top = top(fragment.plan(), factory)) {
-        return answer((PartReader<?>) top, fragment, context, counters);
+        return answer((PartReader<?>) top, fragment.plan(), run.bytesMax(), context, counters);
       }
     } catch (NotPortable e) {
       throw OrreryException.of(SqlState.FEATURE_NOT_SUPPORTED, "%s", String.valueOf(e.getMessage()))
@@ -111,14 +119,15 @@ public final class FragmentRunner {
   }
 
   private static ScanSplits splits(
-      Fragment fragment,
+      PhysicalPlan plan,
+      FragmentRun run,
       List<?> pieces,
       PieceReader files,
       @Nullable ScanBound bound,
       ReadCounters counters) {
-    var scan = (PhysicalPlan.TableScan) Pipelines.links(fragment.plan()).getLast();
+    var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
     int[] columns = scan.columns().stream().mapToInt(Integer::intValue).toArray();
-    var request = new ScanRequest(scan.table(), columns, ALL, fragment.ranges(), null);
+    var request = new ScanRequest(scan.table(), columns, ALL, run.ranges(), null);
     var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
     splits.add(
         pieces.stream()
@@ -129,16 +138,19 @@ public final class FragmentRunner {
   }
 
   private <T> byte[] answer(
-      PartReader<T> reader, Fragment fragment, ExecutionContext context, ReadCounters counters) {
+      PartReader<T> reader,
+      PhysicalPlan plan,
+      long bytesMax,
+      ExecutionContext context,
+      ReadCounters counters) {
     long start = clock.nanos();
     T result = reader.readAll();
     var sink = new ByteSink(4096);
     var writer = new PortableWriter(sink, builtins, UnaryOperator.identity());
     writer.write(
-        new Work(
-            counters.rows(), clock.nanos() - start, counts(fragment.plan(), context.measures())));
+        new Work(counters.rows(), clock.nanos() - start, counts(plan, context.measures())));
     reader.write(result, writer);
-    if (sink.length() > fragment.bytesMax()) {
+    if (sink.length() > bytesMax) {
       throw new NotPortable("the result is too large");
     }
     return sink.toByteArray();

@@ -1,11 +1,15 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.ByteSink;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.fragment.Fragment;
+import org.orrery.sql.exec.fragment.FragmentRun;
 import org.orrery.sql.exec.fragment.NotPortable;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.plan.Expr;
@@ -31,6 +35,7 @@ final class FragmentWriter {
 
   private final ExpressionCompiler expressions;
   private final FunctionRegistry builtins;
+  private final List<@Nullable Object> parameters = new ArrayList<>();
   private final byte[] head;
 
   /**
@@ -52,18 +57,24 @@ final class FragmentWriter {
     if (tables.stream().mapToLong(RowStore::retainedBytes).sum() > TABLE_BYTES_MAX) {
       throw new NotPortable("a joined table is too large");
     }
-    var sink = new ByteSink(4096);
-    writer(sink)
+    var fragment = new ByteSink(4096);
+    new PortableWriter(fragment, builtins, this::known)
         .write(
             new Fragment(
                 reader.over(withWorkTables(input.links().getFirst(), 0)),
-                request.ranges(),
                 tables.stream().map(RowStore::types).toList(),
-                context.format(),
-                context.transactionMicros(),
-                context.statementMicros(),
-                Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount),
-                context.measures() != null));
+                context.format()));
+    var sink = new ByteSink(2 * fragment.length());
+    PortableWriter writer = writer(sink);
+    writer.write(fragment.toByteArray());
+    writer.write(
+        new FragmentRun(
+            parameters,
+            request.ranges(),
+            context.transactionMicros(),
+            context.statementMicros(),
+            Math.min(ANSWER_BYTES_MAX, context.memory().hashBytes() / nodeCount),
+            context.measures() != null));
     reader.requirePortable();
     tables.forEach(rows -> BatchBytes.writeAll(rows, sink));
     this.head = sink.toByteArray();
@@ -106,12 +117,12 @@ final class FragmentWriter {
   }
 
   private PortableWriter writer(ByteSink sink) {
-    return new PortableWriter(sink, builtins, this::known);
+    return new PortableWriter(sink, builtins, UnaryOperator.identity());
   }
 
   /**
-   * Puts a constant in the place of what the session says for all rows, such as {@code
-   * current_user}.
+   * Puts a parameter of the fragment in the place of what the session says for all rows, such as
+   * {@code current_user}. So each run of a plan sends the same fragment.
    */
   private Expr known(Expr expression) {
     boolean isOfSession =
@@ -119,12 +130,17 @@ final class FragmentWriter {
             || (expression instanceof Expr.Call call
                 && call.function().volatility() == FunctionDef.Volatility.STABLE
                 && isOfConstants(call));
+    if (!isOfSession) {
+      return expression;
+    }
     try {
-      return isOfSession
-          ? new Expr.Constant(
-              ExpressionCompiler.evaluateOnce(expressions.compile(expression)), expression.type())
-          : expression;
+      parameters.add(ExpressionCompiler.evaluateOnce(expressions.compile(expression)));
+      return new Expr.Parameter(parameters.size() - 1, expression.type());
     } catch (OrreryException _) {
+      if (expression instanceof Expr.Parameter) {
+        // Its number means another value in the fragment.
+        throw new NotPortable("a variable has no value");
+      }
       // The query fails only if a row needs the value; then it does so on this node.
       return expression;
     }

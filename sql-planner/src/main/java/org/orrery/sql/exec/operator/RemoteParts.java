@@ -8,11 +8,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
@@ -201,14 +205,23 @@ final class RemoteParts<T> implements AutoCloseable {
       if (left <= 0) {
         return;
       }
-      boolean isDone =
-          part.answer()
-              .handle((_, _) -> true)
-              .completeOnTimeout(false, Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS)
-              .join();
+      boolean isDone = isDone(part.answer(), Math.min(left, LOOK_NANOS));
       if (!isDone && !nodes.others().contains(part.node())) {
         return;
       }
+    }
+  }
+
+  /** Waits without a timer, which would wake another thread for each scan. */
+  private static boolean isDone(Future<?> answer, long nanos) {
+    try {
+      var _ = answer.get(nanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException _) {
+      return answer.isDone();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw OrreryException.of(SqlState.ADMIN_SHUTDOWN, "the node is closed").causedBy(e);
     }
   }
 

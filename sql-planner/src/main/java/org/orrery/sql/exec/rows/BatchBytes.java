@@ -142,7 +142,8 @@ public final class BatchBytes {
     target.putInt(countAt, count);
   }
 
-  static Batch read(List<SqlType> types, ByteBuffer source) {
+  /** Reads one batch. */
+  public static Batch read(List<SqlType> types, ByteBuffer source) {
     int rows = source.getInt();
     Vector[] columns = VectorCopy.allocate(types, rows);
     for (Vector column : columns) {
@@ -219,12 +220,16 @@ public final class BatchBytes {
   public static void writeAll(RowStore rows, ByteSink sink) {
     sink.writeInt(Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX));
     for (int first = 0; first < rows.rowCount(); first += Batch.ROWS_MAX) {
-      int count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
-      int size = size(rows.pageOf(first), count);
-      sink.ensure(size);
-      write(rows.pageOf(first), count, ByteBuffer.wrap(sink.array(), sink.length(), size));
-      sink.advance(size);
+      write(rows.pageOf(first), Math.min(Batch.ROWS_MAX, rows.rowCount() - first), sink);
     }
+  }
+
+  /** Appends the first rows of some columns as one batch. */
+  public static void write(Vector[] columns, int rows, ByteSink sink) {
+    int size = size(columns, rows);
+    sink.ensure(size);
+    write(columns, rows, ByteBuffer.wrap(sink.array(), sink.length(), size));
+    sink.advance(size);
   }
 
   /** Reads what {@link #writeAll} has written. */

@@ -16,9 +16,11 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
 
@@ -105,7 +107,7 @@ class PortableValuesTest {
   void statesOfEveryWidthComeBack() {
     var random = new SplittableRandom(3);
     for (int round = 0; round < 300; round++) {
-      int groups = random.nextInt(20);
+      int groups = random.nextInt(60);
       long bound = 1L << random.nextInt(63);
       long[] longs = random.longs(groups, -bound / 2, bound / 2 + 1).toArray();
       double[] doubles = random.doubles(2L * groups).toArray();
@@ -125,5 +127,40 @@ class PortableValuesTest {
       assertThat(readLongs).isEqualTo(longs);
       assertThat(readDoubles).isEqualTo(doubles);
     }
+  }
+
+  @Test
+  void runsOfEqualStepsTakeFewBytes() {
+    var numbers = new long[4_000];
+    Arrays.setAll(numbers, i -> Long.MAX_VALUE - 5 + (i % 1_000) * (i / 1_000 - 1L));
+    numbers[1_500] = 7;
+    var sink = new ByteSink(64);
+    var read = new long[numbers.length];
+
+    PortableNumbers.write(numbers, numbers.length, sink);
+    PortableNumbers.read(ByteBuffer.wrap(sink.toByteArray()), read, read.length);
+
+    assertThat(read).isEqualTo(numbers);
+    assertThat(sink.length()).isLessThan(200);
+  }
+
+  @Test
+  void fragmentIsReadOnceUntilManyOthersHaveCome() {
+    var known = new KnownFragments(BUILTINS);
+    Fragment first = known.read(fragment(0));
+
+    assertThat(known.read(fragment(0))).isSameAs(first);
+    for (int table = 1; table < 100; table++) {
+      assertThat(known.read(fragment(table)).plan()).isEqualTo(workTable(table));
+    }
+    assertThat(known.read(fragment(0))).isNotSameAs(first);
+  }
+
+  private static byte[] fragment(int table) {
+    return bytesOf(new Fragment(workTable(table), List.of(), FormatSettings.DEFAULT));
+  }
+
+  private static PhysicalPlan workTable(int table) {
+    return new PhysicalPlan.WorkTable(table, List.of(BuiltinTypes.INT8));
   }
 }
