@@ -114,6 +114,11 @@ public final class PgServer implements AutoCloseable {
     }
   }
 
+  /** See {@link ConnectionCounts#release}. */
+  public void release(long nanosMax) {
+    counts.release(nanosMax);
+  }
+
   /** Sessions now. */
   public int sessionCount() {
     return counts.sessionCount();

@@ -18,6 +18,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.pgwire.spi.BackendSession;
+import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
@@ -44,6 +45,11 @@ final class FakeBackendSession implements BackendSession {
   FakeBackendSession(FakeBackend backend, ClientChannel client) {
     this.backend = backend;
     this.client = client;
+  }
+
+  @Override
+  public CarriedSession carried() {
+    throw new UnsupportedOperationException("no node carries these sessions");
   }
 
   @Override

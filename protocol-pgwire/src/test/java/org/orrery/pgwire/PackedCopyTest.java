@@ -21,7 +21,7 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrontendDecoder;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.TlsOffer;
-import org.orrery.pgwire.port.CopyInterceptor;
+import org.orrery.pgwire.relay.RelayedSession;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.Encryption;
 import org.orrery.pgwire.tls.PemPair;
@@ -96,13 +96,13 @@ class PackedCopyTest {
     }
   }
 
-  private static byte[] toClient(CopyInterceptor relay, byte[] answers, int pieceBytes) {
+  private static byte[] toClient(RelayedSession relay, byte[] answers, int pieceBytes) {
     var passed = new ByteSink(64);
     pieces(answers, pieceBytes).forEachRemaining(each -> add(relay.toClient(each), passed));
     return passed.toByteArray();
   }
 
-  private static byte[] toSession(CopyInterceptor relay, byte[] requests, int pieceBytes) {
+  private static byte[] toSession(RelayedSession relay, byte[] requests, int pieceBytes) {
     var passed = new ByteSink(64);
     Iterator<ByteBuffer> source = pieces(requests, pieceBytes);
     relay.toSession(() -> source.hasNext() ? source.next() : null, bytes -> add(bytes, passed));
@@ -111,7 +111,7 @@ class PackedCopyTest {
 
   /** What a session reads after its offer and one Query: batches, text, and other messages. */
   private static String relayed(byte[] requests, int pieceBytes) {
-    var relay = new CopyInterceptor(LINES, _ -> {});
+    var relay = new RelayedSession(LINES, _ -> {});
     byte[] start = join(LOGIN, query("copy in"), message('S'));
     byte[] shown = join(new byte[] {'N'}, message('R'), message('D', sink -> sink.writeByte('@')));
     assertThat(toClient(relay, join(shown, offer(1), message('G')), pieceBytes))
@@ -156,7 +156,7 @@ class PackedCopyTest {
   void encryptedBytesPassUnchanged() {
     var random = new Random(21);
     for (int round = 0; round < 200; round++) {
-      var relay = new CopyInterceptor(LINES, _ -> {});
+      var relay = new RelayedSession(LINES, _ -> {});
       var noise = new byte[random.nextInt(200)];
       random.nextBytes(noise);
       byte[] answers = join(new byte[] {'S'}, noise, offer(0));
@@ -172,7 +172,7 @@ class PackedCopyTest {
     for (int cut = 1; cut < 40; cut++) {
       for (char tag : new char[] {'R', 'E'}) {
         List<TlsOffer> offers = new ArrayList<>();
-        var relay = new CopyInterceptor(LINES, offers::add);
+        var relay = new RelayedSession(LINES, offers::add);
 
         byte[] passed =
             toClient(relay, join(new byte[] {'N', TlsOffer.TAG}, KEY, message(tag)), cut);
@@ -228,7 +228,7 @@ class PackedCopyTest {
     RawClient.Reply reply = node.read();
     assertThat(reply.tag()).isEqualTo(PackingOffer.TAG);
     assertThat(node.read().tag()).isEqualTo('G');
-    return PackingOffer.decode(join(new byte[5], reply.body()));
+    return PackingOffer.decode(ByteBuffer.wrap(reply.body()));
   }
 
   @Test

@@ -45,7 +45,14 @@ final class TestServer implements AutoCloseable {
         new ClientPort(
             (socket, from) ->
                 server.accept(
-                    socket, new Arrival(from.peer(), from.own(), from.origin(), canPack, relayTls)),
+                    socket,
+                    new Arrival(
+                        from.peer(),
+                        from.own(),
+                        from.origin(),
+                        canPack,
+                        relayTls,
+                        Arrival.Carrying.NONE)),
             scheduler,
             new SystemClock());
     port = listener.bind(InetAddress.ofLiteral("127.0.0.1"), 0);

@@ -34,7 +34,7 @@ final class TlsSocket {
   private final ByteBuffer nothing = ByteBuffer.allocate(0);
   private boolean isEstablished;
 
-  /** The parameters are as for {@link Tunnel#encrypt}. */
+  /** The parameters are as for {@link SplicedSocket#encrypt}. */
   TlsSocket(
       ByteChannel socket,
       SSLEngine engine,

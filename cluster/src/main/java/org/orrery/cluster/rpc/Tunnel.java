@@ -1,94 +1,92 @@
 package org.orrery.cluster.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One client's way from this node to the leader. Nothing is read from the client before the leader
  * has taken it, so until then another leader can be tried. One thread, except where noted.
  */
-public final class Tunnel {
+public final class Tunnel implements AutoCloseable {
 
   private final ClientCall<ByteBuffer, ByteBuffer> call;
   private final Metadata headers;
   private final CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
   private volatile @Nullable Splice splice;
   private volatile boolean isEnded;
-  private volatile boolean isCut;
+
+  /** Takes the leader's bytes while {@link #carry} runs. */
+  @GuardedBy("this")
+  private @Nullable Consumer<ByteBuffer> receiver;
 
   Tunnel(ClientCall<ByteBuffer, ByteBuffer> call, Metadata headers) {
     this.call = call;
     this.headers = headers;
   }
 
+  /** Offers the client to the leader, and waits; false when the leader does not take it. */
+  public boolean open() {
+    call.start(new Events(), headers);
+    return isTaken.join();
+  }
+
   /**
-   * Offers the client to the leader, and passes bytes until the connection ends.
+   * Passes bytes until the tunnel ends. The socket stays open, and {@code toClient} is not called
+   * afterwards.
    *
    * @param toLeader moves the client's bytes
    * @param toClient makes of the leader's bytes what the client gets; runs on the event loop
-   * @return false when the leader did not take the client; else the socket is closed
    */
-  public boolean carry(SocketChannel client, Pump toLeader, UnaryOperator<ByteBuffer> toClient)
+  public void carry(SplicedSocket client, Pump toLeader, UnaryOperator<ByteBuffer> toClient)
       throws IOException {
-    call.start(new Events(toClient), headers);
+    var running = new Splice(client, new Calling());
+    receiveWith(bytes -> running.received(toClient.apply(bytes)));
     try {
-      if (!isTaken.join()) {
-        return false;
+      splice = running;
+      if (isEnded) {
+        running.end();
       }
-      try (var running = new Splice(client, new Calling())) {
-        splice = running;
-        if (isEnded) {
-          running.endInput(true);
-        }
-        if (!isCut) {
-          running.run(toLeader);
-        }
-      }
-      return true;
+      running.run(toLeader);
     } finally {
-      call.cancel("the client has gone", null);
+      receiveWith(null);
     }
   }
 
-  /**
-   * Ends the client's TLS at this node from now on. To be called by {@code toClient} of {@link
-   * #carry}.
-   *
-   * @param lastPlain what the client gets before the handshake
-   * @param greeting makes what the leader gets after the handshake, before the client's next bytes
-   */
-  public void encrypt(SSLEngine engine, byte[] lastPlain, Function<SSLSession, byte[]> greeting) {
-    Objects.requireNonNull(splice, "only the splice asks for messages")
-        .encrypt(engine, lastPlain, greeting);
+  private synchronized void receiveWith(@Nullable Consumer<ByteBuffer> next) {
+    receiver = next;
   }
 
-  /** Ends the connection, or the wait for the leader. Any thread. */
+  private synchronized void receive(ByteBuffer bytes) {
+    if (receiver != null) {
+      receiver.accept(bytes);
+    }
+  }
+
+  /** Ends {@link #carry}, or the wait for the leader. Any thread. */
   public void cut() {
-    isCut = true;
+    isEnded = true;
     isTaken.complete(false);
     Splice running = splice;
     if (running != null) {
-      running.cut();
+      running.end();
     }
   }
 
-  private final class Events extends ClientCall.Listener<ByteBuffer> {
-    private final UnaryOperator<ByteBuffer> toClient;
+  /** Ends the call, and with it the session. */
+  @Override
+  public void close() {
+    call.cancel("the client has gone", null);
+  }
 
-    Events(UnaryOperator<ByteBuffer> toClient) {
-      this.toClient = toClient;
-    }
+  private final class Events extends ClientCall.Listener<ByteBuffer> {
 
     @Override
     public void onHeaders(Metadata ignored) {
@@ -97,8 +95,7 @@ public final class Tunnel {
 
     @Override
     public void onMessage(ByteBuffer message) {
-      Objects.requireNonNull(splice, "only the splice asks for messages")
-          .received(toClient.apply(message));
+      receive(message);
     }
 
     @Override
@@ -111,12 +108,7 @@ public final class Tunnel {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      isEnded = true;
-      isTaken.complete(false);
-      Splice running = splice;
-      if (running != null) {
-        running.endInput(true);
-      }
+      cut();
     }
   }
 

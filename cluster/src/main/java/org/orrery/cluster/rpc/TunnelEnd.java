@@ -38,7 +38,8 @@ final class TunnelEnd extends ServerCall.Listener<ByteBuffer> implements Runnabl
         // Whatever was sent arrives before an end that is OK.
         end = Status.OK;
         try (session;
-            var running = new Splice(session, this)) {
+            var socket = new SplicedSocket(session)) {
+          var running = new Splice(socket, this);
           splice = running;
           if (!isCancelled) {
             call.sendHeaders(new Metadata());
@@ -62,7 +63,7 @@ final class TunnelEnd extends ServerCall.Listener<ByteBuffer> implements Runnabl
   public void onHalfClose() {
     Splice running = splice;
     if (running != null) {
-      running.endInput(false);
+      running.endInput();
     }
   }
 
@@ -79,7 +80,7 @@ final class TunnelEnd extends ServerCall.Listener<ByteBuffer> implements Runnabl
     isCancelled = true;
     Splice running = splice;
     if (running != null) {
-      running.cut();
+      running.end();
     }
   }
 

@@ -120,6 +120,11 @@ final class LockSession implements SessionLocks {
   }
 
   @Override
+  public boolean holdsForSession() {
+    return !holds.isEmpty() && holds.values().stream().anyMatch(hold -> hold.sessionModes() != 0);
+  }
+
+  @Override
   public void releaseSession() {
     for (LockTag tag : List.copyOf(holds.keySet())) {
       Hold hold = holds.get(tag);

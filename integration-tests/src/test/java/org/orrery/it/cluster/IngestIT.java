@@ -74,7 +74,7 @@ class IngestIT {
   }
 
   /** The options with which all nodes show clients the same certificate. */
-  private static List<String> oneCertificate(Path home) throws IOException {
+  static List<String> oneCertificate(Path home) throws IOException {
     PemPair pair =
         SelfSigned.create("localhost", System.currentTimeMillis() * 1_000, new SystemRng());
     Path certificate = Files.writeString(home.resolve("server.crt"), pair.certificate());

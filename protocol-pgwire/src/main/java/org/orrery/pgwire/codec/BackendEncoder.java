@@ -114,10 +114,16 @@ public final class BackendEncoder {
 
   /** ErrorResponse. Takes back a message that an exception left unfinished. */
   public void error(ReportFields fields) {
+    takeBackUnfinished();
+    report('E', fields);
+  }
+
+  /** Takes back a message that an exception left unfinished. */
+  public void takeBackUnfinished() {
     if (unfinishedAt != NONE) {
       sink.truncate(unfinishedAt);
+      unfinishedAt = NONE;
     }
-    report('E', fields);
   }
 
   /** NoticeResponse. */

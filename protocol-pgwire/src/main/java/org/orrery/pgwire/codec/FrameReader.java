@@ -26,6 +26,7 @@ public final class FrameReader {
   private final ByteSource source;
   private final byte[] header = new byte[5];
   private long messageCount;
+  private long byteCount;
 
   public FrameReader(ByteSource source) {
     this.source = source;
@@ -36,13 +37,19 @@ public final class FrameReader {
    * something whose length no such packet has (which is what other protocols' greetings look like).
    */
   public byte @Nullable [] nextStartup() {
+    return nextStartup(WireLimits.STARTUP_BYTES_MAX);
+  }
+
+  /** As {@link #nextStartup()}, with another limit. */
+  public byte @Nullable [] nextStartup(int bytesMax) {
     if (!fill(header, 4)) {
       return null;
     }
     int length = Ascii.readInt(header, 0);
-    if (length < 8 || length > WireLimits.STARTUP_BYTES_MAX) {
+    if (length < 8 || length > bytesMax) {
       return null;
     }
+    byteCount += length;
     return body(length - 4);
   }
 
@@ -66,12 +73,28 @@ public final class FrameReader {
       throw OrreryException.of(SqlState.PROTOCOL_VIOLATION, "invalid message length");
     }
     messageCount += PackingOffer.isCounted(tag) ? 1 : 0;
+    Frame frame = frame(kind, length - 4);
+    byteCount += frame == null ? 0 : 1 + length;
+    return frame;
+  }
+
+  private @Nullable Frame frame(MessageKind kind, int bodyBytes) {
     try {
-      byte[] body = body(length - 4);
+      byte[] body = body(bodyBytes);
       return body == null ? null : new Frame(kind, body, null);
     } catch (BodyRefused refused) {
       return skip(refused.rest) ? new Frame(kind, EMPTY, refused.reason) : null;
     }
+  }
+
+  /** The place in the client's bytes where the last frame ends. */
+  public long byteCount() {
+    return byteCount;
+  }
+
+  /** The next frame begins at this place in the client's bytes. */
+  public void countFrom(long place) {
+    byteCount = place;
   }
 
   /** See {@link PackingOffer#messageCount}. */

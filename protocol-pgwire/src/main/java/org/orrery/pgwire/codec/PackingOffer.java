@@ -31,9 +31,8 @@ public record PackingOffer(long messageCount, byte[] key, byte[] recipe) {
     return tag != MessageKind.SYNC.tag() && tag != MessageKind.FLUSH.tag();
   }
 
-  /** Reads a whole message. */
-  public static PackingOffer decode(byte[] message) {
-    ByteBuffer source = ByteBuffer.wrap(message).position(1 + Integer.BYTES);
+  /** Reads the body of a message. */
+  public static PackingOffer decode(ByteBuffer source) {
     long messageCount = source.getLong();
     var key = new byte[KEY_BYTES];
     var recipe = new byte[source.get(key).remaining()];

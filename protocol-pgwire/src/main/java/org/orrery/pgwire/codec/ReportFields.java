@@ -2,6 +2,7 @@ package org.orrery.pgwire.codec;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
+import org.orrery.base.error.OrreryException;
 
 /**
  * The fields of an ErrorResponse or NoticeResponse.
@@ -26,6 +27,12 @@ public record ReportFields(
     @Nullable String context,
     @Nullable ErrorSubject subject,
     @Nullable String routine) {
+
+  /** The fields of an error that ends a connection where no session runs. */
+  public static ReportFields fatal(OrreryException error) {
+    return new ReportFields(
+        "FATAL", error.code(), error.message(), error.detail(), error.hint(), 0, null, null, null);
+  }
 
   /** Fields about nothing that a routine runs. */
   public ReportFields(

@@ -34,18 +34,7 @@ public final class Refusal {
         int _ = client.write(ByteBuffer.wrap(new byte[] {'N'}));
       }
       var sink = new ByteSink(0);
-      new BackendEncoder(sink)
-          .error(
-              new ReportFields(
-                  "FATAL",
-                  error.code(),
-                  error.message(),
-                  error.detail(),
-                  error.hint(),
-                  0,
-                  null,
-                  null,
-                  null));
+      new BackendEncoder(sink).error(ReportFields.fatal(error));
       int _ = client.write(ByteBuffer.wrap(sink.array(), 0, sink.length()));
     } finally {
       deadline.cancel();

@@ -24,10 +24,7 @@ public final class CancelKeys {
   private static final int SECRET_BYTES = 4;
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /**
-   * Process ids count within these bits; the bits above them (below the sign) are where a cluster's
-   * node number goes, by which other nodes forward cancels.
-   */
+  /** As in Linux. */
   private static final int LOCAL_ID_BITS = 22;
 
   /** Higher ids belong to sessions without a client: background jobs. */
@@ -62,6 +59,8 @@ public final class CancelKeys {
   public CancelKeys(Clock clock, Rng rng) {
     this.clock = clock;
     this.rng = rng;
+    // Sessions bring their ids from the last leader, which counted somewhere else.
+    this.lastId = rng.nextInt(CLIENT_ID_MAX);
   }
 
   /** Gives a session its process id and secret; {@code cancel} may be called on any thread. */
@@ -75,6 +74,17 @@ public final class CancelKeys {
       } while (entries.containsKey(lastId));
       entries.put(lastId, new Entry(secret, cancel, clock.nanos()));
       return new Key(lastId, secret);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Gives a resumed session the key that its client has; false when the id is taken. */
+  boolean register(Key key, Runnable cancel) {
+    lock.lock();
+    try {
+      var entry = new Entry(key.secret(), cancel, clock.nanos());
+      return entries.putIfAbsent(key.processId(), entry) == null;
     } finally {
       lock.unlock();
     }

@@ -20,6 +20,7 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.TlsOffer;
+import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
@@ -35,7 +36,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientConnection implements Runnable {
 
-  static final String SHUTDOWN_MESSAGE = "terminating connection due to administrator command";
+  private static final String SHUTDOWN_MESSAGE =
+      "terminating connection due to administrator command";
 
   /** How long a client that was sent a fatal error may take to read it. */
   private static final Duration LINGER = Duration.ofSeconds(2);
@@ -58,6 +60,12 @@ public final class ClientConnection implements Runnable {
 
   /** What the session's thread reads and writes by itself; null when the event loop does. */
   private @Nullable OwnSocket socket;
+
+  /** Null unless the node that relays the client can bring its session to another leader. */
+  private volatile @Nullable SessionNotes notes;
+
+  private volatile boolean isReleased;
+  private volatile boolean isDismissed;
 
   /** A client that has connected. */
   public ClientConnection(
@@ -122,6 +130,27 @@ public final class ClientConnection implements Runnable {
     cancel();
   }
 
+  /** Ends the session as {@link #terminate} does, and no other leader resumes it. Any thread. */
+  void dismiss(OrreryException reason) {
+    isDismissed = true;
+    terminate(reason);
+  }
+
+  /** Has the session leave between two transactions; false when it cannot move. Any thread. */
+  boolean release() {
+    if (notes == null) {
+      return false;
+    }
+    isReleased = true;
+    inbound.wake();
+    return true;
+  }
+
+  /** Whether the session is to leave between two transactions. */
+  boolean isReleased() {
+    return isReleased;
+  }
+
   /** Ends the session with {@code reason} after a time, unless the timer is cancelled. */
   Scheduler.Task after(long nanos, OrreryException reason) {
     return server.scheduler().after(nanos, "pgwire idle", () -> terminate(reason));
@@ -129,7 +158,11 @@ public final class ClientConnection implements Runnable {
 
   /** Ends the session because the server stops. Any thread. */
   void shutDown() {
-    terminate(OrreryException.of(SqlState.ADMIN_SHUTDOWN, "%s", SHUTDOWN_MESSAGE));
+    terminate(shutdownReason());
+  }
+
+  static OrreryException shutdownReason() {
+    return OrreryException.of(SqlState.ADMIN_SHUTDOWN, "%s", SHUTDOWN_MESSAGE);
   }
 
   /** The connection's whole life. */
@@ -178,9 +211,6 @@ public final class ClientConnection implements Runnable {
   }
 
   private void closeSession(int processId, @Nullable OrreryException reason) {
-    if (processId != 0) {
-      server.cancelKeys().remove(processId);
-    }
     BackendSession open = session;
     if (open != null) {
       try {
@@ -192,17 +222,17 @@ public final class ClientConnection implements Runnable {
         LOG.error("session.close_failed pid={}", processId, failure);
       }
     }
+    // Only now may a resumed session have the same id.
+    if (processId != 0) {
+      server.cancelKeys().remove(processId);
+    }
   }
 
   /**
    * Says why, if there is something to say, and closes the socket once the client could read it.
    */
   private void hangUp(@Nullable OrreryException reason) {
-    ChannelFuture said = null;
-    if (reason != null && !isLost) {
-      encoder.error(ErrorReports.of(reason, "FATAL", null));
-      said = outbound.flushLast();
-    }
+    ChannelFuture said = !isLost && sayGoodbye(reason) ? outbound.flushLast() : null;
     inbound.discard();
     if (said == null) {
       var _ = channel.close();
@@ -219,6 +249,65 @@ public final class ClientConnection implements Runnable {
           }
         });
     var _ = server.scheduler().after(LINGER.toNanos(), "pgwire linger", this::closeChannel);
+  }
+
+  /** False when there is nothing to say. */
+  private boolean sayGoodbye(@Nullable OrreryException reason) {
+    SessionNotes told = notes;
+    if (told != null
+        && reason != null
+        && reason.state() == SqlState.ADMIN_SHUTDOWN
+        && !isDismissed) {
+      told.leave();
+      return true;
+    }
+    if (reason != null) {
+      encoder.error(ErrorReports.of(reason, "FATAL", null));
+    }
+    if (told != null) {
+      told.end(reason);
+    }
+    return reason != null || told != null;
+  }
+
+  /** Whether the node that relays the client brings a session, in place of a log-in. */
+  boolean isResumed() {
+    return arrival.carrying() == Arrival.Carrying.RESUMED;
+  }
+
+  /** Begins the notes of a new session, if a node asks for them and can read them. */
+  void beginNotes(Supplier<Login> login) {
+    if (arrival.carrying() == Arrival.Carrying.OFFERED && !encryptsHere()) {
+      var begun = new SessionNotes(this);
+      begun.begin(login.get());
+      notes = begun;
+    }
+  }
+
+  /** Goes on with the notes of another leader's session; how its client has logged in. */
+  Login resumeNotes(Resumption resumption) {
+    var resumed = new SessionNotes(this);
+    notes = resumed;
+    Login login = resumed.resume(resumption);
+    relayed = login.encryption();
+    return login;
+  }
+
+  /** Whether a former leader may have served the message that was read last. */
+  boolean isRepeating() {
+    SessionNotes told = notes;
+    return told != null && told.isRepeating();
+  }
+
+  /** Sends ReadyForQuery. */
+  void ready(BackendSession open) {
+    SessionNotes told = notes;
+    if (told != null) {
+      told.ready(open);
+    } else {
+      encoder.readyForQuery(open.status().code());
+    }
+    outbound.flush();
   }
 
   /**
@@ -292,7 +381,10 @@ public final class ClientConnection implements Runnable {
       text = encoding == null ? null : new ClientText(encoding);
       encoder.encodeAs(text);
     }
-    encoder.parameterStatus(name, value);
+    SessionNotes told = notes;
+    if (told == null || told.report(name, value)) {
+      encoder.parameterStatus(name, value);
+    }
   }
 
   /** The client's encoding; null for UTF-8. */

@@ -2,6 +2,7 @@ package org.orrery.pgwire.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,6 +105,25 @@ public final class ConnectionCounts {
     lock.lock();
     try {
       return sessions.size();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Has the sessions that can move to another leader leave between two transactions, and waits for
+   * that up to a time.
+   */
+  public void release(long nanosMax) {
+    lock.lock();
+    try {
+      List<ClientConnection> moving = sessions.stream().filter(ClientConnection::release).toList();
+      long left = nanosMax;
+      while (left > 0 && !Collections.disjoint(sessions, moving)) {
+        left = changed.awaitNanos(left);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     } finally {
       lock.unlock();
     }

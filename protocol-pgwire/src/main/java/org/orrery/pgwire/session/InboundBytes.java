@@ -11,7 +11,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.pgwire.codec.ByteSource;
 
 /**
@@ -280,8 +279,7 @@ final class InboundBytes implements ByteSource {
 
   private static OrreryException interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
-    return OrreryException.of(SqlState.ADMIN_SHUTDOWN, "%s", ClientConnection.SHUTDOWN_MESSAGE)
-        .causedBy(e);
+    return ClientConnection.shutdownReason().causedBy(e);
   }
 
   /** Why the session has to end, or null. Any thread. */

@@ -39,6 +39,8 @@ final class OutboundBytes {
   /** The socket of a session that writes by itself; null for others. */
   private @Nullable OwnSocket own;
 
+  private long sentBytes;
+
   @GuardedBy("lock")
   private long underWayBytes;
 
@@ -56,6 +58,11 @@ final class OutboundBytes {
   /** Where messages are appended. */
   ByteSink sink() {
     return sink;
+  }
+
+  /** How many bytes have left the sink. */
+  long sentBytes() {
+    return sentBytes;
   }
 
   /** Lets the session write small answers to its socket by itself; null to stop that. */
@@ -86,6 +93,7 @@ final class OutboundBytes {
         sent += count;
       }
     } finally {
+      sentBytes += sent;
       sink.removeFirst(sent);
       sink.trim(SINK_BYTES_KEPT);
     }

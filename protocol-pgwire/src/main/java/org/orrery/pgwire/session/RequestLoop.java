@@ -12,6 +12,7 @@ import org.orrery.pgwire.codec.FrameReader.Frame;
 import org.orrery.pgwire.codec.FrontendDecoder;
 import org.orrery.pgwire.codec.FrontendMessage;
 import org.orrery.pgwire.codec.WireLimits;
+import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.session.TransitionTable.Transition;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.BackendSession.StatementDescription;
@@ -30,6 +31,9 @@ final class RequestLoop {
   private final StatementTexts texts = new StatementTexts();
   private SessionState state = SessionState.READY;
 
+  /** Whether a former leader may have served the present message. */
+  private boolean isRepeating;
+
   RequestLoop(ClientConnection connection, BackendSession session, int processId) {
     this.connection = connection;
     this.session = session;
@@ -43,6 +47,10 @@ final class RequestLoop {
       Frame frame = nextFrame();
       if (frame == null) {
         return null;
+      }
+      if (isRepeating != connection.isRepeating()) {
+        isRepeating = !isRepeating;
+        session.carried().setRepeating(isRepeating);
       }
       Transition transition = TransitionTable.of(state, frame.kind());
       switch (transition.action()) {
@@ -72,7 +80,7 @@ final class RequestLoop {
     IdleLimit limit = session.idleLimit();
     Scheduler.Task timer = limit == null ? null : connection.after(limit.nanos(), limit.reason());
     try {
-      while (!connection.inbound().awaitInput()) {
+      while (!awaitInput()) {
         session.deliverNotifications();
         connection.outbound().flush();
       }
@@ -82,6 +90,14 @@ final class RequestLoop {
         timer.cancel();
       }
     }
+  }
+
+  /** False when the session was woken. */
+  private boolean awaitInput() {
+    if (connection.isReleased() && session.status() == BackendSession.TransactionStatus.IDLE) {
+      throw ClientConnection.shutdownReason();
+    }
+    return connection.inbound().awaitInput();
   }
 
   static OrreryException violation(Frame frame) {
@@ -208,19 +224,26 @@ final class RequestLoop {
 
   private void ready() {
     session.deliverNotifications();
-    encoder.readyForQuery(session.status().code());
-    connection.outbound().flush();
+    connection.ready(session);
   }
 
   /** Reports a failure; the error that ends the session, or null when it goes on. */
   private @Nullable OrreryException fail(Throwable failure, Transition transition) {
     OrreryException termination = connection.inbound().termination();
     if (termination != null) {
-      return termination;
+      // That a commit may have happened matters more than why the session ends.
+      return failure instanceof OrreryException known
+              && known.state() == SqlState.TRANSACTION_RESOLUTION_UNKNOWN
+          ? known
+          : termination;
     }
     OrreryException error = ErrorReports.known(failure, processId);
     if (ErrorReports.endsSession(error.state())) {
       return error;
+    }
+    if (isRepeating) {
+      // The former leader may have got past this message, to statements that write.
+      return Resumption.outcomeUnknown().causedBy(error);
     }
     try {
       encoder.error(ErrorReports.of(error, "ERROR", texts.current()));

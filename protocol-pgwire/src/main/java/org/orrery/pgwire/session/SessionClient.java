@@ -62,6 +62,6 @@ final class SessionClient implements ClientChannel {
 
   @Override
   public void terminate(OrreryException reason) {
-    connection.terminate(reason);
+    connection.dismiss(reason);
   }
 }

@@ -20,6 +20,7 @@ import org.orrery.pgwire.codec.FrontendMessage.Startup;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.SaslResponses;
 import org.orrery.pgwire.codec.WireLimits;
+import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.SessionBackend.Credential;
 import org.orrery.pgwire.tls.ServerTls;
@@ -41,6 +42,9 @@ import org.orrery.pgwire.tls.ServerTls;
  *                                 <--- AuthenticationOk, ParameterStatus…, BackendKeyData,
  *                                      ReadyForQuery
  * </pre>
+ *
+ * <p>A node that brings a session from a former leader sends a {@link Resumption} in place of all
+ * the client's messages.
  */
 final class StartupHandshake {
 
@@ -53,6 +57,7 @@ final class StartupHandshake {
   private SessionState state = SessionState.STARTUP;
   private Map<String, String> parameters = Map.of();
   private @Nullable String doubt;
+  private byte[] proof = new byte[0];
 
   /** What encrypts the connection; null for nothing. */
   private @Nullable ServerTls tls;
@@ -73,6 +78,10 @@ final class StartupHandshake {
                 "pgwire authentication timeout",
                 () -> connection.terminate(timedOut()));
     try {
+      if (connection.isResumed()) {
+        byte[] body = connection.frames().nextStartup(Resumption.BYTES_MAX);
+        return body == null ? null : resume(Resumption.decode(body));
+      }
       Startup startup = awaitStartup();
       if (startup == null) {
         return null;
@@ -84,12 +93,36 @@ final class StartupHandshake {
     } finally {
       timeout.cancel();
     }
+    admit();
+    return open(server.cancelKeys().register(connection::cancel), null);
+  }
+
+  private void admit() {
     if (!server.counts().admit(connection)) {
       throw OrreryException.of(SqlState.TOO_MANY_CONNECTIONS, "sorry, too many clients already");
     }
     connection.inbound().limit(WireLimits.INBOUND_BYTES_MAX);
     encoder.authenticationOk();
-    return open();
+  }
+
+  /** Lets a session go on if its client could log in now as it did then. */
+  private Admission resume(Resumption resumption) {
+    Login login = connection.resumeNotes(resumption);
+    parameters = login.parameters();
+    requireEncryption(login.encryption() != null);
+    if (!login.satisfies(server.backend().credential(user(), connection.origin()))) {
+      throw OrreryException.of(
+          SqlState.INVALID_AUTHORIZATION_SPECIFICATION,
+          "the log-in of user \"%s\" is no longer valid",
+          user());
+    }
+
+    admit();
+    if (!server.cancelKeys().register(login.key(), connection::cancel)) {
+      throw OrreryException.of(
+          SqlState.OBJECT_IN_USE, "process id %d is in use", login.key().processId());
+    }
+    return open(login.key(), resumption);
   }
 
   /** The user that the client names; empty before its start-up packet. */
@@ -202,14 +235,19 @@ final class StartupHandshake {
         "unsupported frontend protocol %d.%d: server supports 3.0 to 3.0", major, minor);
   }
 
-  private boolean authenticate(String user) {
-    if (tls == null && !connection.isLocal() && server.backend().requiresEncryption()) {
+  private void requireEncryption(boolean isEncrypted) {
+    if (!isEncrypted && !connection.isLocal() && server.backend().requiresEncryption()) {
       throw OrreryException.of(
               SqlState.INVALID_AUTHORIZATION_SPECIFICATION,
               "connections without encryption are not allowed")
           .withHint("Connect with sslmode=require or stronger.");
     }
+  }
+
+  private boolean authenticate(String user) {
+    requireEncryption(tls != null);
     Credential credential = server.backend().credential(user, connection.origin());
+    proof = Login.proofOf(credential);
     return switch (credential) {
       case Credential.Trust _ -> true;
       case Credential.Reject(String message) ->
@@ -300,17 +338,20 @@ final class StartupHandshake {
     };
   }
 
-  private Admission open() {
-    CancelKeys.Key key = server.cancelKeys().register(connection::cancel);
+  private Admission open(CancelKeys.Key key, @Nullable Resumption resumption) {
     boolean isOpen = false;
     try {
       var client = new SessionClient(connection, key.processId());
       BackendSession session = server.backend().open(parameters, client);
       connection.attach(session);
+      if (resumption != null) {
+        session.carried().restore(resumption.parts());
+      } else {
+        connection.beginNotes(() -> new Login(parameters, key, connection.encryption(), proof));
+      }
       session.reportedSettings().forEach(connection::parameterStatus);
       encoder.backendKeyData(key.processId(), key.secret());
-      encoder.readyForQuery(session.status().code());
-      connection.outbound().flush();
+      connection.ready(session);
       isOpen = true;
       return new Admission(session, key);
     } finally {

@@ -12,15 +12,27 @@ import org.jspecify.annotations.Nullable;
  * @param canPack whether another node relays the client, and can be a {@link CopyPacker} for it
  * @param relayTls the identity of the TLS that such a node can speak with the client; empty for
  *     none
+ * @param carrying whether such a node can bring the session to the next leader
  */
 public record Arrival(
     @Nullable InetSocketAddress peer,
     @Nullable InetSocketAddress own,
     Origin origin,
     boolean canPack,
-    String relayTls) {
+    String relayTls,
+    Carrying carrying) {
+
+  /** What a relaying node does for a session whose leader is lost. */
+  public enum Carrying {
+    NONE,
+    /** It keeps the session's notes. */
+    OFFERED,
+    /** It has kept them, and begins with the session's state in place of a log-in. */
+    RESUMED
+  }
+
   /** A client of this node's own port. */
   public Arrival(@Nullable InetSocketAddress peer, @Nullable InetSocketAddress own, Origin origin) {
-    this(peer, own, origin, false, "");
+    this(peer, own, origin, false, "", Carrying.NONE);
   }
 }

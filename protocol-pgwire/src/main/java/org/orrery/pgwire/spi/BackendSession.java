@@ -93,6 +93,9 @@ public interface BackendSession extends AutoCloseable {
     return null;
   }
 
+  /** How the session moves to the next leader. Only asked of sessions that a node relays. */
+  CarriedSession carried();
+
   /** Rolls back, frees everything. Idempotent. */
   @Override
   void close();

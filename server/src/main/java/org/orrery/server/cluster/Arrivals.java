@@ -21,13 +21,15 @@ import org.orrery.pgwire.tls.ServerTls;
  * is this machine u8 | account, empty for none | is the server's account u8
  * the node's version; missing from nodes that pack no COPY
  * the identity of its TLS for clients, empty for none; missing from nodes that end no TLS
+ * how it carries the session to the next leader; missing from nodes that do not
  * </pre>
  */
 final class Arrivals {
 
   private Arrivals() {}
 
-  static byte[] encode(Arrival arrival, Version own, @Nullable ServerTls tls) {
+  static byte[] encode(
+      Arrival arrival, Version own, @Nullable ServerTls tls, Arrival.Carrying carrying) {
     return Wire.encode(
         sink -> {
           write(arrival.peer(), sink);
@@ -37,6 +39,7 @@ final class Arrivals {
           Wire.writeFlag(arrival.origin().isServers(), sink);
           Wire.writeText(own.name(), sink);
           Wire.writeText(tls == null ? "" : tls.identity(), sink);
+          Wire.writeConstant(carrying, sink);
         });
   }
 
@@ -56,7 +59,10 @@ final class Arrivals {
                 address(source),
                 origin(source),
                 source.hasRemaining() && Wire.readText(source).equals(own.name()),
-                source.hasRemaining() ? Wire.readText(source) : ""));
+                source.hasRemaining() ? Wire.readText(source) : "",
+                source.hasRemaining()
+                    ? Wire.readConstant(source, Arrival.Carrying.class)
+                    : Arrival.Carrying.NONE));
   }
 
   private static @Nullable InetSocketAddress address(ByteBuffer source) {

@@ -21,6 +21,12 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
   /** How many sessions run a statement. */
   long activeSessions();
 
+  /**
+   * Has relayed sessions leave between two transactions, for the next leader to resume them. Waits
+   * for them up to a time.
+   */
+  void release(long nanosMax);
+
   /** Ends as a crash would. */
   void abandon();
 

@@ -34,6 +34,9 @@ final class Leading implements Runnable {
   /** The session that asked for a drain gets its answer in this time. */
   private static final long DRAIN_NANOS = SECOND / 5;
 
+  /** Relayed sessions may finish their transactions in this time, while the others wait. */
+  private static final long RELEASE_NANOS = SECOND / 2;
+
   private static final long HAND_OVER_NANOS = 3 * SECOND;
 
   /** Between starts that fail: it may be the same on all nodes. */
@@ -138,6 +141,9 @@ final class Leading implements Runnable {
     }
     if (!hasMajority()) {
       raft.resign(term, "most nodes do not answer");
+    }
+    if (!isOver(term) && !engine.end().isDone()) {
+      engine.release(RELEASE_NANOS);
     }
     // Sealing would only delay the next engine, which replays the log in about the same time.
     engine.abandon();

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -21,12 +22,14 @@ import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftView;
 import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.cluster.rpc.NodeNetwork;
+import org.orrery.cluster.rpc.SplicedSocket;
 import org.orrery.cluster.rpc.Tunnel;
 import org.orrery.pgwire.codec.TlsOffer;
 import org.orrery.pgwire.port.ClientPort;
-import org.orrery.pgwire.port.CopyInterceptor;
 import org.orrery.pgwire.port.Refusal;
+import org.orrery.pgwire.relay.RelayedSession;
 import org.orrery.pgwire.spi.Arrival;
+import org.orrery.pgwire.spi.Arrival.Carrying;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.Encryption;
 import org.orrery.pgwire.tls.ServerTls;
@@ -36,7 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings a node's clients to the engine that serves: its own, or the leader's through a {@link
- * Tunnel}. While there is none, clients wait. Safe for all threads.
+ * Tunnel}. While there is none, clients wait. A relayed session whose leader is lost goes on with
+ * the next one if it can, and else ends with an error. Safe for all threads.
  */
 final class Relay implements ClientPort.Receiver {
 
@@ -124,23 +128,36 @@ final class Relay implements ClientPort.Receiver {
   /** True when the own engine has the socket now. */
   private boolean bring(SocketChannel socket, Arrival arrival) throws IOException {
     long deadline = clock.nanos() + WAIT_NANOS_MAX;
-    while (signal.await(deadline - clock.nanos(), () -> isClosed || views.get().isServed())
-        && !isClosed
-        && deadline - clock.nanos() > 0) {
-      RaftView view = views.get();
+    for (RaftView view = awaitLeader(0, deadline); view != null; view = retry(view, 0, deadline)) {
       Engine own = engines.get();
-      Peer leader = view.leaderPeer();
       if (view.isLeading() && own != null) {
         own.accept(socket, arrival);
         return true;
       }
-      if (!view.isElected() && leader != null && carry(socket, arrival, leader, view.term())) {
+      ServerTls tls = clientTls.get();
+      Way way = view.isElected() ? null : open(view, arrival, tls, Carrying.OFFERED);
+      if (way != null) {
+        follow(socket, arrival, tls, way);
         return false;
       }
-      boolean _ = signal.await(RETRY_NANOS, () -> !views.get().equals(view));
     }
     Refusal.send(socket, refusal(), scheduler);
     return false;
+  }
+
+  /** Waits until a leader of this term or a later one serves; null when none does in time. */
+  private @Nullable RaftView awaitLeader(long termMin, long deadline) {
+    BooleanSupplier isServed = () -> views.get().isServed() && views.get().term() >= termMin;
+    return signal.await(deadline - clock.nanos(), () -> isClosed || isServed.getAsBoolean())
+            && !isClosed
+            && deadline - clock.nanos() > 0
+        ? views.get()
+        : null;
+  }
+
+  private @Nullable RaftView retry(RaftView failed, long termMin, long deadline) {
+    boolean _ = signal.await(RETRY_NANOS, () -> !views.get().equals(failed));
+    return awaitLeader(termMin, deadline);
   }
 
   private OrreryException refusal() {
@@ -154,24 +171,68 @@ final class Relay implements ClientPort.Receiver {
             .withDetail("Most of its nodes must run and reach each other.");
   }
 
-  private boolean carry(SocketChannel socket, Arrival arrival, Peer leader, long term)
+  /** A tunnel that the leader of a view has taken. */
+  private record Way(Tunnel tunnel, RaftView view) {}
+
+  /** Null when the leader does not take the client. */
+  private @Nullable Way open(
+      RaftView view, Arrival arrival, @Nullable ServerTls tls, Carrying carrying) {
+    Peer leader = view.leaderPeer();
+    if (leader == null) {
+      return null;
+    }
+    Tunnel tunnel = network.tunnel(leader, Arrivals.encode(arrival, version, tls, carrying));
+    tunnels.put(tunnel, view.term());
+    if (isClosed || views.get().term() != view.term()) {
+      tunnel.cut();
+    }
+    if (tunnel.open()) {
+      return new Way(tunnel, view);
+    }
+    close(tunnel);
+    return null;
+  }
+
+  private void close(Tunnel tunnel) {
+    tunnels.remove(tunnel);
+    tunnel.close();
+  }
+
+  /** Relays a client to one leader after the other, until its session ends. */
+  private void follow(SocketChannel socket, Arrival arrival, @Nullable ServerTls tls, Way first)
       throws IOException {
-    ServerTls tls = clientTls.get();
-    Tunnel tunnel = network.tunnel(leader, Arrivals.encode(arrival, version, tls));
-    tunnels.put(tunnel, term);
-    try {
-      if (isClosed || views.get().term() != term) {
-        tunnel.cut();
+    Way way = first;
+    try (var client = new SplicedSocket(socket)) {
+      var session = new RelayedSession(packer, offer -> encrypt(client, tls, offer));
+      long deadline = 0;
+      while (way != null) {
+        way.tunnel.carry(client, session::toSession, session::toClient);
+        close(way.tunnel);
+        boolean wasResuming = session.isResuming();
+        deadline = wasResuming ? deadline : clock.nanos() + WAIT_NANOS_MAX;
+        long termMin = way.view.term() + (session.hasLeaderLeft() ? 1 : 0);
+        if (!session.resume() || client.isOver()) {
+          break;
+        }
+
+        // This node's own engine is reached through a tunnel too, so the session can move again.
+        RaftView view =
+            wasResuming ? retry(way.view, termMin, deadline) : awaitLeader(termMin, deadline);
+        way = null;
+        while (view != null && (way = open(view, arrival, null, Carrying.RESUMED)) == null) {
+          view = retry(view, termMin, deadline);
+        }
       }
-      var interceptor = new CopyInterceptor(packer, offer -> encrypt(tunnel, tls, offer));
-      return tunnel.carry(socket, interceptor::toSession, interceptor::toClient);
+      client.finish(session.lastWords(isClosed));
     } finally {
-      tunnels.remove(tunnel);
+      if (way != null) {
+        close(way.tunnel);
+      }
     }
   }
 
-  private static void encrypt(Tunnel tunnel, @Nullable ServerTls tls, TlsOffer offer) {
-    tunnel.encrypt(
+  private static void encrypt(SplicedSocket client, @Nullable ServerTls tls, TlsOffer offer) {
+    client.encrypt(
         Objects.requireNonNull(tls, "the leader offers only what this node has named").engine(),
         TlsOffer.answerToClient(),
         session -> offer.taken(new Encryption(session.getProtocol(), session.getCipherSuite())));

@@ -329,6 +329,11 @@ public final class SqlEngine implements Engine {
   }
 
   @Override
+  public void release(long nanosMax) {
+    server.release(nanosMax);
+  }
+
+  @Override
   public void abandon() {
     storage.giveUp();
     stop(false);

@@ -60,6 +60,10 @@ final class Portals {
     return byName.containsKey(name);
   }
 
+  boolean isEmpty() {
+    return byName.isEmpty();
+  }
+
   /** Adds a cursor. */
   void declare(Portal cursor) {
     checkFree(cursor.name());

@@ -552,6 +552,7 @@ final class RunningSession implements SessionAccess {
   @Override
   public PlannedStatement authorize(PlannedStatement plan) {
     rights().check(plan.privileges());
+    session.checkRepeatable(plan);
     return plan;
   }
 

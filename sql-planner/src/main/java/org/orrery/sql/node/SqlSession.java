@@ -15,6 +15,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.BackendSession.StatementDescription;
 import org.orrery.pgwire.spi.BackendSession.TransactionStatus;
+import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.pgwire.spi.IdleLimit;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -37,6 +38,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.pgcatalog.SequenceValues;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionStatement;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.RoleSwitch;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
@@ -74,6 +76,12 @@ public final class SqlSession implements BackendSession {
 
   /** Whether notices are dropped, because the execution will give them again. */
   private boolean isQuiet;
+
+  /** Null unless a node relays the client. */
+  private @Nullable CarriedState carried;
+
+  /** Whether only statements may run that a {@link Repetition} allows. */
+  private boolean isRepeating;
 
   SqlSession(
       SqlNode node,
@@ -216,6 +224,9 @@ public final class SqlSession implements BackendSession {
   /** Checks and starts what every statement needs before it runs. */
   private void beginStatement(Statement statement) {
     checkNotFailed(statement);
+    if (isRepeating && !Repetition.isHarmless(statement, statements)) {
+      throw CarriedSession.notRepeatable();
+    }
     cancellation.begin(settings.number("statement_timeout"));
     transaction.ensure(statementMicros);
     activity.inTransaction(transaction.startMicros());
@@ -412,6 +423,9 @@ public final class SqlSession implements BackendSession {
   @Override
   public byte @Nullable [] callFunction(
       int function, short[] formats, List<byte @Nullable []> arguments, short resultFormat) {
+    if (isRepeating) {
+      throw CarriedSession.notRepeatable();
+    }
     return new FunctionCall(this).run(function, formats, arguments, resultFormat);
   }
 
@@ -470,6 +484,26 @@ public final class SqlSession implements BackendSession {
   public void cancel() {
     cancellation.request();
     locks.wake();
+  }
+
+  @Override
+  public CarriedSession carried() {
+    if (carried == null) {
+      carried = new CarriedState(this, transaction, statements);
+    }
+    return carried;
+  }
+
+  void setRepeating(boolean repeats) {
+    isRepeating = repeats;
+    access.routines().setBarred(repeats);
+  }
+
+  /** Refuses a plan that a former leader may have run, unless that did no harm. */
+  void checkRepeatable(PlannedStatement plan) {
+    if (isRepeating && !Repetition.isHarmless(plan)) {
+      throw CarriedSession.notRepeatable();
+    }
   }
 
   /** Rolls back, frees everything. Idempotent. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -113,6 +114,8 @@ final class Statements {
   private final IdentityHashMap<PlannedStatement, List<Expr>> literalCalls =
       new IdentityHashMap<>();
 
+  private BiConsumer<String, @Nullable PreparedStatement> watcher = (_, _) -> {};
+
   private @Nullable Reading reading;
 
   /** The {@link RunningSession#planBasis} of {@link #reading}. */
@@ -193,8 +196,7 @@ final class Statements {
     } else {
       parameterTypes = statement == null ? List.of() : utilityParameters(statement, types);
     }
-    byName.put(
-        name,
+    var prepared =
         new PreparedStatement(
             name,
             sql,
@@ -204,7 +206,19 @@ final class Statements {
             parameterTypes,
             isFromSql,
             session.statementMicros(),
-            latest));
+            latest);
+    byName.put(name, prepared);
+    watcher.accept(name, prepared);
+  }
+
+  /** Tells a watcher from now on what each name stands for; null once it is closed. */
+  void watch(BiConsumer<String, @Nullable PreparedStatement> changes) {
+    watcher = changes;
+  }
+
+  /** Takes over a statement that the session has prepared on another node. */
+  void restore(PreparedStatement prepared) {
+    byName.put(prepared.name(), prepared);
   }
 
   /** Drivers send each text without parameters as the unnamed statement. */
@@ -567,11 +581,13 @@ final class Statements {
   }
 
   void close(String name) {
-    byName.remove(name);
+    if (byName.remove(name) != null) {
+      watcher.accept(name, null);
+    }
   }
 
   void closeAll() {
-    byName.clear();
+    List.copyOf(byName.keySet()).forEach(this::close);
   }
 
   /** Forgets remembered plans. */

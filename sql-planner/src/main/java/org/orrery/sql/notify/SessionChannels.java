@@ -36,6 +36,7 @@ public final class SessionChannels implements AutoCloseable {
   private final Set<Notification> distinct = new HashSet<>();
 
   private long sentBytes;
+  private boolean hasListened;
 
   /** Whether a notification may be waiting; saves the look-up in sessions that do not listen. */
   private volatile boolean hasNews;
@@ -144,6 +145,7 @@ public final class SessionChannels implements AutoCloseable {
 
   private void apply(Change change) {
     if (change.isListen() && change.channel() != null) {
+      hasListened = true;
       channels.listen(this, change.channel());
     } else {
       channels.unlisten(this, change.channel());
@@ -153,6 +155,11 @@ public final class SessionChannels implements AutoCloseable {
   /** The channels that the session hears, in the order of its LISTENs. */
   public List<String> names() {
     return channels.of(this);
+  }
+
+  /** Whether the session hears a channel. Takes no lock for a session that never has. */
+  public boolean isListening() {
+    return hasListened && !names().isEmpty();
   }
 
   /** Which part of the room for notifications is taken, from 0 to 1. */

@@ -14,6 +14,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
+import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -50,6 +51,7 @@ public final class Routines {
   private int depth;
   private int triggerDepth;
   private boolean isAtomic;
+  private boolean isBarred;
   private @Nullable TriggerCall currentTrigger;
 
   /** Makes routines of a procedural language ready to run. */
@@ -257,8 +259,16 @@ public final class Routines {
     return depth > 0;
   }
 
+  /** Refuses all calls, also those that no plan shows; see {@link CarriedSession#setRepeating}. */
+  public void setBarred(boolean barsCalls) {
+    isBarred = barsCalls;
+  }
+
   /** Runs something that counts as a call. */
   public <T> T guarded(boolean runsAtomic, Supplier<T> action) {
+    if (isBarred) {
+      throw CarriedSession.notRepeatable();
+    }
     if (depth >= DEPTH_MAX) {
       throw OrreryException.tooDeep().withHint("Write the function with less recursion.");
     }

@@ -49,6 +49,11 @@ public final class NoLocks implements LockSpace, SessionLocks {
   }
 
   @Override
+  public boolean holdsForSession() {
+    return false;
+  }
+
+  @Override
   public void releaseSession() {}
 
   @Override

@@ -201,6 +201,32 @@ public final class SessionSettings implements SettingView {
     state = new State(kept, Map.of());
   }
 
+  /**
+   * The session's own values, by key.
+   *
+   * @param initial what the session began with
+   * @param set what SET has changed since
+   */
+  public record Chosen(Map<String, SettingValue> initial, Map<String, SettingValue> set) {}
+
+  /** The values that outlast the transaction. Costs no copy, and neither does comparing them. */
+  public Chosen chosen() {
+    return new Chosen(initial, state.session);
+  }
+
+  /**
+   * Takes over the values of the same session on another node, which has checked them.
+   *
+   * @throws OrreryException {@code 42704} for a setting that this version does not have
+   */
+  public void restore(Chosen chosen) {
+    chosen.initial.keySet().forEach(server.registry()::resolve);
+    chosen.set.keySet().forEach(server.registry()::resolve);
+    initial.clear();
+    initial.putAll(chosen.initial);
+    state = new State(Map.copyOf(chosen.set), Map.of());
+  }
+
   /** Changes whenever SET, RESET or the end of a transaction may have changed a value. */
   public Object version() {
     return state;

@@ -181,7 +181,7 @@ public final class Plans {
   }
 
   /** Whether any part of any expression of a plan passes a test, subqueries' plans included. */
-  private static boolean hasExpression(PhysicalPlan plan, Predicate<Expr> test) {
+  public static boolean hasExpression(PhysicalPlan plan, Predicate<Expr> test) {
     var found = new boolean[1];
     visitExpressions(plan, node -> found[0] = found[0] || test.test(node));
     return found[0];

@@ -103,6 +103,7 @@ public final class SessionTransaction {
   private boolean isImplicitBlock;
   private boolean hasRun;
   private boolean hasExported;
+  private boolean hasCommittedUnsynced;
   private long startMicros;
 
   public SessionTransaction(
@@ -142,6 +143,11 @@ public final class SessionTransaction {
 
   public boolean isReadOnly() {
     return isReadOnly;
+  }
+
+  /** Whether the session has ever made a commit that a crash may undo. */
+  public boolean hasCommittedUnsynced() {
+    return hasCommittedUnsynced;
   }
 
   /** Wall time at which the transaction started. */
@@ -415,7 +421,9 @@ public final class SessionTransaction {
       channels.commit(
           () -> {
             if (transaction != null) {
-              transaction.commit(!settings.text("synchronous_commit").equals("off"));
+              boolean isSynced = !settings.text("synchronous_commit").equals("off");
+              hasCommittedUnsynced |= !isSynced;
+              transaction.commit(isSynced);
             }
           });
       end = End.COMMITTED;

@@ -33,6 +33,9 @@ public interface SessionLocks extends AutoCloseable {
   /** Releases a lock of {@link Scope#SESSION} once; false when it is not held. */
   boolean release(LockTag tag, LockMode mode);
 
+  /** Whether any lock of {@link Scope#SESSION} is held. */
+  boolean holdsForSession();
+
   /** Releases all locks of {@link Scope#SESSION}. */
   void releaseSession();
 

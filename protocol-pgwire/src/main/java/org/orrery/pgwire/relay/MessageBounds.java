@@ -1,10 +1,10 @@
-package org.orrery.pgwire.port;
+package org.orrery.pgwire.relay;
 
 import java.nio.ByteBuffer;
 import org.orrery.pgwire.codec.PackingOffer;
 
 /**
- * Follows where messages begin in bytes that pass, and keeps none of them. Bytes that are no
+ * Follows where messages begin in a client's bytes, and keeps none of them. Bytes that are no
  * messages, such as encrypted ones, give meaningless bounds and no error. One thread.
  */
 final class MessageBounds {
@@ -17,7 +17,9 @@ final class MessageBounds {
   /** The upper half of the codes of SSLRequest, GSSENCRequest and CancelRequest. */
   private static final int REQUEST_MAJOR = 1234;
 
+  /** False during the first packets, which have no type. */
   private boolean isStarted;
+
   private int headerCount;
 
   /** The last eight bytes of headers. */
@@ -25,20 +27,6 @@ final class MessageBounds {
 
   private long bodyBytesLeft;
   private long messageCount;
-
-  private MessageBounds(boolean isStarted) {
-    this.isStarted = isStarted;
-  }
-
-  /** For a client's bytes, which begin with packets that have no type. */
-  static MessageBounds ofClient() {
-    return new MessageBounds(false);
-  }
-
-  /** For a server's bytes, from its first message on. */
-  static MessageBounds ofServer() {
-    return new MessageBounds(true);
-  }
 
   /** Whether the next byte is a message's type. */
   boolean isAtType() {

@@ -1,4 +1,4 @@
-package org.orrery.pgwire.port;
+package org.orrery.pgwire.relay;
 
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -6,18 +6,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteSink;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.PackingOffer;
-import org.orrery.pgwire.codec.TlsOffer;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink;
 
 /**
- * Stands between one relayed client and its session on another node. All bytes pass unchanged,
- * except that a {@link PackingOffer} is taken out, and the data of its COPY go through a {@link
- * CopyPacker}. The session sees them as well-formed CopyData, so its protocol states stay the same.
- * A {@link TlsOffer} is taken out too; both ways then carry the bytes inside the client's TLS.
+ * Moves a relayed client's bytes to one leader. All pass unchanged, except that the data of a COPY
+ * go through a {@link CopyPacker} after a {@link PackingOffer}. The session sees them as
+ * well-formed CopyData, so its protocol states stay the same.
  *
  * <pre>
  *   client                  this node                          session
@@ -29,118 +26,39 @@ import org.orrery.pgwire.spi.ResultSink;
  *     CopyDone         ------------------------------------->
  * </pre>
  *
- * <p>Threads: one for {@link #toClient}, another for {@link #toSession}.
+ * <p>Threads: one for {@link #offer}, another for {@link #run}.
  */
-public final class CopyInterceptor {
+final class CopyInterceptor {
   private static final int COPY_DATA = MessageKind.COPY_DATA.tag();
 
-  /**
-   * The state of the session's answers. Only the session's bytes change it, so no client can
-   * confuse it.
-   */
-  private enum Answers {
-    /** At most refusals of encryption and a {@link TlsOffer} have come. */
-    NONE,
-    /** Messages, which may be offers. */
-    PLAIN,
-    /**
-     * The session's own TLS has begun, or the client was turned away. The session makes no offers.
-     */
-    OPAQUE
-  }
-
   private final CopyPacker packer;
-  private final Consumer<TlsOffer> encrypter;
-  private final MessageBounds received = MessageBounds.ofServer();
-  private Answers answers = Answers.NONE;
-
-  /** The offer that is arriving; null during other messages. */
-  private @Nullable ByteSink partialOffer;
-
-  /** The key of a {@link TlsOffer} while it is arriving. */
-  private @Nullable ByteBuffer partialKey;
-
   private volatile @Nullable PackingOffer offer;
 
-  /** An interceptor whose {@link #toClient} gives a {@link TlsOffer} to {@code encrypter}. */
-  public CopyInterceptor(CopyPacker packer, Consumer<TlsOffer> encrypter) {
-    this.encrypter = encrypter;
+  CopyInterceptor(CopyPacker packer) {
     this.packer = packer;
   }
 
-  /** What the client gets of the session's next bytes, which are changed in place. */
-  public ByteBuffer toClient(ByteBuffer bytes) {
-    int first = bytes.position();
-    int kept = first;
-    while (answers == Answers.NONE && bytes.hasRemaining()) {
-      if (passFirstAnswer(bytes)) {
-        bytes.put(kept++, (byte) 'N');
-      }
-    }
-    if (answers == Answers.OPAQUE) {
-      bytes.put(kept, bytes, bytes.position(), bytes.remaining());
-      return bytes.limit(kept + bytes.remaining()).position(first);
-    }
-    while (bytes.hasRemaining()) {
-      int from = bytes.position();
-      if (received.isAtType() && bytes.get(from) == PackingOffer.TAG) {
-        partialOffer = new ByteSink(256);
-      }
-      received.pass(bytes);
-      int count = bytes.position() - from;
-      if (partialOffer != null) {
-        addToOffer(partialOffer, bytes.slice(from, count));
-        continue;
-      }
-      if (kept < from) {
-        bytes.put(kept, bytes, from, count);
-      }
-      kept += count;
-    }
-    return bytes.limit(kept).position(first);
-  }
-
-  /** Looks at one byte before the first message; true when it is a refusal of encryption. */
-  private boolean passFirstAnswer(ByteBuffer bytes) {
-    if (partialKey != null) {
-      if (!partialKey.put(bytes.get()).hasRemaining()) {
-        var key = new byte[TlsOffer.KEY_BYTES];
-        partialKey.get(0, key);
-        partialKey = null;
-        encrypter.accept(new TlsOffer(key));
-      }
-      return false;
-    }
-    byte tag = bytes.get(bytes.position());
-    switch (tag) {
-      case 'N' -> bytes.get();
-      case TlsOffer.TAG -> {
-        bytes.get();
-        partialKey = ByteBuffer.allocate(TlsOffer.KEY_BYTES);
-      }
-      case 'R', 'v' -> answers = Answers.PLAIN;
-      default -> answers = Answers.OPAQUE;
-    }
-    return tag == 'N';
-  }
-
-  private void addToOffer(ByteSink message, ByteBuffer part) {
-    var bytes = new byte[part.remaining()];
-    part.get(bytes);
-    message.writeBytes(bytes, 0, bytes.length);
-    if (received.isAtType()) {
-      offer = PackingOffer.decode(message.toByteArray());
-      partialOffer = null;
-    }
+  /** The session has made an offer. */
+  void offer(PackingOffer made) {
+    offer = made;
   }
 
   /**
    * Moves the client's bytes to the session until they end.
    *
+   * @param opening bytes that go to {@code opener} first, as they are
    * @param source waits for the client's next bytes; null at their end
    */
-  public void toSession(Supplier<@Nullable ByteBuffer> source, Consumer<ByteBuffer> target) {
-    new Requests(source, target).run();
+  void run(
+      ByteBuffer opening,
+      Consumer<ByteBuffer> opener,
+      Supplier<@Nullable ByteBuffer> source,
+      Consumer<ByteBuffer> target) {
+    var requests = new Requests(source, target);
+    if (opening.hasRemaining()) {
+      requests.send(opening, opener);
+    }
+    requests.run();
   }
 
   /** The client's bytes on their way. While a COPY is packed, this is the packer's input. */
@@ -149,7 +67,7 @@ public final class CopyInterceptor {
     private final Consumer<ByteBuffer> target;
 
     /** The borders of messages in the bytes that the session gets. */
-    private final MessageBounds sent = MessageBounds.ofClient();
+    private final MessageBounds sent = new MessageBounds();
 
     /** A CopyData's header while it is incomplete or wrong. */
     private final ByteBuffer header = ByteBuffer.allocate(MessageBounds.HEADER_BYTES);
@@ -212,22 +130,22 @@ public final class CopyInterceptor {
         bodyBytesLeft = 0;
       }
       if (header.position() > 0) {
-        send(ByteBuffer.allocate(header.position()).put(header.flip()));
+        send(ByteBuffer.allocate(header.position()).put(header.flip()).flip(), target);
         header.clear();
       }
     }
 
     private void sendData(byte[] key, byte[] data) {
       int length = Integer.BYTES + key.length + data.length;
-      send(ByteBuffer.allocate(1 + length).put((byte) COPY_DATA).putInt(length).put(key).put(data));
+      ByteBuffer message = ByteBuffer.allocate(1 + length).put((byte) COPY_DATA).putInt(length);
+      send(message.put(key).put(data).flip(), target);
     }
 
-    private void send(ByteBuffer written) {
-      written.flip();
+    private void send(ByteBuffer written, Consumer<ByteBuffer> way) {
       while (written.hasRemaining()) {
         sent.pass(written);
       }
-      target.accept(written.rewind());
+      way.accept(written.rewind());
     }
 
     @Override
