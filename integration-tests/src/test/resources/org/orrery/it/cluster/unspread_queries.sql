@@ -10,3 +10,6 @@ SELECT sum(1 / (id - 299990)) FROM readings;
 SELECT sum(1 / (id - 150001)) FROM readings;
 SELECT tableoid::regclass, count(ctid) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT id FROM readings WHERE 1 / (id - 150001) > 5;
+
+-- Summaries of neighbouring rows cannot be made in parts.
+SELECT lttb(time, id % 1000, 10), delta(counter_agg(time, id % 1000)) FROM readings WHERE id % 50 = 1 AND id < 300000;

@@ -77,7 +77,7 @@ SELECT * FROM unnest((SELECT lttb(ts, v * v, 4) FROM t));
 --> 2026-01-01 01:40:00+00 | 10000
 SELECT count(*) FROM unnest((SELECT asap_smooth(timevector(ts, v), 10) FROM t));
 --> (count int8)
---> 10
+--> 11
 
 -- Summaries are kept by continuous aggregates.
 CREATE TABLE h (ts timestamptz NOT NULL, v float8);

@@ -70,6 +70,21 @@ SELECT points -> stats_agg() -> average() AS mean, points -> abs() -> counter_ag
 --> (mean float8, resets int8, n float8, of_none statssummary1d)
 --> 3.125 | 2 | 4 | null
 
+-- gp_lttb keeps both ends of a gap.
+CREATE TABLE paused AS SELECT timestamptz '2026-01-01 00:00+00' + i * interval '1 minute' AS time, i % 7 AS value FROM generate_series(0, 59) AS i WHERE i NOT BETWEEN 20 AND 39;
+--> 40 rows
+SELECT array_agg(extract(minute FROM time)) AS minutes FROM unnest((SELECT toolkit_experimental.gp_lttb(time, value, 6) FROM paused));
+--> (minutes _numeric)
+--> {0,6,19,40,42,59}
+SELECT array_agg(extract(minute FROM time)) AS minutes FROM unnest((SELECT toolkit_experimental.gp_lttb(time, value, '1 hour', 3) FROM paused));
+--> (minutes _numeric)
+--> {0,6,59}
+SELECT count(*) FROM unnest((SELECT toolkit_experimental.gp_lttb(time, value, '1 second', 3) FROM paused));
+--> (count int8)
+--> 40
+SELECT toolkit_experimental.gp_lttb(time, value, 2) FROM paused;
+--> ERROR | 22023 | resolution is too small
+
 -- As in a dump, which sets no search path.
 SET search_path = '';
 SELECT public.stats_agg(1.5) -> average() AS mean, 'cbrt'::regproc AS unique_name, (SELECT deptype FROM pg_depend WHERE classid = 'pg_namespace'::regclass AND objid = 'toolkit_experimental'::regnamespace);

@@ -69,7 +69,7 @@ final class CounterSummary implements Summary<CounterSummary> {
   }
 
   private static void declare(FunctionList list, SqlType type, boolean isGauge) {
-    var functions = new SummaryFunctions<>(list, type, bytes -> decode(bytes, isGauge));
+    var functions = SummaryFunctions.ofSeries(list, type, bytes -> decode(bytes, isGauge));
     String kind = isGauge ? "gauge" : "counter";
     functions.aggregate(
         kind + "_agg",

@@ -91,7 +91,7 @@ final class Extremes implements Summary<Extremes> {
         List.of(coding.type(), ANYELEMENT, INT8),
         summary,
         (_, types, _) ->
-            new SummaryAccumulator<Extremes>(
+            new SummaryAccumulator.Portable<Extremes>(
                 functions.decode(),
                 (known, a, row) -> {
                   Extremes extremes =

@@ -70,7 +70,7 @@ final class Heartbeats implements Summary<Heartbeats> {
         TYPE,
         (context, _, _) -> {
           ZoneOffsets zone = context.format().timeZone();
-          return new SummaryAccumulator<>(
+          return new SummaryAccumulator.Portable<>(
               Heartbeats::decode, (known, a, row) -> beat(known, a, row, zone));
         });
     functions.rollup();

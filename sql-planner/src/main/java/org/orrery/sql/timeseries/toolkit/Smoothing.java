@@ -1,7 +1,9 @@
 package org.orrery.sql.timeseries.toolkit;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.Interval;
 
 /** Makes series smaller that are to be looked at. The points are in the order of time. */
 final class Smoothing {
@@ -21,6 +23,35 @@ final class Smoothing {
     if (count <= 2) {
       throw resolution();
     }
+    return reduced(all, count);
+  }
+
+  /**
+   * Reduces each run of points between two gaps by itself, so that both ends of every gap stay. The
+   * runs share the count by their lengths.
+   *
+   * @param gap longer pauses are gaps; null for the time that one kept point stands for
+   */
+  static Points betweenGaps(Points all, @Nullable Interval gap, long count) {
+    if (count <= 2) {
+      throw resolution();
+    }
+    double span = (double) all.time(all.count() - 1) - all.time(0);
+    double pauseMax = gap == null ? span / count : gap.clampedMicros();
+    var kept = new Points();
+    var run = new Points();
+    for (int end = 1; end <= all.count(); end++) {
+      run.add(all.time(end - 1), all.value(end - 1));
+      if (end == all.count() || (double) all.time(end) - all.time(end - 1) > pauseMax) {
+        long share = count * end / all.count() - count * (end - run.count()) / all.count();
+        kept.addAll(reduced(run, Math.max(2, share)));
+        run = new Points();
+      }
+    }
+    return kept;
+  }
+
+  private static Points reduced(Points all, long count) {
     if (all.count() <= count) {
       return all;
     }
@@ -74,7 +105,7 @@ final class Smoothing {
     if (count <= 0) {
       throw resolution();
     }
-    int ratio = (int) Math.min(Integer.MAX_VALUE, all.count() / count);
+    int ratio = (int) Math.min(Integer.MAX_VALUE, (all.count() - 1) / count);
     Points series = ratio >= 2 ? averages(all, ratio, ratio) : all;
     double leastRough = roughness(series);
     double kurtosis = kurtosis(series);

@@ -45,7 +45,7 @@ final class StateFunctions {
 
   private StateFunctions(FunctionList list) {
     this.list = list;
-    this.functions = new SummaryFunctions<>(list, TYPE, States::decode);
+    this.functions = SummaryFunctions.ofSeries(list, TYPE, States::decode);
   }
 
   static void declare(FunctionList list) {

@@ -15,8 +15,7 @@ import org.orrery.sql.function.StateTransfer;
  * Aggregates rows, or summaries of the same kind, to one summary for each group. Rows with a NULL
  * do not count; a group without others is NULL.
  */
-final class SummaryAccumulator<S extends Summary<S>>
-    implements RowAccumulator, PortableAccumulator {
+sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator {
 
   private static final int EMPTY_BYTES = 8;
 
@@ -27,12 +26,10 @@ final class SummaryAccumulator<S extends Summary<S>>
   }
 
   private final Step<S> step;
-  private final Function<ByteBuffer, S> decode;
   private final List<@Nullable S> groups = new ArrayList<>();
   private long bytes;
 
-  SummaryAccumulator(Function<ByteBuffer, S> decode, Step<S> step) {
-    this.decode = decode;
+  SummaryAccumulator(Step<S> step) {
     this.step = step;
   }
 
@@ -78,23 +75,6 @@ final class SummaryAccumulator<S extends Summary<S>>
   }
 
   @Override
-  public void transfer(StateTransfer states) {
-    var encoded = new @Nullable Object[states.groups()];
-    for (int group = 0; group < encoded.length; group++) {
-      S summary = groups.get(group);
-      encoded[group] = summary == null ? null : summary.encode();
-    }
-    states.objects(encoded);
-    for (int group = 0; states.isReading() && group < encoded.length; group++) {
-      if (encoded[group] instanceof byte[] read) {
-        S summary = decode.apply(ByteBuffer.wrap(read));
-        groups.set(group, summary);
-        bytes += summary.retainedBytes();
-      }
-    }
-  }
-
-  @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       S summary = groups.get(firstGroup + row);
@@ -109,5 +89,36 @@ final class SummaryAccumulator<S extends Summary<S>>
   @Override
   public long retainedBytes() {
     return bytes + (long) groups.size() * EMPTY_BYTES;
+  }
+
+  /**
+   * For summaries whose values can be merged in any order, so that they serve as partial states.
+   */
+  static final class Portable<S extends Summary<S>> extends SummaryAccumulator<S>
+      implements PortableAccumulator {
+
+    private final Function<ByteBuffer, S> decode;
+
+    Portable(Function<ByteBuffer, S> decode, Step<S> step) {
+      super(step);
+      this.decode = decode;
+    }
+
+    @Override
+    public void transfer(StateTransfer states) {
+      var encoded = new @Nullable Object[states.groups()];
+      for (int group = 0; group < encoded.length; group++) {
+        S summary = super.groups.get(group);
+        encoded[group] = summary == null ? null : summary.encode();
+      }
+      states.objects(encoded);
+      for (int group = 0; states.isReading() && group < encoded.length; group++) {
+        if (encoded[group] instanceof byte[] read) {
+          S summary = decode.apply(ByteBuffer.wrap(read));
+          super.groups.set(group, summary);
+          super.bytes += summary.retainedBytes();
+        }
+      }
+    }
   }
 }

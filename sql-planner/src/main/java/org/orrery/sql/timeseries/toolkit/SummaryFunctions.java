@@ -21,9 +21,24 @@ import org.orrery.sql.function.FunctionList.Parameter;
  *
  * @param type the summary's type
  * @param decode reads a value of the type
+ * @param isPortable whether other nodes may aggregate parts of the rows
  */
 record SummaryFunctions<S extends Summary<S>>(
-    FunctionList list, SqlType type, Function<ByteBuffer, S> decode) {
+    FunctionList list, SqlType type, Function<ByteBuffer, S> decode, boolean isPortable) {
+
+  /** For a summary whose values can be merged in any order. */
+  SummaryFunctions(FunctionList list, SqlType type, Function<ByteBuffer, S> decode) {
+    this(list, type, decode, true);
+  }
+
+  /**
+   * For a summary that depends on which rows are neighbours in time. A node that has only some of
+   * the rows cannot make a part of it.
+   */
+  static <S extends Summary<S>> SummaryFunctions<S> ofSeries(
+      FunctionList list, SqlType type, Function<ByteBuffer, S> decode) {
+    return new SummaryFunctions<>(list, type, decode, false);
+  }
 
   /** Makes the summary of a group for its first row. */
   @FunctionalInterface
@@ -51,7 +66,7 @@ record SummaryFunctions<S extends Summary<S>>(
           reader.add(summary, arguments, row);
           return summary;
         };
-    list.aggregate(name, types, type, (_, _, _) -> new SummaryAccumulator<>(decode, step));
+    list.aggregate(name, types, type, (_, _, _) -> accumulator(step));
   }
 
   /** {@code rollup}, which puts summaries together. */
@@ -70,7 +85,13 @@ record SummaryFunctions<S extends Summary<S>>(
           known.merge(more);
           return known;
         };
-    list.aggregate(name, List.of(type), type, (_, _, _) -> new SummaryAccumulator<>(decode, step));
+    list.aggregate(name, List.of(type), type, (_, _, _) -> accumulator(step));
+  }
+
+  private SummaryAccumulator<S> accumulator(SummaryAccumulator.Step<S> step) {
+    return isPortable
+        ? new SummaryAccumulator.Portable<>(decode, step)
+        : new SummaryAccumulator<>(step);
   }
 
   private S at(BytesVector values, int row) {

@@ -2,18 +2,22 @@ package org.orrery.sql.timeseries.toolkit;
 
 import static org.orrery.data.type.BuiltinTypes.FLOAT8;
 import static org.orrery.data.type.BuiltinTypes.INT4;
+import static org.orrery.data.type.BuiltinTypes.INTERVAL;
 import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
 import static org.orrery.sql.function.FunctionList.required;
 
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.RowsOf;
 
 /** {@code timevector}, {@code lttb} and {@code asap_smooth}: a series as one value. */
@@ -33,7 +37,7 @@ final class TimeVector implements Summary<TimeVector> {
   }
 
   static SummaryFunctions<TimeVector> functions(FunctionList list) {
-    return new SummaryFunctions<>(list, SummaryTypes.TIMEVECTOR, TimeVector::decode);
+    return SummaryFunctions.ofSeries(list, SummaryTypes.TIMEVECTOR, TimeVector::decode);
   }
 
   Points points() {
@@ -63,6 +67,25 @@ final class TimeVector implements Summary<TimeVector> {
           }
           return rows.rows();
         });
+  }
+
+  /** {@code gp_lttb}, with and without the width from which a pause is a gap. */
+  static void declareWithGaps(FunctionList list) {
+    SummaryFunctions<TimeVector> functions = functions(list);
+    functions.aggregate(
+        "gp_lttb",
+        List.of(TIMESTAMPTZ, FLOAT8, INT4),
+        (a, row) -> withGaps(null, Kernels.longAt(a, 2, row)),
+        TimeVector::add);
+    functions.aggregate(
+        "gp_lttb",
+        List.of(TIMESTAMPTZ, FLOAT8, INTERVAL, INT4),
+        (a, row) -> withGaps(Kernels.intervalAt(a, 2, row), Kernels.longAt(a, 3, row)),
+        TimeVector::add);
+  }
+
+  private static TimeVector withGaps(@Nullable Interval gap, long count) {
+    return new TimeVector(points -> Smoothing.betweenGaps(points, gap, count));
   }
 
   private static void reduction(

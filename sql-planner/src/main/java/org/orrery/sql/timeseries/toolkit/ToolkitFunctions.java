@@ -33,5 +33,6 @@ public final class ToolkitFunctions {
     CountMinSketch.declare(list);
     SaturatingMath.declare(list);
     PipelineElements.declare(list);
+    TimeVector.declareWithGaps(list);
   }
 }
