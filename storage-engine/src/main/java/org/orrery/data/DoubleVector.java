@@ -46,11 +46,23 @@ public final class DoubleVector extends Vector {
     /** The sum of rows' mantissas if it was kept, else {@link #NO_SUM}. */
     long sum(int block, int first, int count);
 
-    /** How many decimals the mantissas of a block have whose sums are kept. */
+    /**
+     * How many decimals the mantissas of a block have whose sums are kept; negative for no sums.
+     */
     int exponent(int block);
 
     /** Keeps the sum of mantissas of {@code exponent} decimals. */
-    void keep(int block, int first, int count, long sum, int exponent);
+    void keep(int block, int first, int count, Cut cut, long sum, int exponent);
+  }
+
+  /**
+   * Where a filter has ended a run of rows. The edges of a range of time are elsewhere in each
+   * query, while the runs between them come again.
+   */
+  public enum Cut {
+    AT_START,
+    AT_END,
+    NOWHERE
   }
 
   /** A vector of {@code capacity} zeros. */
@@ -81,9 +93,13 @@ public final class DoubleVector extends Vector {
     Late source = late;
     isAwaited = false;
     if (source != null) {
-      source.read(block, wanted, this);
-      late = source;
+      read(source, wanted);
     }
+  }
+
+  private void read(Late source, @Nullable RowSelection rows) {
+    source.read(block, rows, this);
+    late = source;
   }
 
   /**
@@ -94,22 +110,43 @@ public final class DoubleVector extends Vector {
    */
   public long sum(int first, int count) {
     Late source = late;
-    if (isAwaited && source != null) {
-      long known = source.sum(block, first, count);
-      if (known != NO_SUM) {
-        exponent = source.exponent(block);
-        return known;
-      }
+    if (source == null) {
+      return areDecimals ? sum(mantissas, first, first + count) : NO_SUM;
+    }
+    boolean wasAwaited = isAwaited;
+    long known = wasAwaited ? source.sum(block, first, count) : NO_SUM;
+    if (known != NO_SUM) {
+      exponent = source.exponent(block);
+      return known;
+    }
+    Cut cut = cutOf(first, count);
+    if (wasAwaited && cut != Cut.NOWHERE && source.exponent(block) >= 0) {
+      // The block's other runs are probably known.
+      read(source, RowSelection.range(first, count));
+      isAwaited = true;
+    } else if (wasAwaited) {
       read();
     }
     if (!areDecimals) {
       return NO_SUM;
     }
     long sum = sum(mantissas, first, first + count);
-    if (source != null) {
-      source.keep(block, first, count, sum, exponent);
-    }
+    source.keep(block, first, count, cut, sum, exponent);
     return sum;
+  }
+
+  private Cut cutOf(int first, int count) {
+    RowSelection rows = wanted;
+    if (rows == null) {
+      return Cut.NOWHERE;
+    }
+    if (first > 0 && first == rows.positions()[0]) {
+      return Cut.AT_START;
+    }
+    int end = first + count;
+    return end < capacity() && end - 1 == rows.positions()[rows.count() - 1]
+        ? Cut.AT_END
+        : Cut.NOWHERE;
   }
 
   private static long sum(int[] mantissas, int first, int end) {

@@ -3,12 +3,14 @@ package org.orrery.server.engine;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.node.SqlNode;
+import org.orrery.sql.pgcatalog.SessionActivity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Plans and runs a few queries when a node starts, so that the first client does not pay for
- * loading Calcite's classes. Reads only.
+ * loading Calcite's classes. Reads only, and leaves the processors to a client that is there
+ * already.
  */
 final class Warmup implements Runnable {
 
@@ -40,10 +42,17 @@ final class Warmup implements Runnable {
   @Override
   public void run() {
     try (var session = new LocalSession(node)) {
-      QUERIES.forEach(session::execute);
+      for (int i = 0; i < QUERIES.size() && !isClientAtWork(); i++) {
+        session.execute(QUERIES.get(i));
+      }
     } catch (OrreryException e) {
       // The node works without; a client that asks the same gets the error.
       LOG.warn("warmup.failed state={} message={}", e.state().code(), e.message());
     }
+  }
+
+  private boolean isClientAtWork() {
+    return node.sessions().activities().stream()
+        .anyMatch(each -> each.state() == SessionActivity.State.ACTIVE);
   }
 }

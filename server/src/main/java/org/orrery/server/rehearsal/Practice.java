@@ -46,6 +46,12 @@ public final class Practice implements Runnable, AutoCloseable {
 
   private static final int LONG_ROUNDS = 4;
 
+  /**
+   * A client that has waited for the start comes first, and a JVM's first log-in is slow. Starting
+   * the engine cannot pause for it.
+   */
+  private static final long FIRST_PAUSE_NANOS = 500_000_000L;
+
   private static final long PAUSE_NANOS = 200_000_000L;
 
   /** Clients that keep a server busy for so long have had their own paths compiled. */
@@ -77,8 +83,7 @@ public final class Practice implements Runnable, AutoCloseable {
   @Override
   public void run() {
     try {
-      // A client that has waited for the start comes first.
-      pause();
+      pause(FIRST_PAUSE_NANOS);
       if (awaitTurn()) {
         LOG.info("practice.begins");
         LOG.info("practice.ends statements={}", practise(SHORT_ROUNDS, LONG_ROUNDS));
@@ -143,14 +148,14 @@ public final class Practice implements Runnable, AutoCloseable {
       if (!isBusy.getAsBoolean()) {
         return true;
       }
-      pause();
+      pause(PAUSE_NANOS);
     }
     return false;
   }
 
-  private void pause() {
+  private void pause(long nanos) {
     try {
-      clock.sleepUntil(clock.nanos() + PAUSE_NANOS);
+      clock.sleepUntil(clock.nanos() + nanos);
     } catch (InterruptedException _) {
       isClosed = true;
     }

@@ -212,6 +212,9 @@ public final class BlockPruner {
 
   /** The first of the list that is at least a block's minimum, or a value. */
   private int firstFrom(Vector minima, int block) {
+    if (wanted instanceof LongVector list) {
+      return search(list.values(), listed, ((LongVector) minima).getLong(block), false);
+    }
     int low = 0;
     int high = listed;
     while (low < high) {

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.DoubleVector.Cut;
 
 /**
  * Sums of runs of a column's rows, such as the hours of each device. They stay with the open
@@ -23,7 +24,14 @@ final class RunSums {
   /** Bytes of an array's header and of the reference to it. */
   private static final int BLOCK_BYTES = 24;
 
-  /** For each block the exponent, then its runs; null for none. */
+  /** Places in a block's array. A run that was cut takes the place of the last one cut alike. */
+  private static final int EXPONENT_AT = 0;
+
+  private static final int CUT_START_AT = 1;
+  private static final int CUT_END_AT = 2;
+  private static final int OTHERS_AT = 3;
+
+  /** For each block the exponent and its runs; null for none. */
   private final AtomicReferenceArray<long[]> blocks;
 
   private final OpenSegments segments;
@@ -39,7 +47,7 @@ final class RunSums {
     long[] runs = blocks.get(block);
     if (runs != null) {
       long key = key(first, count);
-      for (int i = 1; i < runs.length; i++) {
+      for (int i = CUT_START_AT; i < runs.length; i++) {
         if (runs[i] >>> SUM_BITS == key) {
           return runs[i] << (Long.SIZE - SUM_BITS) >> (Long.SIZE - SUM_BITS);
         }
@@ -50,20 +58,29 @@ final class RunSums {
 
   int exponent(int block) {
     long[] runs = blocks.get(block);
-    return runs == null ? 0 : (int) runs[0];
+    return runs == null ? -1 : (int) runs[EXPONENT_AT];
   }
 
-  void keep(int block, int first, int count, long sum, int exponent) {
+  void keep(int block, int first, int count, Cut cut, long sum, int exponent) {
     if (sum(block, first, count) != DoubleVector.NO_SUM) {
       return;
     }
     long[] runs = blocks.get(block);
-    boolean isNew = runs == null || runs.length > RUNS_MAX;
-    long[] more = isNew ? new long[2] : Arrays.copyOf(runs, runs.length + 1);
-    more[0] = exponent;
-    more[more.length - 1] = key(first, count) << SUM_BITS | (sum & ((1L << SUM_BITS) - 1));
+    long[] kept = runs == null || runs.length >= OTHERS_AT + RUNS_MAX ? new long[OTHERS_AT] : runs;
+    int place =
+        switch (cut) {
+          case AT_START -> CUT_START_AT;
+          case AT_END -> CUT_END_AT;
+          case NOWHERE -> kept.length;
+        };
+    long[] more = Arrays.copyOf(kept, Math.max(kept.length, place + 1));
+    more[EXPONENT_AT] = exponent;
+    more[place] = key(first, count) << SUM_BITS | (sum & ((1L << SUM_BITS) - 1));
     blocks.set(block, more);
-    segments.keeps(size(more) - (runs == null ? 0 : size(runs)));
+    long grown = size(more) - (runs == null ? 0 : size(runs));
+    if (grown != 0) {
+      segments.keeps(grown);
+    }
   }
 
   private static long size(long[] runs) {

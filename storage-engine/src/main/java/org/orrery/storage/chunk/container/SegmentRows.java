@@ -19,6 +19,7 @@ import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
@@ -276,7 +277,8 @@ final class SegmentRows implements SealedRows {
         known = new RunSums(rowCount(), files.openSegments());
         sums.put(columnId, known);
       }
-      return new LateColumn(this, columnId, known);
+      BlockStats whole = segment.summary().columns().get(segment.columnIndex(columnId));
+      return new LateColumn(this, columnId, whole.nullCount() > 0, known);
     }
 
     @Override
@@ -293,12 +295,12 @@ final class SegmentRows implements SealedRows {
   }
 
   /** A column that is read when an operator needs more of it than known sums. */
-  private record LateColumn(BlockReader reader, int columnId, RunSums sums)
+  private record LateColumn(BlockReader reader, int columnId, boolean mayHaveNulls, RunSums sums)
       implements DoubleVector.Late {
 
     @Override
     public boolean hasNulls(int block) {
-      return reader.hasNulls(columnId, block);
+      return mayHaveNulls && reader.hasNulls(columnId, block);
     }
 
     @Override
@@ -317,8 +319,9 @@ final class SegmentRows implements SealedRows {
     }
 
     @Override
-    public void keep(int block, int first, int count, long sum, int exponent) {
-      sums.keep(block, first, count, sum, exponent);
+    public void keep(
+        int block, int first, int count, DoubleVector.Cut cut, long sum, int exponent) {
+      sums.keep(block, first, count, cut, sum, exponent);
     }
   }
 }

@@ -2,10 +2,14 @@ package org.orrery.storage.chunk.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.DoubleVector.Cut;
+import org.orrery.data.RowSelection;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.chunk.ShardDouble;
@@ -21,8 +25,8 @@ class RunSumsTest {
     var sums = new RunSums(5000, new OpenSegments(1, 1 << 20));
     long widest = 1024L * Integer.MIN_VALUE;
 
-    sums.keep(1, 0, 1024, widest, 3);
-    sums.keep(1, 1023, 1, 7, 3);
+    sums.keep(1, 0, 1024, Cut.NOWHERE, widest, 3);
+    sums.keep(1, 1023, 1, Cut.NOWHERE, 7, 3);
 
     assertThat(sums.sum(1, 0, 1024)).isEqualTo(widest);
     assertThat(sums.sum(1, 1023, 1)).isEqualTo(7);
@@ -35,11 +39,54 @@ class RunSumsTest {
   void aBlockKeepsAFewRuns() {
     var sums = new RunSums(1024, new OpenSegments(1, 1 << 20));
     for (int first = 0; first < 1000; first++) {
-      sums.keep(0, first, 10, first, 0);
+      sums.keep(0, first, 10, Cut.NOWHERE, first, 0);
       assertThat(sums.sum(0, first, 10)).isEqualTo(first);
     }
 
     assertThat(sums.sum(0, 0, 10)).isEqualTo(DoubleVector.NO_SUM);
+  }
+
+  @Test
+  void theEdgesOfRangesPushNoOtherRunsOut() {
+    var sums = new RunSums(1024, new OpenSegments(1, 1 << 20));
+    sums.keep(0, 300, 300, Cut.NOWHERE, 7, 0);
+
+    for (int edge = 1; edge < 300; edge++) {
+      sums.keep(0, edge, 300 - edge, Cut.AT_START, edge, 0);
+      sums.keep(0, 600, edge, Cut.AT_END, -edge, 0);
+    }
+
+    assertThat(sums.sum(0, 300, 300)).isEqualTo(7);
+    assertThat(sums.sum(0, 299, 1)).isEqualTo(299);
+    assertThat(sums.sum(0, 600, 299)).isEqualTo(-299);
+  }
+
+  @Test
+  void allWantedValuesAreThereAfterTheSumOfAnEdge() {
+    var shard = new ShardDouble(new SimFileStore(), new TreeMap<>(), 1);
+    var rows = new Row[1000];
+    var walk = new long[rows.length + 1];
+    for (int i = 0; i < rows.length; i++) {
+      walk[i + 1] = walk[i] + i * i % 7 - 1;
+      rows[i] = new Row(i, "tag", (double) walk[i]);
+    }
+    shard.apply((chunk, index) -> chunk.applyAppend(index, 10, Tables.batch(rows)));
+    shard.seal(10);
+
+    for (int edge = 1; edge < 300; edge += 37) {
+      int[] wanted = IntStream.range(edge, 600 + edge).toArray();
+      try (ScanCursor cursor = shard.chunk.cursor(Tables.request(NOW))) {
+        assertThat(cursor.next()).isTrue();
+        var values = (DoubleVector) cursor.lateColumn(2, new RowSelection(wanted, wanted.length));
+
+        assertThat(values.sum(edge, 300 - edge)).isEqualTo(Arrays.stream(walk, edge, 300).sum());
+        assertThat(values.sum(300, 300)).isEqualTo(Arrays.stream(walk, 300, 600).sum());
+        assertThat(values.sum(600, edge)).isEqualTo(Arrays.stream(walk, 600, 600 + edge).sum());
+        for (int row : wanted) {
+          assertThat(values.getDouble(row)).isEqualTo((double) walk[row]);
+        }
+      }
+    }
   }
 
   @Test
