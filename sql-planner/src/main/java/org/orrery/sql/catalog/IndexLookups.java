@@ -19,7 +19,7 @@ public final class IndexLookups {
   /** Methods whose indexes answer for each of their columns alone. */
   private static final Set<String> BY_PARTS = Set.of("gin", "gist", "spgist");
 
-  private static final Set<String> RANGES = Set.of("<", "<=", ">", ">=");
+  private static final Set<String> RANGES = Set.of("<", "<=", ">", ">=", "<>", "!=");
 
   private IndexLookups() {}
 
@@ -130,11 +130,11 @@ public final class IndexLookups {
     return columns;
   }
 
-  /** The operand of IN, {@code = ANY}, BETWEEN, IS NOT NULL or a comparison; else null. */
+  /** The operand of [NOT] IN, ANY, ALL, BETWEEN, IS NOT NULL or a comparison; else null. */
   private static @Nullable Expression narrowed(Expression condition) {
     return switch (condition) {
-      case Expression.InList in when !in.negated() -> in.operand();
-      case Expression.QuantifiedArray any when !any.all() -> any.left();
+      case Expression.InList in -> in.operand();
+      case Expression.QuantifiedArray any -> any.left();
       case Expression.Between between -> between.operand();
       case Expression.NullTest test when test.negated() -> test.operand();
       case Expression.OperatorCall call when RANGES.contains(call.operator().symbol()) ->

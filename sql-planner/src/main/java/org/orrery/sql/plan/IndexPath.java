@@ -121,7 +121,8 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     return bounds.stream().anyMatch(bound -> bound.comparison() == Comparison.ANY);
   }
 
-  private static boolean isClosed(List<Bound> bounds) {
+  /** Whether there are bounds from below and from above. */
+  static boolean isClosed(List<Bound> bounds) {
     boolean hasLow = false;
     boolean hasHigh = false;
     for (Bound bound : bounds) {

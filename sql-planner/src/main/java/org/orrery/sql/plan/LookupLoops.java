@@ -9,6 +9,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 
 /**
  * Joins by a condition that an index answers, such as BETWEEN, ANY or ranges that overlap: instead
@@ -143,7 +144,7 @@ final class LookupLoops {
         conditions.add(seen);
       }
     }
-    return lookedUp(plan, conditions, isOnce);
+    return lookedUp(plan, conditions, isOnce, ROWS_MIN);
   }
 
   private boolean isOneRow(PhysicalPlan plan) {
@@ -154,24 +155,54 @@ final class LookupLoops {
    * The plan with the conditions by which it looks its rows up; null when no condition serves.
    *
    * @param isOnce whether it runs for one row only, so that any bound is worth it
+   * @param rowsMin smaller tables are not looked up in
    */
   private @Nullable PhysicalPlan lookedUp(
-      PhysicalPlan plan, List<Expr> conditions, boolean isOnce) {
+      PhysicalPlan plan, List<Expr> conditions, boolean isOnce, int rowsMin) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan when context.rowsOf(scan.table().tableOid()) >= ROWS_MIN ->
+      case PhysicalPlan.TableScan scan when context.rowsOf(scan.table().tableOid()) >= rowsMin ->
           lookedUpIn(scan, conditions, isOnce);
+      case PhysicalPlan.Append union when context.estimates().rows(union) >= rowsMin ->
+          lookedUpIn(union, conditions, isOnce);
       case PhysicalPlan.Filter(PhysicalPlan input, Expr other) -> {
-        PhysicalPlan looked = lookedUp(input, conditions, isOnce);
+        PhysicalPlan looked = lookedUp(input, conditions, isOnce, rowsMin);
         yield looked == null ? null : new PhysicalPlan.Filter(looked, other);
       }
       case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
         List<Expr> below =
             conditions.stream().map(each -> below(each, outputs)).filter(Objects::nonNull).toList();
-        PhysicalPlan looked = lookedUp(input, below, isOnce);
+        PhysicalPlan looked = lookedUp(input, below, isOnce, rowsMin);
         yield looked == null ? null : new PhysicalPlan.Project(looked, outputs);
       }
       default -> null;
     };
+  }
+
+  /** Partitions are left out by their bounds, as chunks are; else each large part must look up. */
+  private @Nullable PhysicalPlan lookedUpIn(
+      PhysicalPlan.Append union, List<Expr> conditions, boolean isOnce) {
+    var pruning = new PartitionPruning(context.catalog());
+    double rowsScanned = 0;
+    for (PhysicalPlan part : union.inputs()) {
+      PhysicalPlan bounded = lookedUp(part, conditions, true, 0);
+      pruning.add(bounded == null ? part : bounded);
+      if (bounded == null || lookedUp(part, conditions, isOnce, 0) == null) {
+        rowsScanned += context.estimates().rows(part);
+      }
+    }
+    PhysicalPlan looked = pruning.union(union.types());
+    return rowsScanned < ROWS_MIN || isEnclosed(looked) ? looked : null;
+  }
+
+  /** Whether values of an outer row leave out the partitions before and after some. */
+  private static boolean isEnclosed(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Append union
+        && union.choice() != null
+        && IndexPath.isClosed(
+            union.choice().wanted().stream()
+                .filter(each -> Exprs.has(each.value(), Expr.Outer.class::isInstance))
+                .map(each -> new Bound(0, each.comparison(), each.value()))
+                .toList());
   }
 
   private @Nullable PhysicalPlan lookedUpIn(

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.catalog.Catalog;
@@ -112,6 +113,11 @@ final class PlanContext {
   @Nullable Comparison ordering(FunctionDef function) {
     String symbol = catalog.functions().symbol(function);
     return symbol == null ? null : SYMBOLS.get(symbol);
+  }
+
+  /** Whether a function stands behind a built-in {@code <>}. */
+  boolean isInequality(FunctionDef function) {
+    return Oids.isBuiltIn(function.oid()) && "<>".equals(catalog.functions().symbol(function));
   }
 
   private @Nullable FunctionDef find(String symbol, SqlType left, SqlType right) {

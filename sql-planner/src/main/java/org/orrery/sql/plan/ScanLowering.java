@@ -210,7 +210,11 @@ final class ScanLowering {
             new ScanIndexes(
                 0,
                 Map.of(),
-                new ScanIndexes.Asked(terms, nullColumns(scan, all), tids(scan, condition)),
+                new ScanIndexes.Asked(
+                    terms,
+                    nullColumns(scan, all),
+                    ExcludedValues.of(scan, all, context),
+                    tids(scan, condition)),
                 optional,
                 expressions,
                 scan.indexes().widths(),

@@ -41,15 +41,20 @@ public record ScanRequest(
    *
    * @param terms the conditions that an index by terms may answer
    * @param nullColumns positions in {@link TableSchema#columns()} of columns that are NULL
+   * @param oneOf ranges of one column, in one of which the row is; none when it may be anywhere
    * @param rowIds the row has one of these ids, which ascend; null when it may have any
    */
   public record Lookups(
-      List<TermCondition> terms, List<Integer> nullColumns, @Nullable List<Object> rowIds) {
-    private static final Lookups NONE = new Lookups(List.of(), List.of(), null);
+      List<TermCondition> terms,
+      List<Integer> nullColumns,
+      List<ColumnRange> oneOf,
+      @Nullable List<Object> rowIds) {
+    private static final Lookups NONE = new Lookups(List.of(), List.of(), List.of(), null);
 
     public Lookups {
       terms = List.copyOf(terms);
       nullColumns = List.copyOf(nullColumns);
+      oneOf = List.copyOf(oneOf);
     }
   }
 
@@ -85,8 +90,14 @@ public record ScanRequest(
       }
     }
     boolean hasNone = terms.isEmpty() && nullColumns.isEmpty() && rowIds == null;
-    Lookups lookups = hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, rowIds);
+    Lookups lookups = hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds);
     this(schema, columns, snapshot, ranges, chunkIds, lookups, null);
+  }
+
+  /** This request for rows that are in one of some ranges of a column. */
+  public ScanRequest inOneOf(List<ColumnRange> oneOf) {
+    var more = new Lookups(lookups.terms, lookups.nullColumns, oneOf, lookups.rowIds);
+    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
   /** This request for all rows. */

@@ -26,6 +26,9 @@ public final class RowsByKey implements Subplans.Keyed {
   /** The classes of errors that values of single rows lead to. */
   private static final String DATA_EXCEPTION = "22";
 
+  /** How many times as long it takes to read rows that are sorted for a LIMIT. */
+  private static final int SORT_COST = 3;
+
   private final PhysicalPlan.KeyedRows plan;
   private final Operators factory;
   private final RowStore rows;
@@ -65,7 +68,8 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(int count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= plan.rowsRead()) {
+    double cost = plan.rowsRead() * (plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
+    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= cost) {
       isRead = readAll();
       isHopeless = !isRead;
     }

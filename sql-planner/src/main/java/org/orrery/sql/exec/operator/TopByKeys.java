@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.PlainOrder;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.join.FewRows;
@@ -120,6 +121,7 @@ final class TopByKeys implements Operator {
           PhysicalPlan.NestedLoop _,
           PhysicalPlan.HashAggregate _,
           PhysicalPlan.DistinctOn _,
+          PhysicalPlan.Window _,
           PhysicalPlan.ProjectSet _ ->
           true;
       default -> false;
@@ -138,7 +140,7 @@ final class TopByKeys implements Operator {
           && parts.areOrdered();
     }
     if (!(source.scan() instanceof PhysicalPlan.TableScan scan)
-        || !ScanOrder.isKept(type)
+        || !OrderedScanOperator.mayOrder(type)
         || !ScanOrder.isSame(scan.columnTypes().get(source.column()), type)) {
       return false;
     }
@@ -166,10 +168,12 @@ final class TopByKeys implements Operator {
       if (values == null) {
         return null;
       }
-      if (values.isEmpty()) {
+      // Many rows may have the last value, so it counts only where no more values will be read.
+      if (values.size() == 1 && count * 2 * GROWTH_MIN <= keysMax) {
         count *= 2 * GROWTH_MIN;
         continue;
       }
+      values = values.subList(0, Math.max(1, values.size() - 1));
       rounds++;
       RowStore rows = top(KeyFilter.ofValues(key.column(), sort.types().get(key.column()), values));
       if (rows.rowCount() >= rowsWanted) {
@@ -183,8 +187,8 @@ final class TopByKeys implements Operator {
   }
 
   /**
-   * All values of the key that come before the value of each source's row number {@code count}.
-   * Null when the sources have no more rows than that, or cannot tell.
+   * All values of the key up to the value of each source's row number {@code count}. Null when the
+   * sources have no more rows than that, or cannot tell.
    */
   private @Nullable List<Object> firstValues(int count) {
     Comparator<Object> order =
@@ -200,7 +204,7 @@ final class TopByKeys implements Operator {
       end = last != null && (end == null || order.compare(last, end) < 0) ? last : end;
       first.stream().filter(Objects::nonNull).forEach(values::add);
     }
-    return end == null ? null : List.copyOf(values.headSet(end));
+    return end == null ? null : List.copyOf(values.headSet(end, true));
   }
 
   private static PhysicalPlan.Sort sorted(KeySources.Source source, SortKey key) {
@@ -231,7 +235,9 @@ final class TopByKeys implements Operator {
           batch != null;
           batch = values.size() < count ? rows.next() : null) {
         for (int i = 0; i < batch.size() && values.size() < count; i++) {
-          values.add(batch.column(source.column()).get(batch.position(i)));
+          Object value = batch.column(source.column()).get(batch.position(i));
+          boolean isPadded = ofScan.types().get(source.column()) == BuiltinTypes.BPCHAR;
+          values.add(value != null && isPadded ? KeyFilter.trimmed(value) : value);
         }
       }
       return isSpent[0] ? null : values;

@@ -41,7 +41,7 @@ public record ScanIndexes(
 
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept, Map<Integer, Integer> widths) {
-    var nothing = new Asked(List.of(), List.of(), null);
+    var nothing = new Asked(List.of(), List.of(), List.of(), null);
     return new ScanIndexes(0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
@@ -50,13 +50,19 @@ public record ScanIndexes(
    *
    * @param terms what indexes by terms are asked
    * @param nullColumns positions in the schema of columns that are NULL
+   * @param excluded equalities of one column that do not hold, while it is not NULL
    * @param tids a tid or an array of tids, known at the start, that has the row's {@code ctid};
    *     null for none
    */
-  public record Asked(List<TermBound> terms, List<Integer> nullColumns, @Nullable Expr tids) {
+  public record Asked(
+      List<TermBound> terms,
+      List<Integer> nullColumns,
+      List<PhysicalPlan.TableScan.Bound> excluded,
+      @Nullable Expr tids) {
     public Asked {
       terms = List.copyOf(terms);
       nullColumns = List.copyOf(nullColumns);
+      excluded = List.copyOf(excluded);
     }
   }
 

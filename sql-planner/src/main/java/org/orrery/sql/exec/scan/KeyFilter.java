@@ -75,7 +75,8 @@ public record KeyFilter(
     return new KeyFilter(column, type, null, sorted == null ? List.of() : sorted.anyOf());
   }
 
-  private static Object trimmed(Object value) {
+  /** A value of {@code character} as it is listed. */
+  public static Object trimmed(Object value) {
     var text = (byte[]) value;
     return Arrays.copyOf(text, CharacterTypes.trimmedLength(text, 0, text.length));
   }

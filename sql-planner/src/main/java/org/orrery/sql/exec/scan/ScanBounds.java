@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PlainOrder;
@@ -24,7 +25,42 @@ import org.orrery.storage.api.ScanRequest.ColumnRange;
 /** Turns the bounds of a scan into ranges when execution starts. */
 public final class ScanBounds {
 
+  /** With more excluded values, looking between them costs too much. */
+  private static final int EXCLUDED_MAX = 16;
+
   private ScanBounds() {}
+
+  /** The ranges around the values that a column does not have; none when nothing is known. */
+  static List<ColumnRange> around(List<Bound> excluded, ExpressionCompiler expressions) {
+    var values = new TreeSet<Object>(PlainOrder::compare);
+    for (Bound bound : excluded) {
+      Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
+      if (value != null) {
+        values.addAll(
+            bound.comparison() == Comparison.ANY
+                ? elements(bound.value().type(), (byte[]) value)
+                : List.of(value));
+      }
+    }
+    if (values.isEmpty() || values.size() > EXCLUDED_MAX) {
+      return List.of();
+    }
+    int column = excluded.getFirst().column();
+    var ranges = new ArrayList<ColumnRange>();
+    ColumnRange rest = new ColumnRange(column, null, null);
+    for (Object value : values) {
+      ColumnRange below = range(column, Comparison.LESS, value, true);
+      ColumnRange between = rest == null || below == null ? null : intersect(rest, below);
+      if (between != null) {
+        ranges.add(between);
+      }
+      rest = range(column, Comparison.GREATER, value, true);
+    }
+    if (rest != null) {
+      ranges.add(rest);
+    }
+    return ranges;
+  }
 
   /** The ranges of a scan's bounds, with the optional bounds that hold in this execution. */
   static @Nullable List<ColumnRange> ranges(
@@ -69,7 +105,11 @@ public final class ScanBounds {
       ColumnRange range =
           bound.comparison() == Comparison.ANY
               ? anyOf(bound.column(), elements(bound.value().type(), (byte[]) value))
-              : range(bound, value);
+              : range(
+                  bound.column(),
+                  bound.comparison(),
+                  value,
+                  ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type()));
       if (range == null || !narrow(ranges, range)) {
         return null;
       }
@@ -139,9 +179,10 @@ public final class ScanBounds {
     return new ColumnRange(column, ascending.getFirst(), ascending.getLast(), ascending);
   }
 
-  private static @Nullable ColumnRange range(Bound bound, Object value) {
-    int column = bound.column();
-    return switch (bound.comparison()) {
+  /** A comparison as a range; {@code isText} says that bytes are those of a text. */
+  private static @Nullable ColumnRange range(
+      int column, Comparison comparison, Object value, boolean isText) {
+    return switch (comparison) {
       case EQUAL -> new ColumnRange(column, value, value);
       case GREATER_OR_EQUAL -> new ColumnRange(column, value, null);
       case LESS_OR_EQUAL -> new ColumnRange(column, null, value);
@@ -156,7 +197,6 @@ public final class ScanBounds {
         if (value instanceof Long number) {
           yield number == Long.MIN_VALUE ? null : new ColumnRange(column, null, number - 1);
         }
-        boolean isText = ScanOrder.isSame(BuiltinTypes.TEXT, bound.value().type());
         yield new ColumnRange(column, null, isText ? before((byte[]) value) : value);
       }
       case ANY -> throw Invariant.broken("a range of a list");

@@ -119,6 +119,11 @@ public final class TableScanOperator implements Operator {
             scan.chunks(),
             terms,
             scan.indexes().asked().nullColumns());
+    if (!scan.indexes().asked().excluded().isEmpty()) {
+      request =
+          request.inOneOf(
+              ScanBounds.around(scan.indexes().asked().excluded(), factory.expressions()));
+    }
     List<Split> splits = new ArrayList<>(factory.context().access().splits(request));
     FirstOf first = scan.indexes().firstOf();
     if (first != null && rowsEstimate(splits) >= FIRST_ROWS_MIN) {

@@ -10,6 +10,7 @@ import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.segment.BlockPruner;
 
 /**
@@ -55,6 +56,16 @@ public record KeyRanges(
       }
     }
     return useful;
+  }
+
+  /** What a range asks of the index that has only its column. */
+  public static KeyRanges of(TableSchema schema, ColumnRange range) {
+    ColumnSchema column = schema.columns().get(range.column());
+    return new KeyRanges(
+        List.of(column.columnId()),
+        List.of(column),
+        List.of(range),
+        List.of(BlockPruner.of(range, column.kind())));
   }
 
   /** Whether one of the other indexes is asked for all columns that this one is asked for. */

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.index;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 
@@ -45,6 +46,18 @@ public final class WantedRows {
       }
     }
     return new WantedRows(both, count);
+  }
+
+  /** The rows that are in either. */
+  public WantedRows or(WantedRows other) {
+    int[] all = IntStream.concat(Arrays.stream(rows), Arrays.stream(other.rows)).sorted().toArray();
+    int count = 0;
+    for (int row : all) {
+      if (count == 0 || all[count - 1] != row) {
+        all[count++] = row;
+      }
+    }
+    return new WantedRows(all, count);
   }
 
   /** Whether they are few enough to be looked at one by one. */

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.scan;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -11,6 +12,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
@@ -49,13 +51,21 @@ public final class RowLookup {
   /** The best index first. The next is asked where one names many rows. */
   private final List<KeyRanges> keys;
 
+  /** A wanted row is in one of these; none when that is not known. */
+  private final List<KeyRanges> oneOf;
+
   private final List<TermLookup> terms;
   private final @Nullable List<Object> rowIds;
   private boolean hasMissed;
 
-  private RowLookup(List<KeyRanges> keys, List<TermLookup> terms, @Nullable List<Object> rowIds) {
+  private RowLookup(
+      List<KeyRanges> keys,
+      List<KeyRanges> oneOf,
+      List<TermLookup> terms,
+      @Nullable List<Object> rowIds) {
     this.rowIds = rowIds;
     this.keys = keys;
+    this.oneOf = oneOf;
     this.terms = terms;
   }
 
@@ -63,9 +73,17 @@ public final class RowLookup {
   public static @Nullable RowLookup of(ScanRequest request) {
     List<KeyRanges> keys = KeyRanges.of(request);
     List<TermLookup> terms = TermLookup.of(request.schema(), request.lookups().terms());
-    return keys.isEmpty() && terms.isEmpty() && request.lookups().rowIds() == null
+    List<ColumnRange> ranges = request.lookups().oneOf();
+    List<KeyRanges> oneOf =
+        ranges.isEmpty()
+            ? List.of()
+            : ranges.stream().map(range -> KeyRanges.of(request.schema(), range)).toList();
+    return keys.isEmpty()
+            && oneOf.isEmpty()
+            && terms.isEmpty()
+            && request.lookups().rowIds() == null
         ? null
-        : new RowLookup(keys, terms, request.lookups().rowIds());
+        : new RowLookup(keys, oneOf, terms, request.lookups().rowIds());
   }
 
   /** The rows that the scan names by their ids, among some that are numbered from an id on. */
@@ -88,7 +106,10 @@ public final class RowLookup {
     }
     WantedRows found = null;
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      found = WantedRows.both(found, in(rows, reader, keys.get(i)));
+      found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
+    }
+    if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
+      found = WantedRows.both(found, inOneOf(each -> in(rows, reader, each, true)));
     }
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
@@ -113,7 +134,21 @@ public final class RowLookup {
     }
   }
 
-  private @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, KeyRanges wanted) {
+  private @Nullable WantedRows inOneOf(Function<KeyRanges, @Nullable WantedRows> lookup) {
+    var all = new WantedRows(new int[0], 0);
+    for (KeyRanges each : oneOf) {
+      WantedRows found = lookup.apply(each);
+      if (found == null) {
+        return null;
+      }
+      all = all.or(found);
+    }
+    return all;
+  }
+
+  /** Candidates; {@code areScattered} says that statistics of blocks will seldom find the rows. */
+  private @Nullable WantedRows in(
+      SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, boolean areScattered) {
     ColumnSchema first = wanted.columns().getFirst();
     if (!rows.hasColumn(first.columnId())) {
       Vector missing = Vector.of(first.kind(), first.missingValue());
@@ -132,8 +167,7 @@ public final class RowLookup {
     }
     try {
       return index.find(
-          wanted,
-          (wanted.isOfValues() ? PER_BLOCK_OF_VALUES : PER_BLOCK) * blocks(rows.rowCount()));
+          wanted, (areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK) * blocks(rows.rowCount()));
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
@@ -178,6 +212,9 @@ public final class RowLookup {
     WantedRows found = null;
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, rowCount, keys.get(i), seen));
+    }
+    if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
+      found = WantedRows.both(found, inOneOf(each -> in(rows, rowCount, each, seen)));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
