@@ -17,15 +17,22 @@ import org.orrery.storage.mvcc.SerialGraph;
 /**
  * Random serializable transactions of several clients, which must have a serial order whatever
  * happens to the nodes. Each leaves its number in a table, which settles commits without an answer.
+ * Each cell is a chunk, and other nodes read the cells that are in segments.
  */
 final class Histories {
 
   private static final int CELLS = 6;
 
+  private static final int TRANSACTIONS_FOR_CHECKPOINT = 50;
+
   static final String TABLES =
-      "CREATE TABLE cells AS SELECT i AS key, 0 AS value FROM generate_series(1, %d) i;"
-              .formatted(CELLS)
-          + " ALTER TABLE cells ADD PRIMARY KEY (key); CREATE TABLE transactions (n int)";
+      """
+      CREATE TABLE cells (key int PRIMARY KEY, value int);
+      SELECT create_hypertable('cells', 'key', chunk_time_interval => 1);
+      INSERT INTO cells SELECT i, 0 FROM generate_series(1, %d) i;
+      CREATE TABLE transactions (n int)
+      """
+          .formatted(CELLS);
 
   private final long seed;
   private final AtomicInteger numbers = new AtomicInteger();
@@ -42,7 +49,11 @@ final class Histories {
     var random = new SplittableRandom(seed * 1_000_003 + n);
     int other = 1 + random.nextInt(CELLS);
     int written = 1 + random.nextInt(CELLS);
-    statement.execute("BEGIN ISOLATION LEVEL SERIALIZABLE");
+    if (n % TRANSACTIONS_FOR_CHECKPOINT == 1) {
+      statement.execute("CHECKPOINT");
+    }
+    statement.execute(
+        "BEGIN ISOLATION LEVEL SERIALIZABLE; SET LOCAL orrery.min_remote_scan_blocks = 0");
     SerialGraph.Node node = new SerialGraph().begin("transaction " + n);
     var _ = node.read(other, read(statement, other)).write(written, read(statement, written), n);
     statement.execute("UPDATE cells SET value = %d WHERE key = %d".formatted(n, written));
@@ -53,8 +64,10 @@ final class Histories {
   }
 
   private static int read(Statement statement, int key) throws SQLException {
-    try (ResultSet row = statement.executeQuery("SELECT value FROM cells WHERE key = " + key)) {
+    try (ResultSet row =
+        statement.executeQuery("SELECT sum(value), count(*) FROM cells WHERE key = " + key)) {
       assertThat(row.next()).isTrue();
+      assertThat(row.getInt(2)).isOne();
       return row.getInt(1);
     }
   }
