@@ -222,3 +222,13 @@ select generate_series(1,2), row_number() over (order by a) from t group by a or
 --> 2 | 2
 --> 1 | 3
 --> 2 | 3
+
+-- A constant key is NULL only in its own column, not wherever the constant is written.
+SELECT 1, 1, a + 1, 'x'::text, a || 'x', true FROM (VALUES (5)) t (a) GROUP BY GROUPING SETS ((1, 4, 6), a) ORDER BY 3;
+--> (?column? int4, ?column? int4, ?column? int4, text text, ?column? text, ?column? bool)
+--> NULL | 1 | 6 | NULL | 5x | NULL
+--> 1 | 1 | NULL | x | NULL | t
+SELECT 'x'::text AS k, grouping('x'::text) FROM (VALUES (5)) t (a) GROUP BY ROLLUP (k) ORDER BY 2;
+--> (k text, grouping int4)
+--> x | 0
+--> NULL | 1

@@ -313,3 +313,17 @@ from unnest(array[
 --> point | point | point | 42883 function sum(point) does not exist | 42883 function avg(point) does not exist | 42883 function max(point) does not exist | 42883 could not identify an equality operator for type point
 --> bit | 42883 operator does not exist: bit + unknown | 42883 operator does not exist: bit - unknown | 42883 function sum(bit) does not exist | 42883 function avg(bit) does not exist | 42883 function max(bit) does not exist | 0
 --> pg_lsn | pg_lsn | numeric | 42883 function sum(pg_lsn) does not exist | 42883 function avg(pg_lsn) does not exist | pg_lsn | 0
+
+-- A cast without a modifier takes the operand's away.
+CREATE TABLE widened AS SELECT n::numeric, s::varchar FROM (SELECT 1.5::numeric(2, 1) AS n, 'a'::varchar(1) AS s) narrow;
+--> 1 row
+INSERT INTO widened VALUES (12.345, 'abc') RETURNING *;
+--> (n numeric, s varchar)
+--> 12.345 | abc
+
+SELECT jsonb_object_agg(DISTINCT k, '-') FROM (VALUES ('a'), ('a')) v (k);
+--> (jsonb_object_agg jsonb)
+--> {"a": "-"}
+SELECT '1'::json EXCEPT ALL SELECT '1';
+--> ERROR | 42883 | could not identify an equality operator for type json
+--> position: 8

@@ -82,3 +82,22 @@ SELECT * FROM jsonb_populate_recordset(NULL::part, '[{"sizes": [0]}]');
 --> schema: users_types_in_expressions
 --> type: positive
 --> constraint: positive_check
+
+-- A row becomes one of a domain field by field.
+CREATE TYPE label AS (name text);
+CREATE DOMAIN short AS label CHECK (length((VALUE).name) < 2);
+SELECT ROW('a'::char(3))::short;
+--> (row label)
+--> (a)
+CREATE DOMAIN list AS int[];
+SELECT min(each) FROM unnest(ARRAY['{1}'::list]) each;
+--> (min _int4)
+--> {1}
+
+-- Rows with fields of other types.
+SELECT (id, 1::int8) = ANY (ARRAY[(1, 1)]) FROM t;
+--> ERROR | 42804 | cannot compare dissimilar column types bigint and integer at record column 2
+WITH RECURSIVE r (n, way) AS (SELECT 1, ARRAY[ROW(m)] FROM t WHERE id = 1 UNION ALL SELECT 2, way || ROW(n) FROM r WHERE n < 2) SELECT * FROM r ORDER BY way;
+--> (n int4, way _record)
+--> 1 | {(glad)}
+--> 2 | {(glad),(1)}

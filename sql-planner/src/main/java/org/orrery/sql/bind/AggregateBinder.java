@@ -8,6 +8,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
@@ -40,7 +41,8 @@ final class AggregateBinder {
     return filter;
   }
 
-  Bound bind(Resolved resolved) {
+  Bound bind(Resolved given) {
+    Resolved resolved = call.distinct() ? withTexts(given) : given;
     List<AggregateCalls.Order> order = order(resolved);
     var read = new ArrayList<>(resolved.arguments());
     order.forEach(each -> read.add(each.rex()));
@@ -66,6 +68,18 @@ final class AggregateBinder {
             -1,
             call.position())
         .as(resolved.domain());
+  }
+
+  /** A call whose arguments of no type are texts, which can be compared. */
+  private Resolved withTexts(Resolved resolved) {
+    var arguments = new ArrayList<>(resolved.arguments());
+    arguments.replaceAll(
+        each ->
+            PgRelType.typeOf(each.getType()) == BuiltinTypes.UNKNOWN
+                ? analysis.relabel(each, BuiltinTypes.TEXT)
+                : each);
+    return new Resolved(
+        resolved.function(), arguments, resolved.type(), resolved.outputs(), resolved.domain());
   }
 
   /** The query that computes the call, which reads these values and its FILTER. */

@@ -2,6 +2,7 @@ package org.orrery.sql.bind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
@@ -26,6 +28,9 @@ import org.orrery.sql.function.kernel.Kernels;
 
 /** Fields of records whose shape is known. */
 final class Composites {
+
+  private static final Set<String> CONCATENATIONS =
+      Set.of("array_append", "array_prepend", "array_cat");
 
   private Composites() {}
 
@@ -204,6 +209,10 @@ final class Composites {
           when call.getOperator() instanceof PgOperator operator
               && operator.function().isComposite() ->
           operator.function().outputs();
+      case RexCall call
+          when call.getOperator() instanceof PgOperator operator
+              && CONCATENATIONS.contains(operator.function().name()) ->
+          ofOperands(call);
       default -> List.of();
     };
   }
@@ -252,7 +261,12 @@ final class Composites {
           for (int i = 0; i < count; i++) {
             int row = selection == null ? i : selection[i];
             RecordValue record = RecordValue.read((BytesVector) arguments[0], row);
-            result.copyFrom(record.field(index, type), 0, row);
+            Vector field = record.field(index, type);
+            if (field.kind() != type.kind()) {
+              throw OrreryException.of(
+                  SqlState.DATATYPE_MISMATCH, "attribute %d has wrong type", index + 1);
+            }
+            result.copyFrom(field, 0, row);
           }
         });
   }

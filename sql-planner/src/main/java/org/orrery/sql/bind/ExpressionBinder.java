@@ -341,16 +341,15 @@ final class ExpressionBinder {
     if (operand instanceof Bound.Literal && target.type() == BuiltinTypes.UNKNOWN) {
       return operand;
     }
-    if (operand instanceof Bound.Row
-        && target.type() != BuiltinTypes.RECORD
-        && target.type().variety() != SqlType.Variety.COMPOSITE) {
+    if (operand instanceof Bound.Row && !target.type().isRow()) {
       operand = analysis.coercion.value(operand);
     }
     Bound.Value value =
         analysis.coercion.convertOrFail(
             operand, target.type(), target.typmod(), Context.EXPLICIT, cast.position());
-    return new Bound.Value(
-            value.rex(), value.type(), value.typmod(), leftmost(cast.position(), operand))
+    // A cast without a modifier takes the operand's away.
+    int typmod = target.type().isConstrained() ? value.typmod() : target.typmod();
+    return new Bound.Value(value.rex(), value.type(), typmod, leftmost(cast.position(), operand))
         .as(target.type());
   }
 

@@ -110,7 +110,7 @@ final class FunctionTableBinder {
             resolved.outputs().isEmpty()
                 ? columnName(item, alias, name)
                 : resolved.outputs().getFirst().name();
-        columns.add(new Column(column, resolved.type(), -1, 0));
+        columns.add(new Column(column, resolved.type().base(), -1, 0));
       } else {
         isComposite = true;
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();

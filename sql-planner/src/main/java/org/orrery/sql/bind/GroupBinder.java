@@ -266,7 +266,7 @@ final class GroupBinder {
   private AggregateCall grouping(List<RexNode> arguments) {
     var columns = new ArrayList<Integer>();
     for (RexNode argument : arguments) {
-      columns.add(keys.indexOf(argument));
+      columns.add(keyOf(argument));
     }
     SqlAggFunction function = SqlStdOperatorTable.GROUPING;
     return AggregateCall.create(
@@ -283,11 +283,17 @@ final class GroupBinder {
         null);
   }
 
+  /** The key that an argument of GROUPING names; -1 for none. */
+  private int keyOf(RexNode argument) {
+    int key = keys.indexOf(argument);
+    return key >= 0 ? key : keys.indexOf(GroupingBinder.constantKey(analysis, argument));
+  }
+
   /** Checks the arguments of GROUPING calls. */
   void checkGroupings() {
     for (AggregateCalls.Grouping grouping : calls.groupings()) {
       for (RexNode argument : grouping.arguments()) {
-        if (!keys.contains(argument)) {
+        if (keyOf(argument) < 0) {
           throw OrreryException.of(
                   SqlState.GROUPING_ERROR,
                   "arguments to GROUPING must be grouping expressions of the associated query"

@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.QueryBody.GroupingElement;
@@ -21,6 +25,7 @@ final class GroupingBinder {
   private final SortBinder entries;
   private final List<Target> targets;
   private final List<RexNode> keys = new ArrayList<>();
+  private boolean hasSets;
 
   GroupingBinder(ExpressionBinder binder, SortBinder entries, List<Target> targets) {
     this.binder = binder;
@@ -33,6 +38,8 @@ final class GroupingBinder {
 
   Grouping bind(QueryBody.GroupBy groupBy) {
     int written = targets.size();
+    hasSets =
+        !groupBy.elements().stream().allMatch(GroupingElement.GroupingExpression.class::isInstance);
     List<List<Integer>> sets = List.of(List.of());
     for (GroupingElement element : groupBy.elements()) {
       sets = product(sets, sets(element));
@@ -121,11 +128,32 @@ final class GroupingBinder {
     int target = entries.find(expression);
     Bound.Value value = binder.analysis.coercion.value(targets.get(target).value());
     binder.operators.requireEquality(value.type(), expression.position());
-    int key = keys.indexOf(value.rex());
-    if (key < 0) {
-      key = keys.size();
-      keys.add(value.rex());
+    RexNode rex = value.rex();
+    if (hasSets && !keys.contains(rex) && isConstant(rex)) {
+      rex = constantKey(binder.analysis, rex);
+      var marked =
+          new Bound.Value(rex, value.type(), value.typmod(), value.position(), value.declared());
+      targets.set(target, targets.get(target).withValue(marked));
     }
-    return List.of(key);
+    if (!keys.contains(rex)) {
+      keys.add(rex);
+    }
+    return List.of(keys.indexOf(rex));
+  }
+
+  /**
+   * A constant as a key of grouping sets. Only the column that GROUP BY names is NULL in the sets
+   * without it, so it must differ from the same constant in other expressions.
+   */
+  static RexNode constantKey(Analysis analysis, RexNode constant) {
+    return analysis.relabel(constant, PgRelType.typeOf(constant.getType()));
+  }
+
+  private static boolean isConstant(RexNode value) {
+    return value instanceof RexLiteral
+        || (value instanceof RexCall call
+            && !(call instanceof RexSubQuery)
+            && call.getOperands().stream().allMatch(GroupingBinder::isConstant)
+            && !Volatility.isVolatile(call));
   }
 }

@@ -269,7 +269,8 @@ final class QueryBinder {
           case INTERSECT -> LogicalIntersect.create(inputs, all);
           case EXCEPT -> LogicalMinus.create(inputs, all);
         };
-    if (!all) {
+    boolean isUnion = operation.operator() == QueryBody.SetOperator.UNION;
+    if (!all || !isUnion) {
       var operators = new OperatorResolver(analysis);
       for (Target column : operands.columns()) {
         operators.requireEquality(column.value().type(), column.value().position());
@@ -279,7 +280,6 @@ final class QueryBinder {
         operands.columns().stream()
             .map(Target::collation)
             .anyMatch(each -> each != null && !each.entry().isDeterministic());
-    boolean isUnion = operation.operator() == QueryBody.SetOperator.UNION;
     if (needsKeys && !isUnion) {
       boolean isExcept = operation.operator() == QueryBody.SetOperator.EXCEPT;
       rel = new CollatedSetOperation(analysis).of(operands, isExcept, all);

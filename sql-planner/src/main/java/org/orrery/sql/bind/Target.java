@@ -43,6 +43,10 @@ record Target(
     return new Target(name, newValue, tableOid, columnNumber, fields, collation);
   }
 
+  Target withFields(List<OutputColumn> newFields) {
+    return new Target(name, value, tableOid, columnNumber, newFields, collation);
+  }
+
   Target withCollation(@Nullable DerivedCollation newCollation) {
     return new Target(name, value, tableOid, columnNumber, fields, newCollation);
   }

@@ -127,6 +127,10 @@ final class ValuesBinder {
                   "column" + (column + 1),
                   new Bound.Value(rex, common.type(), common.typmod(), value.position())
                       .as(domain(column))));
+        } else if (Composites.isAnonymous(common.type()) && !value.isUnknown()) {
+          Target known = columns.get(column);
+          columns.set(
+              column, known.withFields(Composites.common(known.fields(), Composites.shape(rex))));
         }
       }
       columns.set(column, columns.get(column).withCollation(collation));

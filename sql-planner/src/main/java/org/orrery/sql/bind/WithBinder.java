@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -240,6 +241,9 @@ final class WithBinder {
     for (int i = 0; i < columns.size(); i++) {
       Bound value = columns.get(i).value();
       checkType(expression, i, columns.get(i), operands.columns().get(i));
+      if (value.type() == BuiltinTypes.RECORD_ARRAY) {
+        columns.set(i, columns.get(i).withFields(operands.columns().get(i).fields()));
+      }
       checkCollation(expression, i, columns.get(i), right.columns().get(i), union.all());
       if (!union.all()) {
         new OperatorResolver(analysis).requireEquality(value.type(), value.position());

@@ -9,6 +9,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.EvaluationContext;
@@ -60,8 +61,11 @@ final class QuantifiedEvaluator implements Evaluator {
     this.isAll = quantified.isAll();
     this.isStable = quantified.operator().volatility() != Volatility.VOLATILE;
     this.isFixed = isSameArray && isStable;
+    // Anonymous records with fields of other types are an error, which a hash table would not see.
     this.isHashed =
-        ValueSet.answers(quantified.operator(), isAll ? "ne" : "eq", operandType, elementType);
+        elementType != BuiltinTypes.RECORD
+            && ValueSet.answers(
+                quantified.operator(), isAll ? "ne" : "eq", operandType, elementType);
   }
 
   @Override

@@ -78,7 +78,7 @@ public final class MoneyFunctions {
                 if (b == 0) {
                   throw Errors.divisionByZero();
                 }
-                return a / b;
+                return b == -1 ? product(a, b) : a / b;
               }),
           "cash_div_" + type + "(money," + type + ")");
     }
