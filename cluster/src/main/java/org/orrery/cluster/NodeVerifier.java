@@ -25,7 +25,7 @@ import org.orrery.storage.manifest.Manifest;
 /**
  * Verifies the files of a node that is not running, without changing them: the catalog's snapshot,
  * the log, each shard's manifest and checkpoint, and every segment from end to end. What a crash
- * may leave behind (files that nothing names, the torn end of the log or a manifest) is no damage.
+ * may leave behind (files that nothing names, the torn end of the log or a manifest) is not damage.
  */
 public final class NodeVerifier {
 

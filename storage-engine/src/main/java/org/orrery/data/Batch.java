@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Up to {@link #ROWS_MAX} rows as column vectors, with an optional selection: the ascending
- * positions of the rows that count. Without one all {@code rowCount} rows count.
+ * positions of the rows that count. Without a selection all {@code rowCount} rows count.
  */
 public final class Batch {
 

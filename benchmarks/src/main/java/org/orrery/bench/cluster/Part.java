@@ -23,7 +23,7 @@ public enum Part {
   /** Queries and loads over chunks on three nodes beside one, and a fourth node. */
   SPREAD;
 
-  /** As the command line takes it. */
+  /** The name as the command line takes it. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -11,7 +11,7 @@ public enum Setup {
   /** PostgreSQL with two standbys, of which a commit waits for the faster, as with three nodes. */
   POSTGRES;
 
-  /** As the command line takes it. */
+  /** The name as the command line takes it. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -29,7 +29,7 @@ final class SteadyCosts {
   private final FigureTable table;
 
   /**
-   * For one setup.
+   * Measures the costs of one setup.
    *
    * @param url the address of the server that takes writes
    * @param processorTime the processor time of all the server's processes together

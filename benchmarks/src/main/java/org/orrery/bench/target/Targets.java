@@ -61,7 +61,7 @@ public final class Targets implements AutoCloseable {
     };
   }
 
-  /** In the order asked for. */
+  /** The targets, in the order that was asked for. */
   public List<Target> all() {
     return List.copyOf(targets);
   }

@@ -54,7 +54,7 @@ final class PlacementFile {
   private volatile long version;
   private final AtomicLong changes = new AtomicLong();
 
-  /** 0 while there is no file. */
+  /** The edition is 0 while there is no file. */
   @GuardedBy("lock")
   private long edition;
 

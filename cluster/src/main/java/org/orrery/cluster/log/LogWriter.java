@@ -122,7 +122,7 @@ final class LogWriter implements Runnable {
       } catch (IOException e) {
         failed = fail(e);
       }
-      // Without a place it is refused like all that come now.
+      // A proposal without a place is refused, like all proposals that come now.
       return proposal.isPlaced();
     } finally {
       writing.unlock();

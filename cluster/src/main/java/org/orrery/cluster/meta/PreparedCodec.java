@@ -36,7 +36,7 @@ final class PreparedCodec {
           LockMode.EXCLUSIVE,
           LockMode.ACCESS_EXCLUSIVE);
 
-  /** The same for locks on rows. */
+  /** The modes of locks on rows, listed in the same way. */
   private static final List<RowLock> ROW_LOCKS =
       List.of(RowLock.KEY_SHARE, RowLock.SHARE, RowLock.NO_KEY_UPDATE, RowLock.UPDATE);
 

@@ -17,7 +17,7 @@ import org.orrery.storage.chunk.Chunk;
 /**
  * Locks on rows of one chunk that are no intents: locks of SELECT … FOR, and of a write that waits
  * for some of its rows. Kept in memory only. A start takes the locks of prepared transactions anew.
- * For the chunk's owner alone.
+ * Only the chunk's owner uses this class.
  */
 final class RowLocks {
 

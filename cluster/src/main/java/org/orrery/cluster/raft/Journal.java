@@ -34,7 +34,7 @@ final class Journal {
 
   private List<JournalFile> syncing = List.of();
 
-  /** By the index from which on they count. */
+  /** The cluster's members, by the index from which on they count. */
   private final NavigableMap<Long, Members> members = new TreeMap<>();
 
   private final @Nullable JournalEntry[] recent = new JournalEntry[RECENT_ENTRIES_MAX];

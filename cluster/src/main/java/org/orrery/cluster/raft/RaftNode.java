@@ -497,7 +497,7 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
 
   /**
    * The user gives up its state, and calls {@link #install} later. Until then this node takes no
-   * entries and is no candidate.
+   * entries and is not a candidate.
    *
    * @return false when this node is the leader
    */

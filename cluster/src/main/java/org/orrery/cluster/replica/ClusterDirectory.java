@@ -39,7 +39,7 @@ import org.orrery.storage.manifest.AtomicFiles;
  */
 public final class ClusterDirectory {
 
-  /** In the data directory. */
+  /** This directory's path in the data directory. */
   public static final Path PATH = Path.of("cluster");
 
   private static final Path PEERS = PATH.resolve("peers");

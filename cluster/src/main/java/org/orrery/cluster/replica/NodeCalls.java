@@ -24,7 +24,7 @@ public interface NodeCalls {
     INSPECT_SEGMENTS("orrery.Segments/Inspect", 60_000),
     /** For bytes of a segment file that it has. */
     READ_SEGMENT("orrery.Segments/Read", 4_000),
-    /** For a piece of a file. */
+    /** Reads a piece of a file. */
     READ_FILE("orrery.Files/Read", 15_000);
 
     private final String method;

@@ -25,7 +25,7 @@ record ReplicaMark(Use use, EntryId id, Members members, long wholeIndex) {
 
   /** What the files are good for. */
   enum Use {
-    /** For the next change. */
+    /** The files are ready for the next change. */
     REPLICA,
     /** For nothing, until they have been made equal to the leader's. */
     COPY,

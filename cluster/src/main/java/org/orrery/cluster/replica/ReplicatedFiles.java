@@ -69,7 +69,7 @@ final class ReplicatedFiles implements FileStore {
     try {
       return local.open(file, Mode.READ);
     } catch (NoSuchFileException e) {
-      // The next leader may have removed it, which is no damage.
+      // The next leader may have removed it, which is not damage.
       throw agreement.isOver() ? failed(e) : e;
     }
   }

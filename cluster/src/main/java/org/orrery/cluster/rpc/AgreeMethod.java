@@ -24,14 +24,16 @@ final class AgreeMethod {
 
   private static final String NAME = "orrery.Nodes/Agree";
 
-  /** As the caller sees it. */
+  /** The method as the caller sees it. */
   static final MethodDescriptor<Transport.Message, ByteBuffer> CALLED =
       MethodDescriptor.newBuilder(new Messages(), new NodeMethods.Bytes())
           .setType(MethodType.BIDI_STREAMING)
           .setFullMethodName(NAME)
           .build();
 
-  /** As the called node sees it. A received body lasts only until the listener returns. */
+  /**
+   * The method as the called node sees it. A received body lasts only until the listener returns.
+   */
   static final MethodDescriptor<ByteBuffer, Transport.Message> SERVED =
       CALLED.toBuilder(new LentBytes(), new Messages()).build();
 

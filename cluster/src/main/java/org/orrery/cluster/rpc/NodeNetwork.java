@@ -191,7 +191,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     }
   }
 
-  /** For the messages of Raft. */
+  /** The transport for Raft's messages. */
   public Transport transport() {
     return links;
   }

@@ -15,7 +15,7 @@ import org.orrery.pgwire.codec.WireLimits;
 /** Turns a client away where no server runs, so that it can show why. */
 public final class Refusal {
 
-  /** For the client's first messages. */
+  /** How long to wait for the client's first messages. */
   private static final long WAIT_NANOS = 2_000_000_000L;
 
   /** A client asks for each sort of encryption once, and then says who it is. */

@@ -50,8 +50,8 @@ public interface SessionBackend {
     }
 
     /**
-     * An MD5 hash as older versions of PostgreSQL keep it; null for a user who is asked for one so
-     * that nobody can tell whether the user exists, and fails.
+     * An MD5 hash as older versions of PostgreSQL keep it; null for a log-in that must fail. Such a
+     * client is still asked for a password, so that it cannot tell whether the user exists.
      *
      * @param doubt why a failure was to be expected, for the server's log
      */

@@ -257,7 +257,7 @@ public final class ServerTls {
     return new SslHandler(engine(buffers), true);
   }
 
-  /** For one connection that is no channel of Netty's. */
+  /** An engine for one connection that is not a channel of Netty's. */
   public SSLEngine engine() {
     return engine(ByteBufAllocator.DEFAULT);
   }

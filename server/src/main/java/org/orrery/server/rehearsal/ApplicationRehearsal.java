@@ -31,7 +31,7 @@ final class ApplicationRehearsal {
               + " LOOP; END $$",
           "CHECKPOINT");
 
-  /** With the number of the round. */
+  /** Short statements, which take the number of the round. */
   private static final List<String> SHORT =
       List.of(
           "SELECT max(made) FROM rehearsal.notes WHERE owner = %1$d",

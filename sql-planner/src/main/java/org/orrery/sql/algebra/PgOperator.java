@@ -44,7 +44,7 @@ public final class PgOperator extends SqlFunction {
   }
 
   /**
-   * The operator with its operands exchanged; null for what is no comparison. Calcite asks for it
+   * The operator with its operands exchanged; null unless it is a comparison. Calcite asks for it
    * only to compare calls, where {@code a > b} and {@code b < a} may count as one; it must not be
    * evaluated.
    */

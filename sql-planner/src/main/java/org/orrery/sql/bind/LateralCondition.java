@@ -26,7 +26,7 @@ final class LateralCondition {
   private final Set<CorrelationId> joined;
 
   /**
-   * For a join of two rows.
+   * Creates the condition of a join of two rows.
    *
    * @param left the variable that stands for the left row in the right side
    * @param joined the variables that stand for both rows in the condition's subqueries; in the

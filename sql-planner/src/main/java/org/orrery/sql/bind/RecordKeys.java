@@ -142,7 +142,7 @@ final class RecordKeys {
         .toList();
   }
 
-  /** None for what is no record, or one that nothing is known of. */
+  /** The list is empty unless the value is a record with known fields. */
   static List<RexNode> fields(Analysis analysis, RexNode record) {
     if (!(record.getType() instanceof PgRelType type)) {
       return List.of();

@@ -32,7 +32,7 @@ final class RuleTexts implements RuleWording {
   private final Relation relation;
   private final Event event;
 
-  /** For one condition or action of a rule. */
+  /** Creates the texts of one condition or action of a rule. */
   RuleTexts(BindContext context, Relation relation, Event event) {
     this.analysis = new Analysis(context);
     this.noted = new StoredNames(analysis);

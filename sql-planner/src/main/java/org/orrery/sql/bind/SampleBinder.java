@@ -56,7 +56,7 @@ final class SampleBinder {
     this.scope = scope;
   }
 
-  /** Refuses TABLESAMPLE of what is no table. */
+  /** Refuses TABLESAMPLE of a relation that is not a table. */
   static void refuse(TableRef.Relation reference) {
     if (reference.sample() != null) {
       throw OrreryException.notSupported(

@@ -80,7 +80,7 @@ public final class ShownQuery implements NamesInQuery {
     return new ShownQuery(analysis, StoredNames.of(query, analysis), present);
   }
 
-  /** For a statement that has been bound. */
+  /** Shows a statement that has been bound. */
   ShownQuery(Analysis analysis, StoredNames noted, NamesInQuery present) {
     this.analysis = analysis;
     this.noted = noted;
@@ -344,7 +344,7 @@ public final class ShownQuery implements NamesInQuery {
         .toList();
   }
 
-  /** For a statement in the body of a routine. */
+  /** Shows a statement in the body of a routine. */
   private static ShownQuery inBody(
       Statement statement, RoutineEntry routine, NamesInQuery present, BindContext context) {
     var analysis = new Analysis(context.inBodyOf(routine));

@@ -80,7 +80,10 @@ final class VariableBinder {
         : value(analysis, variable, position);
   }
 
-  /** The row that {@code name.*} means, unless it is one of FROM; null when it is no variable. */
+  /**
+   * The row that {@code name.*} means, unless it is one of FROM; null when the name is not a
+   * variable.
+   */
   static @Nullable Bound row(Scope scope, List<String> names, int position) {
     Variables variables = scope.analysis.variables();
     if (variables == null || scope.itemOrNull(names) != null) {

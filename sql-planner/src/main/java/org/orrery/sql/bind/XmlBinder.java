@@ -32,7 +32,7 @@ final class XmlBinder {
   private final Analysis analysis;
   private final List<RexNode> operands = new ArrayList<>();
 
-  /** For one form. */
+  /** Creates a binder for one form of SQL/XML. */
   XmlBinder(ExpressionBinder binder) {
     this.binder = binder;
     this.analysis = binder.analysis;

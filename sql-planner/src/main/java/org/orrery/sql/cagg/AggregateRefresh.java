@@ -110,7 +110,7 @@ public final class AggregateRefresh {
         && !owner.isSuperuser()
         && session.catalog().relation(aggregate.entry().directViewOid())
             instanceof ViewEntry direct) {
-      // As it is stored, since a schema that the owner may not use is no hindrance.
+      // The query is planned as it is stored, so the owner needs no right to use its schemas.
       PlannedStatement query =
           session.planStored(ViewText.parse(direct.sql()), new RowReader(owner.oid(), false));
       session.authorize(query);

@@ -20,7 +20,7 @@ final class DictionaryOptions {
 
   private static final String STOP_WORDS = "StopWords";
 
-  /** By the names that messages use. */
+  /** The options' values, by the names that messages use. */
   private final Map<String, String> values = new HashMap<>();
 
   private DictionaryOptions(List<Option> options, String sort, String... known) {

@@ -50,7 +50,7 @@ public final class Edges {
   public Edges on(ObjectAddress referenced, Kind kind) {
     if (referenced.oid() != 0 && !isPinned(referenced)) {
       edges.add(new Dependency(dependent, referenced, kind));
-      // Chunks are no entries, so what needs a chunk needs its hypertable directly.
+      // Chunks are not entries, so an object that needs a chunk needs its hypertable directly.
       if (referenced.classOid() == SystemClasses.PG_CLASS
           && catalog.relation(referenced.oid()) instanceof ChunkRelation chunk) {
         on(ObjectAddress.column(chunk.table().oid(), referenced.part()), kind);

@@ -80,7 +80,7 @@ final class StandardRoutines {
           BuiltinTypes.OID,
           "SELECT CASE $2.typtype WHEN 'd' THEN $2.typbasetype ELSE $1.atttypid END");
 
-  /** The same for the type's modifier. */
+  /** Gives a column's modifier, or the modifier of the base type where the column has a domain. */
   private static final RoutineEntry TRUE_MODIFIER =
       ofColumn(
           14_909,

@@ -11,7 +11,7 @@ public final class ContribFunctions {
 
   private ContribFunctions() {}
 
-  /** For the registry. */
+  /** The functions of all these extensions, for the registry. */
   public static List<FunctionContribution> all() {
     var uuids = new FunctionList("public", AvailableExtension.UUID_OSSP.oidFirst());
     UuidOssp.declare(uuids);

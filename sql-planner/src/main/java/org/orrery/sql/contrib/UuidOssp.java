@@ -95,7 +95,10 @@ final class UuidOssp {
         .array();
   }
 
-  /** Time, then a random clock sequence and node, whose group bit says that it is no address. */
+  /**
+   * Time, then a random clock sequence and node, whose group bit says that the node is not an
+   * address.
+   */
   private static byte[] ofTime(EvaluationContext context) {
     long ticks = context.clock().wallMicros() * 10 + context.rng().nextInt(10) + TICKS_TO_1970;
     ByteBuffer uuid = ByteBuffer.allocate(BYTES);

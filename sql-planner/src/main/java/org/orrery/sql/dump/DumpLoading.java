@@ -57,7 +57,7 @@ public final class DumpLoading {
   private final SessionAccess session;
   private final ServerStatements statements;
 
-  /** For the running statement. */
+  /** Works in the session of the running statement. */
   public DumpLoading(EvaluationContext context) {
     this.context = context;
     this.session = SessionAccess.of(context);

@@ -33,7 +33,7 @@ public record OperatorDef(
    *
    * @param owner OID of the role
    * @param restriction OID of a function that estimates rows, or 0
-   * @param join the same for joins
+   * @param join OID of a function that estimates the rows of joins, or 0
    */
   public record Made(int owner, int restriction, int join, boolean canMerge, boolean canHash) {}
 

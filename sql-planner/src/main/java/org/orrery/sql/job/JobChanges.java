@@ -24,7 +24,7 @@ public final class JobChanges {
   private final SessionAccess session;
   private final JobStore store;
 
-  /** For a function that runs in {@code session}. */
+  /** Changes jobs for a function that runs in {@code session}. */
   public JobChanges(EvaluationContext context, SessionAccess session) {
     this.context = context;
     this.session = session;

@@ -61,7 +61,7 @@ public record JobConfig(Map<String, JsonValue> members) {
             });
   }
 
-  /** With one more member that is null. */
+  /** This configuration with one more member, which is null. */
   public JobConfig withNull(String key) {
     return with(key, JsonNull.INSTANCE);
   }

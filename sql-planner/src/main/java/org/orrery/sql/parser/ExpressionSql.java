@@ -32,7 +32,7 @@ public final class ExpressionSql {
     throw notStored();
   }
 
-  /** Only a client's own text for {@code pg_get_expr} is no expression. */
+  /** Only a text that a client passes to {@code pg_get_expr} can fail to be an expression. */
   private static OrreryException notStored() {
     return OrreryException.notSupported("cannot accept a value of type pg_node_tree");
   }

@@ -18,7 +18,7 @@ public final class LateRows {
   private final Snapshot snapshot;
   private final Catalog catalog;
 
-  /** For what a snapshot sees. */
+  /** Reads the rows that a snapshot sees. */
   public LateRows(Catalog catalog, TableAccess tables, Snapshot snapshot) {
     this.catalog = catalog;
     this.tables = tables;

@@ -31,7 +31,7 @@ final class ConditionBounds {
   private final Map<Integer, Integer> widths;
 
   /**
-   * For one scan.
+   * Derives the bounds of one scan.
    *
    * @param columns positions in the schema of the scan's columns
    */

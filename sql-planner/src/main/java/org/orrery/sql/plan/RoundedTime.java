@@ -25,10 +25,10 @@ import org.orrery.sql.function.OperatorDef;
  */
 record RoundedTime(Expr time, Expr.@Nullable Constant width) {
 
-  /** By what local days and hours may be longer than others. */
+  /** How much longer than usual a local day or hour may be. */
   private static final Interval LOCAL = new Interval(0, 1, 0);
 
-  /** By what months counted in another zone may end earlier. */
+  /** How many days earlier a month may end when it is counted in another zone. */
   private static final int MONTH_DAYS = 4;
 
   private static final Map<String, Interval> UNITS =

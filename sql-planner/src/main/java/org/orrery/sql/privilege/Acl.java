@@ -157,7 +157,7 @@ public record Acl(List<AclItem> items) {
     return new Acl(next);
   }
 
-  /** With a new owner in the place of the old one. */
+  /** This list with a new owner in the place of the old owner. */
   public Acl withOwner(int oldOwner, int newOwner) {
     Acl next = NONE;
     for (AclItem item : items) {

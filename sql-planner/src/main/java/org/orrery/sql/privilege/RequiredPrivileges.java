@@ -14,7 +14,7 @@ import java.util.Set;
 public record RequiredPrivileges(
     List<RelationAccess> relations, List<SchemaUse> schemas, Set<Integer> functions) {
 
-  /** For a statement that anybody may run. */
+  /** The privileges of a statement that anybody may run: none. */
   public static final RequiredPrivileges NONE =
       new RequiredPrivileges(List.of(), List.of(), Set.of());
 

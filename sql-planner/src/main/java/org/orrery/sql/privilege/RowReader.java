@@ -13,7 +13,7 @@ public record RowReader(int roleOid, boolean isRefusing, boolean isReplica) {
   /** The server itself. */
   public static final RowReader SERVER = new RowReader(0, false);
 
-  /** A reader in a session that is no replica. */
+  /** A reader in a session that is not a replica. */
   public RowReader(int roleOid, boolean isRefusing) {
     this(roleOid, isRefusing, false);
   }

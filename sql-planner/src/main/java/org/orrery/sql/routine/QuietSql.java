@@ -41,7 +41,7 @@ public final class QuietSql {
   private boolean inserts;
 
   /**
-   * For the statements of one routine.
+   * Judges the statements of one routine.
    *
    * @param mayInsert whether its calls keep their order in a batch, as a trigger's calls do
    */

@@ -26,7 +26,7 @@ public record PlanningContext(
     @Nullable Variables variables,
     boolean isCursor) {
 
-  /** For a statement that is not a CALL. */
+  /** A context for a statement that is not a CALL. */
   public PlanningContext(
       Catalog catalog, SearchPath searchPath, RowReader reader, EvaluationContext evaluation) {
     this(catalog, searchPath, reader, evaluation, -1, null, false);

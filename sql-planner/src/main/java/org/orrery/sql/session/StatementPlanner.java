@@ -172,7 +172,7 @@ public interface StatementPlanner {
    */
   record WrittenExpressions(Map<String, Expression> defaults, Map<String, Expression> checks) {
 
-    /** For a statement without expressions. */
+    /** The value for a statement without expressions. */
     public static final WrittenExpressions NONE = new WrittenExpressions(Map.of(), Map.of());
   }
 

@@ -11,7 +11,7 @@ import org.orrery.sql.catalog.Relation;
  */
 public interface Variables {
 
-  /** What a name of one or more parts stands for; null when it is no variable. */
+  /** What a name of one or more parts stands for; null when the name is not a variable. */
   @Nullable Variable find(List<String> name);
 
   /** Throws the error of a name that is neither a column nor a variable, if there is one to say. */

@@ -17,7 +17,7 @@ public final class DatabaseCounters {
   private final ReadCounters scans = new ReadCounters(null);
   private final ReadCounters lookups = new ReadCounters(null);
 
-  /** By the OID of a table or an index. */
+  /** The counters of reads, by the OID of a table or an index. */
   private final Map<Integer, ReadCounters> reads = new ConcurrentHashMap<>();
 
   private final Map<Integer, CallCounters> routines = new ConcurrentHashMap<>();

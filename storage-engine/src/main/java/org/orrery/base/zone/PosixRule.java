@@ -132,7 +132,7 @@ record PosixRule(Period standard, @Nullable Period daylight, Day start, Day end)
     return transitions;
   }
 
-  /** Reads one text; every method moves on, or notes that the text is no rule. */
+  /** Reads one text; every method moves on, or notes that the text is not a rule. */
   private static final class Reader {
 
     private final String text;

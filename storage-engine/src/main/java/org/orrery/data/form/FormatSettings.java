@@ -40,7 +40,7 @@ public record FormatSettings(
    */
   public record Xml(boolean isDocument, boolean isHex) {}
 
-  /** With the default settings of XML. */
+  /** Creates settings with the defaults for XML. */
   public FormatSettings(
       ZoneOffsets timeZone,
       ZoneAbbreviations zoneAbbreviations,

@@ -47,7 +47,7 @@ public final class InetText {
     return value > max ? -1 : value;
   }
 
-  /** How many octets there are; 0 for a text that is no address. */
+  /** How many octets there are; 0 for a text that is not an address. */
   private static int parseV4(String text, byte[] address) {
     String[] parts = text.split("\\.", -1);
     if (parts.length > 4) {

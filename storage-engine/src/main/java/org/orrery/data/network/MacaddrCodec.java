@@ -42,7 +42,7 @@ public final class MacaddrCodec implements TypeCodec {
     ((LongVector) target).setLong(row, Long.parseLong(digits, 16));
   }
 
-  /** Lengths of the groups of digits; none when it is no address. */
+  /** Lengths of the groups of digits; none when the text is not an address. */
   private static int[] groups(String text) {
     boolean isRight =
         text.matches("[0-9a-fA-F]{1,2}(:[0-9a-fA-F]{1,2}){5}")

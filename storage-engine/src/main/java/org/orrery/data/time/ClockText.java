@@ -47,7 +47,7 @@ final class ClockText {
     return micros;
   }
 
-  /** Decimals of a second in microseconds, rounded; -1 when they are no digits. */
+  /** Decimals of a second in microseconds, rounded; -1 when they are not digits. */
   static long fractionMicros(String digits) {
     long micros = 0;
     for (int i = 0; i < digits.length(); i++) {

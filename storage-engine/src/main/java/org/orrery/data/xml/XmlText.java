@@ -107,7 +107,7 @@ public final class XmlText {
     return parser;
   }
 
-  /** Without the declaration. */
+  /** The text without its XML declaration. */
   public static String body(String text) {
     Matcher declaration = DECLARATION.matcher(text);
     return declaration.lookingAt() ? text.substring(declaration.end()) : text;

@@ -177,17 +177,6 @@ public final class Chunk implements AutoCloseable {
     hotBytes = active.rows().bytes();
   }
 
-  /** Deletes rows that are committed; their ids may be old ids. */
-  public void applyDelete(long index, long csn, long[] rowIds) {
-    if (index <= coveredIndex) {
-      return;
-    }
-    long[] current = presentIds(index, rowIds, 0);
-    if (current.length > 0) {
-      version = deleted(version, StagedDeletes.EMPTY.with(current, 0, index), csn);
-    }
-  }
-
   private ChunkVersion deleted(ChunkVersion base, StagedDeletes deletes, long csn) {
     ChunkVersion next = DeleteBatch.apply(base, info.chunkId(), deletes, csn);
     addRows(-DeleteBatch.count(deletes));

@@ -132,7 +132,8 @@ public final class StagedDeletes {
   }
 
   /**
-   * Without the deletes that sub-transactions from {@code firstSub} on staged before {@code index}.
+   * These deletes without the ones that sub-transactions from {@code firstSub} on staged before
+   * {@code index}.
    */
   StagedDeletes hide(int firstSub, long index) {
     return of(

@@ -289,7 +289,7 @@ class ChunkModelTest {
     }
     long commit = ++csn;
     victims.forEach(life -> life.end = commit);
-    shard.apply((chunk, index) -> chunk.applyDelete(index, commit, ids));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, commit, ids));
   }
 
   private long transaction(Random random) {

@@ -64,8 +64,8 @@ class ChunkTest {
   @Test
   void deletesAreVisibleFromTheirCommitOn() {
     chunk.applyAppend(1, 10, batch(A, B, C));
-    chunk.applyDelete(2, 30, new long[] {idOf(B, at(10))});
-    chunk.applyDelete(3, 20, new long[] {idOf(A, at(10))});
+    Tables.delete(chunk, 2, 30, new long[] {idOf(B, at(10))});
+    Tables.delete(chunk, 3, 20, new long[] {idOf(A, at(10))});
 
     assertThat(rows(chunk, at(10))).containsExactly(A, B, C);
     assertThat(rows(chunk, at(20))).containsExactly(B, C);
@@ -132,7 +132,7 @@ class ChunkTest {
     long a = idOf(A, at(10));
     long b = idOf(B, at(10));
     chunk.applyStageDelete(2, 7, 0, new long[] {a});
-    chunk.applyDelete(3, 20, new long[] {b});
+    Tables.delete(chunk, 3, 20, new long[] {b});
 
     assertThat(chunk.version().checkDelete(a, at(10, 8))).isEqualTo(new DeleteConflict.Held(7));
     assertThat(chunk.version().checkDelete(a, at(10, 7))).isEqualTo(DeleteConflict.DELETED_BY_SELF);
@@ -151,7 +151,7 @@ class ChunkTest {
     chunk.applyAppend(2, 10, batch(many.subList(1000, 2000)));
     ScanCursor cursor = chunk.cursor(Tables.request(at(100)));
     chunk.applyAppend(3, 11, batch(many.subList(2000, 3000)));
-    chunk.applyDelete(4, 12, new long[] {idOf(many.get(5), at(100))});
+    Tables.delete(chunk, 4, 12, new long[] {idOf(many.get(5), at(100))});
 
     assertThat(Tables.drain(cursor)).hasSize(2000);
     assertThat(rows(chunk, at(100))).hasSize(2999);

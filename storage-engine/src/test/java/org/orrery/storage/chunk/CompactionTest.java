@@ -71,7 +71,7 @@ class CompactionTest {
   private void delete(int count, long at) {
     long[] ids =
         Tables.scan(shard.chunk, NOW).stream().limit(count).mapToLong(Named::rowId).toArray();
-    shard.apply((chunk, index) -> chunk.applyDelete(index, at, ids));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, at, ids));
   }
 
   /** Values are unique. */
@@ -310,7 +310,7 @@ class CompactionTest {
     assertThat(shard.compactFully(LIMITS, 20)).isTrue();
 
     assertThat(segments()).isOne();
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 30, hot));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 30, hot));
     List<Row> rows = Tables.rows(shard.chunk, NOW);
     assertThat(rows).hasSize(997).doesNotContainAnyElementsOf(some(0, 3));
     var again = new ShardDouble(store.crash(1), shard.log);
@@ -359,7 +359,7 @@ class CompactionTest {
       addSegment(mine, some(3000, 3000), 11);
       long[] ids =
           Tables.scan(mine.chunk, NOW).stream().limit(40).mapToLong(Named::rowId).toArray();
-      mine.apply((chunk, index) -> chunk.applyDelete(index, 12, ids));
+      mine.apply((chunk, index) -> Tables.delete(chunk, index, 12, ids));
       List<Row> expected = Tables.rows(mine.chunk, NOW);
       faulty.setPlan(FaultPlan.stopAt(faulty.calls() + call));
       boolean isDone = true;

@@ -50,7 +50,7 @@ class HeldScanTest {
       }
     }
     long[] deleted = names.stream().mapToLong(Long::longValue).toArray();
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 40, deleted));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 40, deleted));
   }
 
   private void append(int from, int to, long csn) {

@@ -44,7 +44,7 @@ class SealCrashTest {
     shard.seal(10);
     long[] ids =
         Tables.scan(shard.chunk, NOW).stream().limit(7).mapToLong(Tables.Named::rowId).toArray();
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 20, ids));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 20, ids));
     shard.apply((chunk, index) -> chunk.applyStage(index, 5, 0, Tables.batch(some(500, 3))));
     shard.apply((chunk, index) -> chunk.applyAppend(index, 30, Tables.batch(some(100, 50))));
   }
@@ -55,7 +55,7 @@ class SealCrashTest {
     shard.purgeLog();
     long[] ids =
         Tables.scan(shard.chunk, NOW).stream().limit(3).mapToLong(Tables.Named::rowId).toArray();
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 40, ids));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 40, ids));
     shard.checkpoint();
     shard.purgeLog();
     shard.horizon.advance(41);
@@ -208,7 +208,7 @@ class SealCrashTest {
     var probe = new KeyProbe(shard.chunk, Tables.KEY);
 
     KeyMatches before = probe.probe(Tables.batch(victim.row(), new Row(5000, "tag1", 1.0)), 0);
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 20, new long[] {victim.rowId()}));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 20, new long[] {victim.rowId()}));
     KeyMatches after = probe.probe(Tables.batch(victim.row()), 0);
 
     assertThat(before.kind(0)).isEqualTo(KeyMatches.Kind.COMMITTED);
@@ -226,7 +226,7 @@ class SealCrashTest {
 
     assertThat(shard.chunk.version().checkDelete(victim.rowId(), NOW))
         .isEqualTo(new DeleteConflict.Moved(shard.chunk.version().translate(victim.rowId())));
-    shard.apply((chunk, index) -> chunk.applyDelete(index, 20, new long[] {victim.rowId()}));
+    shard.apply((chunk, index) -> Tables.delete(chunk, index, 20, new long[] {victim.rowId()}));
     assertThat(Tables.rows(shard.chunk, NOW)).hasSize(19).doesNotContain(victim.row());
   }
 

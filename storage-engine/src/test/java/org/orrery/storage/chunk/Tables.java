@@ -120,4 +120,11 @@ public final class Tables {
   public static List<Row> rows(Chunk chunk, Snapshot snapshot, ColumnRange... ranges) {
     return scan(chunk, snapshot, ranges).stream().map(Named::row).toList();
   }
+
+  /** Deletes rows in a transaction of their own, which commits at {@code csn}. */
+  public static void delete(Chunk chunk, long index, long csn, long[] rowIds) {
+    long transactionId = Long.MAX_VALUE - index;
+    chunk.applyStageDelete(index, transactionId, 0, rowIds);
+    chunk.applyResolve(index, transactionId, csn);
+  }
 }

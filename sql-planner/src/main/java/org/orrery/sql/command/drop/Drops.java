@@ -70,7 +70,7 @@ public final class Drops {
     if (piece != null) {
       throw required(names.of(piece.object()), names.of(piece.whole()));
     }
-    // Chunks are no entries, so the graph does not know which of them a schema holds.
+    // Chunks are not entries, so the graph does not know which of them a schema holds.
     List<ChunkRelation> housed = ChunkSchemas.housed(session, cascade.objects());
     List<ObjectAddress> chunks =
         housed.stream().map(each -> ObjectAddress.relation(each.oid())).toList();

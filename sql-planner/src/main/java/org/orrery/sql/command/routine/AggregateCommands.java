@@ -44,7 +44,7 @@ public final class AggregateCommands {
   /** Arguments before ORDER BY; -1 when there is none. */
   private int directCount;
 
-  /** For one statement of a session. */
+  /** Creates the commands for one statement of a session. */
   public AggregateCommands(SessionAccess session) {
     this.session = session;
   }

@@ -307,7 +307,7 @@ public final class IndexCommands {
 
   private static boolean hasSeveralForms(TableEntry table, IndexEntry.Key key) {
     if (key.column() == 0) {
-      // Messages show the stored key of an expression, and only that of jsonb is readable.
+      // Messages show the stored key of an expression, and only a key of jsonb is readable.
       return key.type() == BuiltinTypes.JSONB;
     }
     ColumnEntry column = table.column(key.column());

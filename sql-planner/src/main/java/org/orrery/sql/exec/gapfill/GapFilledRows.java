@@ -27,7 +27,7 @@ final class GapFilledRows {
   private int gapCount;
 
   /**
-   * For a group.
+   * Creates the rows of one group.
    *
    * @param members the group's rows, by bucket
    */

@@ -40,8 +40,8 @@ final class Interpolation implements ColumnFiller {
   private record Point(long time, double value, long whole, boolean isNull) {}
 
   /**
-   * For a column. The (time, value) records before and after the range are asked for when a gap
-   * needs them.
+   * Interpolates one column. The (time, value) records before and after the range are asked for
+   * when a gap needs them.
    *
    * @param start the first bucket of the range
    */

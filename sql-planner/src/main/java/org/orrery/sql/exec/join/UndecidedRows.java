@@ -20,7 +20,7 @@ final class UndecidedRows {
   private int[] shortcuts = {};
 
   /**
-   * For the places of rows in chains.
+   * Tracks rows by their places in the chains.
    *
    * @param following the next place of a chain, or {@link JoinTable#NONE}
    */

@@ -23,7 +23,7 @@ public final class LateError {
   private final List<? extends Expr> expressions;
   private @Nullable OrreryException held;
 
-  /** For an operator that computes these expressions. */
+  /** Serves an operator that computes these expressions. */
   public LateError(List<? extends Expr> expressions) {
     this.expressions = expressions;
   }

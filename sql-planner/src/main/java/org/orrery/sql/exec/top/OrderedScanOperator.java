@@ -74,7 +74,7 @@ public final class OrderedScanOperator implements Operator {
 
   private boolean isMisordered;
 
-  /** By the keys that the index has. */
+  /** The order by the keys that the index has. */
   private final RowOrder prefix;
 
   /** Rows in the order of the index, the last of which may be followed by more of their keys. */

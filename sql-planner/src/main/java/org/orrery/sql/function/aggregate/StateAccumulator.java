@@ -7,7 +7,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
 
-/** Aggregates that keep an object for each group: for types whose values are no numbers. */
+/** Aggregates that keep an object for each group: for types whose values are not numbers. */
 final class StateAccumulator implements RowAccumulator {
 
   /** The state of one group. */

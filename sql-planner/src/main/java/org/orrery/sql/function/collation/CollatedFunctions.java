@@ -74,7 +74,7 @@ public final class CollatedFunctions {
 
   private CollatedFunctions() {}
 
-  /** The error for COLLATE on a type that is no text. */
+  /** The error for COLLATE on a type that is not a text. */
   public static OrreryException notCollatable(SqlType type) {
     return OrreryException.of(
         SqlState.DATATYPE_MISMATCH,

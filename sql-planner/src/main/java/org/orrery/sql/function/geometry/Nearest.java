@@ -9,7 +9,7 @@ record Nearest(Point point, double distance) {
     return Plane.precedes(other.distance, distance) ? other : this;
   }
 
-  /** The point; null when the distance is no number. */
+  /** The point; null when the distance is NaN. */
   @Nullable Point known() {
     return Double.isNaN(distance) ? null : point;
   }

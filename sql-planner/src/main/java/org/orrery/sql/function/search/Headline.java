@@ -150,7 +150,9 @@ final class Headline {
     return (int) IntStream.rangeClosed(passage.from, passage.to).filter(this::isHit).count();
   }
 
-  /** A passage should not begin or end with a short word, a number or something that is no word. */
+  /**
+   * A passage should not begin or end with a short word, a number or something other than a word.
+   */
   private boolean isBadEnd(int item) {
     Token token = items.get(item).token;
     boolean isUnfit =

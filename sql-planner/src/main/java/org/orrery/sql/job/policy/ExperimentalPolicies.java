@@ -42,7 +42,7 @@ final class ExperimentalPolicies {
   private static final int OID_FIRST = 15_960;
   private static final Interval HOURLY = new Interval(0, 0, 3_600_000_000L);
 
-  /** In the order in which they are shown. */
+  /** The kinds of policies, in the order in which they are shown. */
   private static final List<PolicyKind> KINDS =
       List.of(PolicyKind.COLUMNSTORE, PolicyKind.REFRESH, PolicyKind.RETENTION);
 

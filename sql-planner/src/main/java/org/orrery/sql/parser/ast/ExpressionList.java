@@ -40,7 +40,7 @@ public final class ExpressionList extends AbstractList<Expression> implements Ra
   private int[] positions = new int[CAPACITY_MIN];
   private int[] numbers = new int[CAPACITY_MIN];
 
-  /** Texts of numbers and strings, and expressions that are no constants. */
+  /** Texts of numbers and strings, and expressions that are not constants. */
   private @Nullable Object[] objects = new Object[CAPACITY_MIN];
 
   private int size;

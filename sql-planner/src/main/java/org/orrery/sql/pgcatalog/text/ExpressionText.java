@@ -59,7 +59,7 @@ public final class ExpressionText {
 
   /** A stored expression, or a list of them, as it is shown; pretty text has few parentheses. */
   public static String definition(String sql, boolean isPretty) {
-    // A partition's bound is no expression, and has one layout.
+    // A partition's bound is not an expression, and has one layout.
     boolean isBound = sql.startsWith("FOR VALUES ") || sql.equals("DEFAULT");
     return !isBound && (isPretty || sql.contains("CASE "))
         ? ExpressionSql.parseList(sql).stream()

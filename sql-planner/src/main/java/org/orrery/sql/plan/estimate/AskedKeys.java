@@ -23,7 +23,7 @@ public final class AskedKeys {
   private final int correlation;
   private final List<Expr> captures;
 
-  /** For a subquery that reads these expressions over the outer row under a number. */
+  /** Serves a subquery that reads these expressions over the outer row under a number. */
   public AskedKeys(RowEstimates estimates, int correlation, List<Expr> captures) {
     this.estimates = estimates;
     this.correlation = correlation;

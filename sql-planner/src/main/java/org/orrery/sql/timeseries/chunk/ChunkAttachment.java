@@ -53,7 +53,7 @@ public final class ChunkAttachment {
   private final EvaluationContext context;
   private final SessionAccess session;
 
-  /** For a function that runs in a session. */
+  /** Works in the session of a function's call. */
   public ChunkAttachment(EvaluationContext context) {
     this.context = context;
     this.session = SessionAccess.of(context);

@@ -54,7 +54,7 @@ public final class ColumnstoreOptions {
   }
 
   /**
-   * For a table whose order is said when the columnstore is enabled.
+   * The options of a table whose order is given when the columnstore is enabled.
    *
    * @param defaultOrder the columns that rows are ordered by unless others are given; empty when
    *     that is left open

@@ -34,7 +34,7 @@ public final class Distribution {
   private final DataNodes nodes;
   private final TableEntry table;
 
-  /** For a hypertable that the caller has locked. */
+  /** Changes the distribution of a hypertable that the caller has locked. */
   Distribution(EvaluationContext context, DataNodes nodes, TableEntry table) {
     this.context = context;
     this.session = SessionAccess.of(context);

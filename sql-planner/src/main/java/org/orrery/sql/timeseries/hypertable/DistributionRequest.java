@@ -21,7 +21,7 @@ import org.orrery.sql.pgcatalog.SessionInfo;
  */
 public record DistributionRequest(
     @Nullable Long factor, @Nullable Object nodes, @Nullable Boolean isDistributed) {
-  /** For a call without such arguments. */
+  /** The request of a call without such arguments. */
   static final DistributionRequest UNSAID = new DistributionRequest(null, null, null);
 
   /** For a hypertable that the settings of TimescaleDB's releases up to 2.13 do not concern. */

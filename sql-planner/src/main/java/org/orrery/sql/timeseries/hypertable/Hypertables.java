@@ -41,7 +41,7 @@ public final class Hypertables {
     return kept(session, relation);
   }
 
-  /** For a continuous aggregate the hypertable that keeps its rows. */
+  /** For a continuous aggregate, gives the hypertable that keeps its rows. */
   private static Relation kept(SessionAccess session, Relation relation) {
     ContinuousAggregateEntry aggregate = session.catalog().continuousAggregate(relation.oid());
     Relation table = aggregate == null ? null : session.catalog().relation(aggregate.tableOid());

@@ -23,7 +23,7 @@ public final class InternalFunctions {
 
   private InternalFunctions() {}
 
-  /** For the registry. */
+  /** All these functions, for the registry. */
   public static List<FunctionContribution> all() {
     var visible = new FunctionList("public", PUBLIC_OID_FIRST);
     UuidFunctions.declare(visible);

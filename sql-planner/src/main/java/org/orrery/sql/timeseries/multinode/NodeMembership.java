@@ -45,7 +45,7 @@ final class NodeMembership {
     this.command = command;
   }
 
-  /** Adds a node that waits with an empty directory. A member on that host is no error. */
+  /** Adds a node that waits with an empty directory. A member on that host is not an error. */
   void add(String name, String host, @Nullable Long port, boolean mayExist) {
     NodeStatus member = nodes.find(name);
     if (member != null) {

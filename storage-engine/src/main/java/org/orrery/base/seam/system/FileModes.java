@@ -54,12 +54,12 @@ enum FileModes {
                     || (this == GROUP_READS && each == PosixFilePermission.GROUP_READ));
   }
 
-  /** For the creation of a file. */
+  /** The attributes with which a file is created. */
   FileAttribute<?>[] forFile() {
     return attribute(this == GROUP_READS ? "rw-r-----" : "rw-------");
   }
 
-  /** For the creation of a directory. */
+  /** The attributes with which a directory is created. */
   FileAttribute<?>[] forDirectory() {
     return attribute(this == GROUP_READS ? "rwxr-x---" : "rwx------");
   }

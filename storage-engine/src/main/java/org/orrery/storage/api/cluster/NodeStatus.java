@@ -60,7 +60,7 @@ public record NodeStatus(
       long lagBytes,
       long silentMicros) {
 
-    /** For a server that is alone. */
+    /** The progress of a server that is alone. */
     public static final Progress UNKNOWN = new Progress(-1, -1, -1, -1, -1, -1);
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * immutable files, so this node can do it itself after any failure. Safe for all threads.
  */
 public interface Workshops {
-  /** For a server that is alone. */
+  /** No workshops, for a server that is alone. */
   Workshops NONE =
       new Workshops() {
         @Override

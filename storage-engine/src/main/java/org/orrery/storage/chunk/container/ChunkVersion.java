@@ -251,7 +251,7 @@ public record ChunkVersion(
     return new ChunkVersion(schema, segments, hot, staged, next, translations);
   }
 
-  /** Without a transaction's intents and pending segments. */
+  /** This version without a transaction's intents and pending segments. */
   public ChunkVersion without(long transactionId) {
     var others = new StagedRows[staged.length];
     int count = 0;

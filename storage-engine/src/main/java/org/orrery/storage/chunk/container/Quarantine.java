@@ -25,7 +25,10 @@ public final class Quarantine {
   /** Held while {@link #byFile} is replaced. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** By the files' names. Never changed, so that asking costs next to nothing. */
+  /**
+   * The damaged segments, by the names of their files. Never changed, so that asking costs next to
+   * nothing.
+   */
   private volatile Map<String, DamagedSegment> byFile = Map.of();
 
   /** Nothing yet; {@code wallMicros} says when something is found, µs since 1970. */

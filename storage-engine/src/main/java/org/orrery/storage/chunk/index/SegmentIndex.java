@@ -42,7 +42,7 @@ public final class SegmentIndex {
   /** See {@link Opened#runs}; threads may find the same out twice. */
   private volatile int @Nullable [] runs;
 
-  /** By the block with which a run begins. */
+  /** The deleted stretches of each run, by the block with which the run begins. */
   private final Map<Integer, DeletedStretches> stretches = new ConcurrentHashMap<>();
 
   private SegmentIndex(SegmentHandle handle, DecoderPool decoders) {

@@ -21,7 +21,7 @@ public final class CompactionPolicy {
   /** Below this size does not matter. */
   private static final long SMALL_ROWS = 65_536;
 
-  /** One with more than a fifth of its rows gone is written anew. */
+  /** A segment with more than a fifth of its rows gone is written anew. */
   private static final int GONE_SHARE = 5;
 
   /**

@@ -65,7 +65,7 @@ class OrderedCursorTest {
       }
       case 3, 4 -> {
         long[] some = some(random, new Snapshot(now, 0));
-        shard.apply((chunk, index) -> chunk.applyDelete(index, now, some));
+        shard.apply((chunk, index) -> Tables.delete(chunk, index, now, some));
       }
       case 5 -> {
         var batch = Tables.batch(rows(random, 1 + random.nextInt(200)));
