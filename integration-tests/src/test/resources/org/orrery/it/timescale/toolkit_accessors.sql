@@ -53,3 +53,16 @@ SELECT open_time(c), high_time(c), low_time(c) FROM (SELECT candlestick_agg(ts, 
 SELECT stderror(hyperloglog(1024, x)) FROM p;
 --> (stderror float8)
 --> 0.0325
+
+-- A trade without a volume still has its price, and bounds of NULL are no bounds.
+CREATE TABLE trades AS SELECT timestamptz '2026-01-01 00:00+00' + minute * interval '1 minute' AS ts, price::float8, volume::float8 FROM (VALUES (3, 9, 1), (2, 9, 1), (1, 4, NULL)) AS given (minute, price, volume);
+--> 3 rows
+SELECT open(c), high(c), high_time(c), volume(c), vwap(c) FROM (SELECT candlestick_agg(ts, price, volume) AS c FROM trades) AS a;
+--> (open float8, high float8, high_time timestamptz, volume float8, vwap float8)
+--> 4 | 9 | 2026-01-01 00:02:00+00 | null | null
+SELECT low(c), volume(c) FROM (SELECT rollup(candlestick(ts, price, price, price, price, volume))::text::candlestick AS c FROM trades) AS a;
+--> (low float8, volume float8)
+--> 4 | null
+SELECT delta(counter_agg(ts, price, NULL)) FROM trades;
+--> (delta float8)
+--> 5

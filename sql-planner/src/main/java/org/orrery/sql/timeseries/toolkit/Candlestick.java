@@ -5,6 +5,7 @@ import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -19,12 +20,24 @@ final class Candlestick implements Summary<Candlestick> {
   private static final int BYTES = 96;
 
   /** A price and when it was paid. */
-  private record Price(long time, double value) {}
+  private record Price(long time, double value) {
+
+    /**
+     * Whether another price is more extreme, or as extreme and earlier: rows come in any order.
+     *
+     * @param sign 1 for the high, -1 for the low
+     */
+    boolean yieldsTo(long otherTime, double other, int sign) {
+      return sign * other > sign * value || (other == value && otherTime < time);
+    }
+  }
 
   private Price open;
   private Price high;
   private Price low;
   private Price close;
+
+  /** NaN once the volume of any trade is missing. */
   private double volume;
 
   /** Prices times volumes. */
@@ -42,7 +55,7 @@ final class Candlestick implements Summary<Candlestick> {
 
   static void declare(FunctionList list) {
     var functions = new SummaryFunctions<>(list, SummaryTypes.CANDLESTICK, Candlestick::decode);
-    functions.aggregate(
+    functions.aggregateWithOptional(
         "candlestick_agg",
         List.of(TIMESTAMPTZ, FLOAT8, FLOAT8),
         (a, row) -> {
@@ -54,7 +67,7 @@ final class Candlestick implements Summary<Candlestick> {
             candle.add(
                 ((LongVector) a[0]).getLong(row),
                 ((DoubleVector) a[1]).getDouble(row),
-                ((DoubleVector) a[2]).getDouble(row)));
+                a[2].isNull(row) ? Double.NaN : ((DoubleVector) a[2]).getDouble(row)));
     functions.rollup();
     functions.reader("open", FLOAT8, candle -> candle.open.value());
     functions.reader("high", FLOAT8, candle -> candle.high.value());
@@ -64,9 +77,15 @@ final class Candlestick implements Summary<Candlestick> {
     functions.reader("high_time", TIMESTAMPTZ, candle -> candle.high.time());
     functions.reader("low_time", TIMESTAMPTZ, candle -> candle.low.time());
     functions.reader("close_time", TIMESTAMPTZ, candle -> candle.close.time());
-    functions.reader("volume", FLOAT8, candle -> candle.volume);
     functions.reader(
-        "vwap", FLOAT8, candle -> candle.volume == 0 ? null : candle.turnover / candle.volume);
+        "volume", FLOAT8, candle -> Double.isNaN(candle.volume) ? null : candle.volume);
+    functions.reader(
+        "vwap",
+        FLOAT8,
+        candle ->
+            (candle.volume == 0 || Double.isNaN(candle.volume))
+                ? null
+                : candle.turnover / candle.volume);
     var parameters = new ArrayList<Parameter>();
     parameters.add(FunctionList.required("ts", TIMESTAMPTZ));
     for (String name : List.of("open", "high", "low", "close", "volume")) {
@@ -78,18 +97,18 @@ final class Candlestick implements Summary<Candlestick> {
         SummaryTypes.CANDLESTICK,
         Volatility.IMMUTABLE,
         (_, a, _) -> {
-          Object[] given = SummaryFunctions.given(a);
-          return given == null ? null : of(given).encode();
+          Object[] given = SummaryFunctions.given(Arrays.copyOf(a, a.length - 1));
+          double volume = a[a.length - 1] instanceof Double known ? known : Double.NaN;
+          return given == null ? null : of(given, volume).encode();
         });
   }
 
   /** A candlestick from the prices of a whole period; the typical price is the mean of three. */
-  private static Candlestick of(Object[] a) {
+  private static Candlestick of(Object[] a, double volume) {
     long time = (Long) a[0];
     double high = (Double) a[2];
     double low = (Double) a[3];
     double close = (Double) a[4];
-    double volume = (Double) a[5];
     return new Candlestick(
         new Price(time, (Double) a[1]),
         new Price(time, high),
@@ -103,10 +122,10 @@ final class Candlestick implements Summary<Candlestick> {
     if (time < open.time()) {
       open = new Price(time, price);
     }
-    if (price > high.value()) {
+    if (high.yieldsTo(time, price, 1)) {
       high = new Price(time, price);
     }
-    if (price < low.value()) {
+    if (low.yieldsTo(time, price, -1)) {
       low = new Price(time, price);
     }
     if (time > close.time()) {
@@ -119,8 +138,8 @@ final class Candlestick implements Summary<Candlestick> {
   @Override
   public void merge(Candlestick other) {
     open = other.open.time() < open.time() ? other.open : open;
-    high = other.high.value() > high.value() ? other.high : high;
-    low = other.low.value() < low.value() ? other.low : low;
+    high = high.yieldsTo(other.high.time(), other.high.value(), 1) ? other.high : high;
+    low = low.yieldsTo(other.low.time(), other.low.value(), -1) ? other.low : low;
     close = other.close.time() > close.time() ? other.close : close;
     volume += other.volume;
     turnover += other.turnover;

@@ -76,12 +76,12 @@ final class CounterSummary implements Summary<CounterSummary> {
         List.of(TIMESTAMPTZ, FLOAT8),
         (_, _) -> new CounterSummary(isGauge),
         CounterSummary::add);
-    functions.aggregate(
+    functions.aggregateWithOptional(
         kind + "_agg",
         List.of(TIMESTAMPTZ, FLOAT8, TSTZRANGE),
         (a, row) -> {
           var counter = new CounterSummary(isGauge);
-          counter.bounds = bounds(a[2], row);
+          counter.bounds = a[2].isNull(row) ? Bounds.NONE : bounds(a[2], row);
           return counter;
         },
         CounterSummary::add);

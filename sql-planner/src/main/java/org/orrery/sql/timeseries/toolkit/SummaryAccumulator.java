@@ -13,16 +13,21 @@ import org.orrery.sql.function.StateTransfer;
 
 /**
  * Aggregates rows, or summaries of the same kind, to one summary for each group. Rows with a NULL
- * do not count; a group without others is NULL.
+ * do not count, unless the step takes it; a group without others is NULL.
  */
 sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator {
 
   private static final int EMPTY_BYTES = 8;
 
-  /** Adds a row without NULLs to a summary, or makes one of it. */
+  /** Adds a row to a summary, or makes one of it. */
   @FunctionalInterface
   interface Step<S> {
     S add(@Nullable S summary, Vector[] arguments, int row);
+
+    /** Whether a row counts although an argument is NULL. */
+    default boolean takesNull(int argument) {
+      return false;
+    }
   }
 
   private final Step<S> step;
@@ -42,8 +47,8 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    for (Vector argument : arguments) {
-      if (argument.isNull(row)) {
+    for (int i = 0; i < arguments.length; i++) {
+      if (arguments[i].isNull(row) && !step.takesNull(i)) {
         return;
       }
     }

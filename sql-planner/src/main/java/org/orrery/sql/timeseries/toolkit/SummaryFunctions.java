@@ -46,7 +46,7 @@ record SummaryFunctions<S extends Summary<S>>(
     S make(Vector[] arguments, int row);
   }
 
-  /** Adds a row without NULLs. */
+  /** Adds a row that counts. */
   @FunctionalInterface
   interface RowReader<S> {
     void add(S summary, Vector[] arguments, int row);
@@ -58,14 +58,31 @@ record SummaryFunctions<S extends Summary<S>>(
     @Nullable Object read(S summary, EvaluationContext context, Object[] arguments);
   }
 
-  /** An aggregate that makes summaries. */
+  private record RowStep<S>(Maker<S> maker, RowReader<S> reader, int optional)
+      implements SummaryAccumulator.Step<S> {
+
+    @Override
+    public S add(@Nullable S known, Vector[] arguments, int row) {
+      S summary = known == null ? maker.make(arguments, row) : known;
+      reader.add(summary, arguments, row);
+      return summary;
+    }
+
+    @Override
+    public boolean takesNull(int argument) {
+      return argument == optional;
+    }
+  }
+
+  /** An aggregate that makes summaries of the rows without NULLs. */
   void aggregate(String name, List<SqlType> types, Maker<S> maker, RowReader<S> reader) {
-    SummaryAccumulator.Step<S> step =
-        (known, arguments, row) -> {
-          S summary = known == null ? maker.make(arguments, row) : known;
-          reader.add(summary, arguments, row);
-          return summary;
-        };
+    list.aggregate(name, types, type, (_, _, _) -> accumulator(new RowStep<>(maker, reader, -1)));
+  }
+
+  /** An aggregate whose last argument may be NULL. */
+  void aggregateWithOptional(
+      String name, List<SqlType> types, Maker<S> maker, RowReader<S> reader) {
+    var step = new RowStep<>(maker, reader, types.size() - 1);
     list.aggregate(name, types, type, (_, _, _) -> accumulator(step));
   }
 
