@@ -292,8 +292,12 @@ final class FunctionResolver {
 
   /** Among functions with the same arguments, the function whose schema comes first is meant. */
   private int placeInPath(FunctionDef function) {
-    SchemaEntry schema = analysis.catalog.schema(function.schema());
-    return schema == null ? -1 : analysis.searchPath().schemaOids().indexOf(schema.oid());
+    SchemaEntry schema =
+        analysis.catalog.schema(AvailableExtension.schemaOf(analysis.catalog, function));
+    List<Integer> path = analysis.searchPath().schemaOids();
+    return schema == null || !path.contains(schema.oid())
+        ? path.size()
+        : path.indexOf(schema.oid());
   }
 
   private boolean isVisible(FunctionDef function) {

@@ -335,4 +335,11 @@ public enum AvailableExtension {
     }
     return oids;
   }
+
+  /** The functions that catalogs list: not those of extensions that were not created. */
+  public static List<FunctionDef> existing(Catalog catalog) {
+    return catalog.functions().allFunctions().stream()
+        .filter(function -> isCreated(catalog, function))
+        .toList();
+  }
 }

@@ -347,6 +347,7 @@ final class EntryEdges {
   }
 
   private void extension(ExtensionEntry extension) {
+    edges.ownedBy(extension.ownerOid());
     AvailableExtension available = AvailableExtension.find(extension.name());
     var members = new ArrayList<ObjectAddress>();
     if (available == AvailableExtension.PLPGSQL) {

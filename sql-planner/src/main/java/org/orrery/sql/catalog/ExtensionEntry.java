@@ -7,6 +7,7 @@ package org.orrery.sql.catalog;
  * @param createdMicros when, µs since 1970
  * @param uuid a UUID of its own, as text
  * @param exportedUuid another
+ * @param ownerOid 0 for {@code timescaledb} and where none was kept: the database's owner counts
  */
 public record ExtensionEntry(
     int oid,
@@ -15,7 +16,8 @@ public record ExtensionEntry(
     String version,
     long createdMicros,
     String uuid,
-    String exportedUuid)
+    String exportedUuid,
+    int ownerOid)
     implements CatalogEntry {
 
   /** PostgreSQL creates it in every database; schema files of applications ask for it. */
@@ -27,7 +29,8 @@ public record ExtensionEntry(
           AvailableExtension.PLPGSQL.version(),
           0,
           "",
-          "");
+          "",
+          0);
 
   /** The extension that hypertables belong to. */
   public static final String TIMESCALEDB = "timescaledb";
@@ -45,6 +48,13 @@ public record ExtensionEntry(
 
   /** A copy in another schema. */
   public ExtensionEntry withSchema(int schema) {
-    return new ExtensionEntry(oid, name, schema, version, createdMicros, uuid, exportedUuid);
+    return new ExtensionEntry(
+        oid, name, schema, version, createdMicros, uuid, exportedUuid, ownerOid);
+  }
+
+  /** A copy of another owner. */
+  public ExtensionEntry withOwner(int roleOid) {
+    return new ExtensionEntry(
+        oid, name, schemaOid, version, createdMicros, uuid, exportedUuid, roleOid);
   }
 }

@@ -20,7 +20,11 @@ public final class Removal {
 
   private final CatalogValue catalog;
   private final Dependencies graph;
+  private final List<ObjectAddress> dropped;
+
+  /** The dropped objects but for the members of extensions that stay. */
   private final List<ObjectAddress> objects;
+
   private final Map<CatalogObject.Key, CatalogEntry> removed = new LinkedHashMap<>();
   private final Set<Integer> relations = new LinkedHashSet<>();
 
@@ -28,6 +32,7 @@ public final class Removal {
   public Removal(CatalogValue catalog, List<ObjectAddress> objects) {
     this.catalog = catalog;
     this.graph = catalog.dependencies();
+    this.dropped = objects;
     this.objects = objects.stream().filter(each -> !isBuiltIn(each)).toList();
     for (ObjectAddress object : this.objects.reversed()) {
       CatalogEntry holder = graph.holder(object);
@@ -106,7 +111,7 @@ public final class Removal {
         change.dropStorage(sequence.storageId());
       }
     }
-    for (ObjectAddress object : objects) {
+    for (ObjectAddress object : dropped) {
       CommentEntry comment = catalog.comment(object.classOid(), object.oid());
       if (comment != null && object.part() == 0) {
         change.remove(comment);

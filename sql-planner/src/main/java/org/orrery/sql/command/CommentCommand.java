@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -45,6 +47,7 @@ import org.orrery.sql.command.routine.TriggerCommands;
 import org.orrery.sql.command.table.ForeignKeyCommands;
 import org.orrery.sql.command.table.StatisticsCommands;
 import org.orrery.sql.function.CastDef;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.DdlStatement.Comment;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -83,11 +86,16 @@ final class CommentCommand {
   private record Target(int classOid, int oid, int part, @Nullable CatalogEntry depends) {}
 
   String run(Comment comment) {
-    Target target = target(comment);
+    SecuredObject builtIn = builtIn(comment);
+    Target target =
+        builtIn == null ? target(comment) : new Target(builtIn.classOid(), builtIn.oid(), 0, null);
     if (target == null) {
       return "COMMENT";
     }
-    if (!ObjectCommands.has(comment.kind()) && !CHECKED_WHEN_FOUND.contains(comment.kind())) {
+    if (builtIn != null) {
+      session.permissions().requireOwner(builtIn);
+    } else if (!ObjectCommands.has(comment.kind())
+        && !CHECKED_WHEN_FOUND.contains(comment.kind())) {
       requireOwner(comment, target.depends());
     }
     String text = comment.comment();
@@ -103,6 +111,31 @@ final class CommentCommand {
     }
     session.apply(change);
     return "COMMENT";
+  }
+
+  /** The function or type of the system or of an extension that a comment is on, or null. */
+  private @Nullable SecuredObject builtIn(Comment comment) {
+    QualifiedName name = comment.object().name();
+    CatalogValue catalog = session.catalog();
+    return switch (comment.kind()) {
+      case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE -> {
+        Names.requireUsage(session, name.schema());
+        FunctionDef function = new RoutineNames(session).builtIn(comment.object());
+        yield function == null
+            ? null
+            : SecuredObject.of(catalog, function).as(comment.kind(), name);
+      }
+      case TYPE -> {
+        Names.requireUsage(session, name.schema());
+        SqlType type = TypeFinder.find(catalog, session.searchPath(), name);
+        yield type != null
+                && Oids.isBuiltIn(type.oid())
+                && AvailableExtension.isCreated(catalog, AvailableExtension.ofType(type.oid()))
+            ? TypeFinder.secured(session, type)
+            : null;
+      }
+      default -> null;
+    };
   }
 
   private void requireOwner(Comment comment, @Nullable CatalogEntry entry) {

@@ -161,15 +161,23 @@ final class DropCommands {
   private @Nullable ObjectAddress findType(Drop drop, ObjectReference reference) {
     QualifiedName name = reference.name();
     SqlType type = TypeFinder.find(session.catalog(), session.searchPath(), name);
+    AvailableExtension extension = type == null ? null : AvailableExtension.ofType(type.oid());
+    if (!AvailableExtension.isCreated(session.catalog(), extension)) {
+      skipOrFail(drop, SqlState.UNDEFINED_OBJECT, "type", name);
+      return null;
+    }
     if (type != null
         && drop.kind() == ObjectKind.DOMAIN
         && type.variety() != SqlType.Variety.DOMAIN) {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a domain", name.display());
     }
-    if (type != null && !type.isDefined() && AvailableExtension.ofType(type.oid()) == null) {
+    if (type != null && (!type.isDefined() || extension != null)) {
       session.permissions().requireOwner(TypeFinder.secured(session, type));
-      throw required("type " + SqlNames.type(session.catalog(), session.searchPath(), type));
+      String words = "type " + SqlNames.type(session.catalog(), session.searchPath(), type);
+      throw extension == null
+          ? required(words)
+          : Drops.required(words, "extension " + extension.sqlName());
     }
     TypeEntry entry = TypeFinder.findDefined(session, name, LockMode.ACCESS_EXCLUSIVE);
     type = TypeFinder.find(session.catalog(), session.searchPath(), name);

@@ -82,7 +82,8 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
     return "RI_ConstraintTrigger_" + (isReferenced ? "a_" : "c_") + oid();
   }
 
-  private int tableOid() {
+  /** The table that the trigger is on. */
+  public int tableOid() {
     return isReferenced ? key.referencedOid() : key.tableOid();
   }
 

@@ -212,7 +212,7 @@ public record SecuredObject(
         Grantable.DATABASE,
         SystemClasses.PG_EXTENSION,
         extension.oid(),
-        catalog.database().ownerOid(),
+        extension.ownerOid() == 0 ? catalog.database().ownerOid() : extension.ownerOid(),
         "extension",
         extension.name());
   }
@@ -303,7 +303,8 @@ public record SecuredObject(
     return new SecuredObject(kind, classOid, oid, owner, "relation", name);
   }
 
-  private @Nullable Acl changed(Catalog catalog) {
+  /** The list that GRANT or REVOKE has left; null while the object has its first one. */
+  public @Nullable Acl changed(Catalog catalog) {
     AclEntry lists = ChunkPrivileges.lists(catalog, classOid, oid);
     return lists == null ? null : lists.lists().get(0);
   }

@@ -10,11 +10,17 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
+import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -143,18 +149,38 @@ public final class RoutineNames {
         : routine.inputTypes();
   }
 
+  /** The function of the system or of a created extension that a command names, or null. */
+  public @Nullable FunctionDef builtIn(ObjectReference reference) {
+    return builtIn(reference.name(), argumentTypes(reference, false));
+  }
+
+  private @Nullable FunctionDef builtIn(QualifiedName name, @Nullable List<SqlType> types) {
+    Catalog catalog = session.catalog();
+    List<FunctionDef> found =
+        SqlNames.functions(catalog, session.searchPath(), name.schema(), name.name()).stream()
+            .filter(each -> AvailableExtension.isCreated(catalog, each))
+            .filter(each -> types == null || catalog.signature(each).equals(types))
+            .toList();
+    return found.size() == 1 && Oids.isBuiltIn(found.getFirst().oid()) ? found.getFirst() : null;
+  }
+
   private void refuseBuiltin(QualifiedName name, @Nullable List<SqlType> types, ObjectKind noun) {
-    for (var function : session.catalog().functionsNamed(name.name())) {
-      if (Oids.isBuiltIn(function.oid())
-          && types != null
-          && function.argumentTypes().equals(types)
-          && (name.schema() == null || name.schema().equals(function.schema()))) {
-        session
-            .permissions()
-            .requireOwner(SecuredObject.of(session.catalog(), function).as(noun, function.name()));
-        throw required(function.name(), types);
-      }
+    FunctionDef function = builtIn(name, types);
+    if (function == null) {
+      return;
     }
+    session
+        .permissions()
+        .requireOwner(SecuredObject.of(session.catalog(), function).as(noun, function.name()));
+    AvailableExtension extension = AvailableExtension.of(function);
+    throw extension == null
+        ? required(function.name(), function.argumentTypes())
+        : OrreryException.of(
+                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                "cannot drop %s because extension %s requires it",
+                new ObjectDescriptions(session).of(ObjectAddress.function(function.oid())),
+                extension.sqlName())
+            .withHint("You can drop extension " + extension.sqlName() + " instead.");
   }
 
   /** The error of a command that would drop or change a function that every database has. */

@@ -37,7 +37,9 @@ public record Extensions(SessionAccess session) {
             extension.version(),
             context.clock().wallMicros(),
             uuid(context.rng()),
-            uuid(context.rng()));
+            uuid(context.rng()),
+            // Whoever makes the first hypertable must not own what all hypertables need.
+            extension == AvailableExtension.TIMESCALEDB ? 0 : session.currentRole().oid());
     for (var view : ExtensionViews.of(entry, session.catalog().systemRelations())) {
       if (session.catalog().relation(schema, view.name()) != null) {
         throw Names.duplicate(view.name());

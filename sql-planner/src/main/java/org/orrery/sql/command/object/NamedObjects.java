@@ -284,12 +284,9 @@ final class NamedObjects {
   /** The function, built in or not, that has a name and exactly these arguments. */
   FunctionDef function(QualifiedName name, List<SqlType> types) {
     Names.requireUsage(session, name.schema());
-    for (FunctionDef each : session.catalog().functionsNamed(name.name())) {
-      boolean isNamed =
-          name.schema() == null
-              ? SqlNames.isVisible(session.catalog(), session.searchPath(), each)
-              : each.schema().equals(name.schema());
-      if (isNamed && session.catalog().signature(each).equals(types)) {
+    for (FunctionDef each :
+        SqlNames.functions(session.catalog(), session.searchPath(), name.schema(), name.name())) {
+      if (session.catalog().signature(each).equals(types)) {
         return each;
       }
     }

@@ -10,12 +10,13 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
-import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.ServerEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
@@ -102,9 +103,15 @@ final class GrantTargets {
       }
     }
     if (grantable(kind) == Grantable.FUNCTION) {
-      for (FunctionDef function : session.catalog().functions().allFunctions()) {
-        if (function.schema().equals(schema.name()) && isWanted(kind, function)) {
-          found.add(SecuredObject.of(session.catalog(), function));
+      Catalog catalog = session.catalog();
+      for (FunctionDef function : catalog.functions().allFunctions()) {
+        if (AvailableExtension.schemaOf(catalog, function).equals(schema.name())
+            && isWanted(kind, function)) {
+          SecuredObject object = SecuredObject.of(catalog, function);
+          // An extension's function counts before CREATE EXTENSION only if its rights were changed.
+          if (AvailableExtension.isCreated(catalog, function) || object.changed(catalog) != null) {
+            found.add(object);
+          }
         }
       }
     }
@@ -225,17 +232,10 @@ final class GrantTargets {
   private FunctionDef function(ObjectKind kind, ObjectReference reference) {
     QualifiedName name = reference.name();
     Names.requireUsage(session, name.schema());
-    SearchPath path = session.searchPath().withoutTemporary();
-    SchemaEntry schema =
-        name.schema() == null ? null : path.schema(session.catalog(), name.schema());
-    var named = new ArrayList<FunctionDef>();
-    for (FunctionDef each : session.catalog().functionsNamed(name.name())) {
-      if (name.schema() == null
-          ? SqlNames.isVisible(session.catalog(), path, each)
-          : schema != null && each.schema().equals(schema.name())) {
-        named.add(each);
-      }
-    }
+    var named =
+        new ArrayList<>(
+            SqlNames.functions(
+                session.catalog(), session.searchPath(), name.schema(), name.name()));
     List<TypeName> written = reference.argumentTypes();
     var types = new ArrayList<SqlType>();
     if (written != null) {

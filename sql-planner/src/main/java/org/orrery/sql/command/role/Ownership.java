@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ObjectEntry;
 import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.Relation;
@@ -203,6 +204,7 @@ public final class Ownership {
           case ObjectEntry object -> object.ownedBy(to);
           case SchemaEntry schema -> new SchemaEntry(schema.oid(), schema.name(), to);
           case DatabaseEntry database -> database.withOwner(to);
+          case ExtensionEntry extension -> extension.withOwner(to);
           default -> null;
         };
     if (changed == null) {

@@ -184,12 +184,9 @@ public final class OperatorCommands {
 
   private FunctionDef function(List<String> name, List<SqlType> types) {
     String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
-    for (FunctionDef each : session.catalog().functionsNamed(name.getLast())) {
-      boolean isMeant =
-          schema == null
-              ? SqlNames.isVisible(session.catalog(), session.searchPath().withoutTemporary(), each)
-              : each.schema().equals(schema);
-      if (isMeant && each.kind() != 'p' && session.catalog().signature(each).equals(types)) {
+    for (FunctionDef each :
+        SqlNames.functions(session.catalog(), session.searchPath(), schema, name.getLast())) {
+      if (each.kind() != 'p' && session.catalog().signature(each).equals(types)) {
         return each;
       }
     }

@@ -136,13 +136,13 @@ public final class CastCommands {
       types.add(type(each));
     }
     FunctionDef found = null;
-    for (FunctionDef each : session.catalog().functionsNamed(called.name().name())) {
-      boolean isMeant =
-          (written == null || session.catalog().signature(each).equals(types))
-              && (called.name().schema() == null
-                  ? SqlNames.isVisible(
-                      session.catalog(), session.searchPath().withoutTemporary(), each)
-                  : each.schema().equals(called.name().schema()));
+    for (FunctionDef each :
+        SqlNames.functions(
+            session.catalog(),
+            session.searchPath(),
+            called.name().schema(),
+            called.name().name())) {
+      boolean isMeant = written == null || session.catalog().signature(each).equals(types);
       if (isMeant && written == null && found != null) {
         throw OrreryException.of(
                 SqlState.AMBIGUOUS_FUNCTION,

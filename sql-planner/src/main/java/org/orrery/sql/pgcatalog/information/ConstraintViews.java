@@ -180,9 +180,18 @@ final class ConstraintViews {
           .set("is_deferrable", InformationSchema.yesOrNo(constraint.isDeferrable()))
           .set("initially_deferred", InformationSchema.yesOrNo(constraint.isDeferred()))
           .set("enforced", "YES")
-          .set("nulls_distinct", constraint.kind() == Kind.UNIQUE ? "YES" : null);
+          .set("nulls_distinct", nullsDistinct(constraint));
       InformationSchema.table(rows, database, catalog, constraint.table());
     }
+  }
+
+  private @Nullable String nullsDistinct(Constraint constraint) {
+    return constraint.kind() != Kind.UNIQUE
+        ? null
+        : InformationSchema.yesOrNo(
+            catalog.indexes(constraint.table().oid()).stream()
+                .noneMatch(
+                    each -> each.name().equals(constraint.name()) && each.nullsNotDistinct()));
   }
 
   private void checks(RowWriter rows) {

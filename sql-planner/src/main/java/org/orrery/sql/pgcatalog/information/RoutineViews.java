@@ -30,7 +30,7 @@ final class RoutineViews {
   private static List<FunctionDef> seen(SessionInfo session) {
     Catalog catalog = session.catalog();
     Permissions permissions = session.permissions();
-    return catalog.functions().allFunctions().stream()
+    return AvailableExtension.existing(catalog).stream()
         .filter(function -> permissions.sees(SecuredObject.of(catalog, function)))
         .toList();
   }
@@ -47,15 +47,12 @@ final class RoutineViews {
     Catalog catalog = session.catalog();
     for (FunctionDef function : seen(session)) {
       RoutineEntry routine = catalog.routine(function.oid());
-      if (function.kind() != 'f' && routine == null) {
-        continue;
-      }
       SqlType type = function.returnType();
       specific(rows.row(), session, function)
           .set("routine_catalog", database)
           .set("routine_schema", AvailableExtension.schemaOf(catalog, function))
           .set("routine_name", function.name())
-          .set("routine_type", "FUNCTION")
+          .set("routine_type", function.kind() == 'f' ? "FUNCTION" : null)
           .set("data_type", TypeColumns.name(type))
           .set("type_udt_catalog", database)
           .set("type_udt_schema", schema(catalog, type))
@@ -72,6 +69,15 @@ final class RoutineViews {
           .set("security_type", "INVOKER")
           .set("as_locator", "NO")
           .set("is_udt_dependent", "NO");
+      if (function.kind() == 'p') {
+        rows.set("routine_type", "PROCEDURE")
+            .set("data_type", null)
+            .set("type_udt_catalog", null)
+            .set("type_udt_schema", null)
+            .set("type_udt_name", null)
+            .set("dtd_identifier", null)
+            .set("is_null_call", null);
+      }
       if (routine != null) {
         ofUser(rows, routine);
         if (!session.permissions().owns(SecuredObject.of(routine))) {
@@ -87,17 +93,6 @@ final class RoutineViews {
         .set("routine_definition", routine.source())
         .set("external_language", routine.language().toUpperCase(Locale.ROOT))
         .set("security_type", routine.isSecurityDefiner() ? "DEFINER" : "INVOKER");
-    if (routine.isProcedure()) {
-      row.set("routine_type", "PROCEDURE")
-          .set("data_type", null)
-          .set("type_udt_catalog", null)
-          .set("type_udt_schema", null)
-          .set("type_udt_name", null)
-          .set("dtd_identifier", null)
-          .set("is_null_call", null);
-    } else if (routine.aggregate() != null) {
-      row.set("routine_type", null);
-    }
   }
 
   private static String immutable(FunctionDef function) {

@@ -89,7 +89,7 @@ final class AttributeRows {
             .set("attacl", AclColumns.of(lists == null ? null : lists.lists().get(column.number())))
             .set("atthasmissing", column.missingText() != null)
             .set("attmissingval", missing(column.missingText()))
-            .set("attndims", isTable && column.type().isArray() ? 1 : 0)
+            .set("attndims", isTable && column.type().isArray() && column.domainOid() == 0 ? 1 : 0)
             .set("attcollation", types.collation(column.type(), isSystem, column.collationOid()));
         storage(catalog, rows, relation.oid(), column.number());
       }

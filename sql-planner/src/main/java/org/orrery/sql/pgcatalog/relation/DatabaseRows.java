@@ -75,7 +75,8 @@ final class DatabaseRows {
       rows.row()
           .set("oid", extension.oid())
           .set("extname", extension.name())
-          .set("extowner", ClassRows.SYSTEM_OWNER)
+          .set(
+              "extowner", extension.ownerOid() == 0 ? ClassRows.SYSTEM_OWNER : extension.ownerOid())
           .set("extnamespace", extension.schemaOid())
           .set("extrelocatable", extension.isRelocatable())
           .set("extversion", extension.version())

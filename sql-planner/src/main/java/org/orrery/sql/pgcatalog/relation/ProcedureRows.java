@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
@@ -15,6 +16,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.Resources;
 import org.orrery.sql.pgcatalog.RowWriter;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.role.SecuredObject;
 
 /**
@@ -45,11 +47,9 @@ final class ProcedureRows {
 
   private void procedures(Catalog catalog, RowWriter rows) {
     catalog.routines().forEach(routine -> RoutineRows.add(catalog, routine, rows));
-    for (FunctionDef function : catalog.functions().allFunctions()) {
+    for (FunctionDef function : AvailableExtension.existing(catalog)) {
       SchemaEntry schema = catalog.schema(AvailableExtension.schemaOf(catalog, function));
-      if (schema == null
-          || catalog.routine(function.oid()) != null
-          || !AvailableExtension.isCreated(catalog, function)) {
+      if (schema == null || catalog.routine(function.oid()) != null) {
         continue;
       }
       procedure(rows, function.oid(), schema.oid(), function.name())
@@ -121,7 +121,13 @@ final class ProcedureRows {
   private void internal(Catalog catalog, RowWriter rows) {
     for (String[] row : Resources.rows("internal_proc.tsv")) {
       int oid = Integer.parseInt(row[0]);
-      if (catalog.functions().function(oid) != null) {
+      boolean hasTypes =
+          Stream.concat(
+                  Stream.of(Integer.valueOf(row[2])),
+                  UncallableFunctions.argumentTypes(oid).stream())
+              .allMatch(
+                  type -> AvailableExtension.isCreated(catalog, AvailableExtension.ofType(type)));
+      if (catalog.functions().function(oid) != null || !hasTypes) {
         continue;
       }
       String arguments = row[3].replace(',', ' ');
@@ -150,7 +156,7 @@ final class ProcedureRows {
         done.add(oid);
       }
     }
-    for (FunctionDef function : catalog.functions().allFunctions()) {
+    for (FunctionDef function : AvailableExtension.existing(catalog)) {
       if (function.kind() == 'a' && !done.contains(function.oid())) {
         rows.row()
             .set("aggfnoid", function.oid())

@@ -150,10 +150,8 @@ final class RoleRows {
     columns
         .lists()
         .forEach((column, list) -> initial(columns.classOid(), columns.oid(), column, list, rows));
-    for (FunctionDef function : catalog.functions().allFunctions()) {
-      if (AvailableExtension.isCreated(catalog, function)) {
-        initial(SecuredObject.of(catalog, function), rows);
-      }
+    for (FunctionDef function : AvailableExtension.existing(catalog)) {
+      initial(SecuredObject.of(catalog, function), rows);
     }
   }
 

@@ -30,6 +30,7 @@ import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.role.SecuredObject;
@@ -71,6 +72,12 @@ public final class ObjectDescriptions implements ObjectNaming {
     return switch (object.classOid()) {
       case SystemClasses.PG_CLASS -> relation(object, holder);
       case SystemClasses.PG_PROC -> words(catalog.functions().function(oid), this::function);
+      case SystemClasses.PG_TRIGGER ->
+          holder == null
+              ? words(
+                  KeyTrigger.find(catalog, oid),
+                  each -> on("trigger " + each.name(), each.tableOid()))
+              : held(object, holder);
       case SystemClasses.PG_TYPE -> words(catalog.type(oid), type -> "type " + type(type));
       case SystemClasses.PG_NAMESPACE -> named("schema", catalog.schema(oid));
       case SystemClasses.PG_AUTHID -> named("role", catalog.role(oid));

@@ -1,11 +1,13 @@
 package org.orrery.sql.pgcatalog.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -144,6 +146,27 @@ public final class SqlNames {
             each ->
                 StoredFunction.name(each) != null
                     && isVisible(catalog, path.withoutTemporary(), each));
+  }
+
+  /**
+   * The functions that a command can mean by a name: in the given schema, else along the search
+   * path. An extension's functions answer to {@code public} too, unless a user's own is there.
+   */
+  public static List<FunctionDef> functions(
+      Catalog catalog, SearchPath path, @Nullable String schemaName, String name) {
+    SchemaEntry schema = schemaName == null ? null : path.schema(catalog, schemaName);
+    var bySignature = new LinkedHashMap<List<SqlType>, FunctionDef>();
+    for (FunctionDef each : catalog.functionsNamed(name)) {
+      if (schemaName == null
+          ? isVisible(catalog, path.withoutTemporary(), each)
+          : schema != null && AvailableExtension.isIn(catalog, each, schema.name())) {
+        bySignature.merge(
+            catalog.signature(each),
+            each,
+            (first, second) -> Oids.isBuiltIn(first.oid()) ? second : first);
+      }
+    }
+    return List.copyOf(bySignature.values());
   }
 
   /** Whether a function's name without schema means it. */
