@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -138,14 +139,23 @@ class CarriedSessionsIT {
     outcomes.put("SELECT disguised(); COMMIT;" + WAITING, "08007");
     outcomes.put("SELECT nextval('numbers') FROM gate", "08007");
     outcomes.put("DELETE FROM gate", "08007");
+    // What precedes the bar is a request of its own.
+    outcomes.put("BEGIN|INSERT INTO written VALUES ('lost');" + WAITING, "40001");
+    outcomes.put("BEGIN|INSERT INTO written VALUES ('third'); COMMIT;" + WAITING, "08007");
+    outcomes.put("LISTEN a|" + WAITING, "08007 and the end");
     Connection holder = connect(leader, "postgres", PLAIN);
     var _ = ask(holder, "SET client_min_messages = error; BEGIN; LOCK gate");
 
     Map<String, Future<String>> answers = new LinkedHashMap<>();
     for (String sql : outcomes.keySet()) {
       Connection session = connect(follower, "ann", answers.size() % 2 == 0 ? TLS : PLAIN);
-      var _ = ask(session, "SET client_min_messages = error");
-      answers.put(sql, threads.submit(() -> outcome(session, sql)));
+      int bar = sql.indexOf('|');
+      var _ = ask(session, "SET client_min_messages = error;" + sql.substring(0, Math.max(0, bar)));
+      Callable<String> request =
+          () ->
+              outcome(session, sql.substring(bar + 1))
+                  + (outcome(session, "ROLLBACK").isEmpty() ? "" : " and the end");
+      answers.put(sql, threads.submit(request));
     }
     String waiters = "SELECT count(*) FROM pg_locks WHERE NOT granted";
     eventually("all wait", () -> ask(holder, waiters).equals(String.valueOf(answers.size())));
@@ -155,7 +165,7 @@ class CarriedSessionsIT {
       assertThat(each.getValue().get()).as(each.getKey()).isEqualTo(outcomes.get(each.getKey()));
     }
     assertThat(cluster.answer(follower, "SELECT what FROM written ORDER BY 1"))
-        .containsExactly("first", "function", "second");
+        .containsExactly("first", "function", "second", "third");
     cluster.node(leader).thaw();
   }
 
@@ -175,6 +185,9 @@ class CarriedSessionsIT {
                   + " SELECT pg_advisory_lock(1), pg_advisory_unlock(1); LISTEN a; UNLISTEN a");
       states.put(session, ask(session, STATE));
     }
+    Connection open = connect(followers.getFirst(), "ann", PLAIN);
+    var _ = ask(open, "SET app.tenant = 'kept'");
+    var _ = ask(open, "BEGIN; SET app.tenant = 'undone'; CREATE TEMP TABLE t (); SAVEPOINT s");
     Map<String, Connection> doomed = doomedSessions(leader, followers.getFirst());
     var _ =
         cluster.ask(leader, "ALTER ROLE ann SET work_mem = '7MB'; ALTER TABLE altered ADD b int");
@@ -189,6 +202,10 @@ class CarriedSessionsIT {
                 .withMessageContaining(reason)
                 .extracting(SQLException::getSQLState)
                 .isEqualTo("57P01"));
+    assertThat(
+            Stream.of("SELECT 1", "ROLLBACK TO s", "COMMIT", "SHOW app.tenant")
+                .map(sql -> outcome(open, sql)))
+        .containsExactly("40001", "40001", "40001", "kept");
     for (Connection session : states.keySet()) {
       assertThat(ask(session, STATE)).isEqualTo(states.get(session));
       assertThat(ask(session, "EXECUTE p(1)")).isEqualTo("(2,a)");
@@ -205,7 +222,6 @@ class CarriedSessionsIT {
     Map<String, Connection> doomed = new LinkedHashMap<>();
     Map<String, String> own =
         Map.of(
-            "rolled back", "BEGIN; INSERT INTO written VALUES ('open')",
             "temporary", "CREATE TEMP TABLE t ()",
             "cursor", "DECLARE c CURSOR WITH HOLD FOR SELECT 1",
             "advisory", "SELECT pg_advisory_lock(2)",

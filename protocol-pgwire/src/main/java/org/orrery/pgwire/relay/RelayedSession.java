@@ -1,6 +1,7 @@
 package org.orrery.pgwire.relay;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -117,8 +118,10 @@ public final class RelayedSession {
     } else if (again == null || stateBytes > Resumption.STATE_BYTES_MAX) {
       obstacle = "The session's state or its request was too large to move.";
     } else if (!isInDoubt() || (!isAnswerBegun && repetitions++ < REPETITIONS_MAX)) {
+      byte[] doubtful =
+          Arrays.copyOf(again, (int) Math.max(0, doubtfulBytes - requests.answered()));
       var opening = new ByteSink(again.length);
-      byte[] packet = new Resumption(requests.answered(), doubtfulBytes, state).encode();
+      byte[] packet = new Resumption(requests.answered(), doubtful, state).encode();
       opening.writeBytes(packet, 0, packet.length);
       opening.writeBytes(again, 0, again.length);
       leg = new Leg(opening.toByteArray());

@@ -11,20 +11,21 @@ import org.orrery.data.Wire;
  * reads it only where the node has announced it, never from a client.
  *
  * <pre>
- * i32 length, i32 code, i64 answered bytes, i64 doubtful bytes, the parts as in a note
+ * i32 length, i32 code, i64 answered bytes, the doubtful bytes, the parts as in a note
  * </pre>
  *
  * @param answeredBytes the client's bytes that have their answers; the following ones come next
- * @param doubtfulBytes a former leader may have served the client's bytes up to here
+ * @param doubtful a copy of those following bytes that a former leader may have served
  * @param parts the session's state, as its {@link SessionNote}s have told it
  */
-public record Resumption(long answeredBytes, long doubtfulBytes, Map<String, byte[]> parts) {
+@SuppressWarnings("ArrayRecordComponent")
+public record Resumption(long answeredBytes, byte[] doubtful, Map<String, byte[]> parts) {
 
   /** The state of one session, as a node keeps it. */
   static final int STATE_BYTES_MAX = 4 << 20;
 
-  /** The packet: the state and a few numbers. */
-  public static final int BYTES_MAX = STATE_BYTES_MAX + 64;
+  /** The packet: the state, the requests and a few numbers. */
+  public static final int BYTES_MAX = STATE_BYTES_MAX + KeptRequests.BYTES_MAX + 64;
 
   /** No version of PostgreSQL's protocol, so a server that expects a client refuses the packet. */
   private static final int CODE = 0x4f52_0001;
@@ -34,7 +35,7 @@ public record Resumption(long answeredBytes, long doubtfulBytes, Map<String, byt
     int start = sink.skipInt();
     sink.writeInt(CODE);
     sink.writeLong(answeredBytes);
-    sink.writeLong(doubtfulBytes);
+    Wire.writeBytes(doubtful, sink);
     SessionNote.writeParts(parts, sink);
     sink.putInt(start, sink.length());
     return sink.toByteArray();
@@ -49,16 +50,17 @@ public record Resumption(long answeredBytes, long doubtfulBytes, Map<String, byt
           if (source.getInt() != CODE) {
             throw OrreryException.notSupported("the session comes from an unknown version");
           }
-          return new Resumption(source.getLong(), source.getLong(), SessionNote.readParts(source));
+          return new Resumption(
+              source.getLong(), Wire.readBytes(source), SessionNote.readParts(source));
         });
   }
 
-  /** Ends a session whose last request may have changed something. */
+  /** The error of a request that may have changed something on a lost leader. */
   public static OrreryException outcomeUnknown() {
     return OrreryException.of(
             SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
-            "terminating connection because its server was lost during a request")
+            "the session's server was lost during the request")
         .withDetail("The request may or may not have taken effect.")
-        .withHint("Connect again, and look its outcome up before you repeat it.");
+        .withHint("Look its outcome up before you repeat it.");
   }
 }

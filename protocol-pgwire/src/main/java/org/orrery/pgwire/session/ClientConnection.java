@@ -20,7 +20,6 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.TlsOffer;
-import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
@@ -276,21 +275,24 @@ public final class ClientConnection implements Runnable {
   }
 
   /** Begins the notes of a new session, if a node asks for them and can read them. */
-  void beginNotes(Supplier<Login> login) {
+  void beginNotes(Login login) {
     if (arrival.carrying() == Arrival.Carrying.OFFERED && !encryptsHere()) {
       var begun = new SessionNotes(this);
-      begun.begin(login.get());
+      begun.begin(login);
       notes = begun;
     }
   }
 
-  /** Goes on with the notes of another leader's session; how its client has logged in. */
-  Login resumeNotes(Resumption resumption) {
+  /** Begins the notes of a session that another leader has had. */
+  SessionNotes resumeNotes() {
     var resumed = new SessionNotes(this);
     notes = resumed;
-    Login login = resumed.resume(resumption);
-    relayed = login.encryption();
-    return login;
+    return resumed;
+  }
+
+  /** The node that relays the client has ended its TLS since an earlier log-in; null for none. */
+  void encryptedAtRelay(@Nullable Encryption encryption) {
+    relayed = encryption;
   }
 
   /** Whether a former leader may have served the message that was read last. */

@@ -16,6 +16,7 @@ import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.session.TransitionTable.Transition;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.BackendSession.StatementDescription;
+import org.orrery.pgwire.spi.CarriedSession;
 import org.orrery.pgwire.spi.IdleLimit;
 
 /**
@@ -33,6 +34,9 @@ final class RequestLoop {
 
   /** Whether a former leader may have served the present message. */
   private boolean isRepeating;
+
+  /** Whether such a message has failed, so that those after it may take another course. */
+  private boolean hasDiverged;
 
   RequestLoop(ClientConnection connection, BackendSession session, int processId) {
     this.connection = connection;
@@ -107,6 +111,9 @@ final class RequestLoop {
 
   private @Nullable OrreryException serve(Frame frame, Transition transition) {
     try {
+      if (isRepeating && hasDiverged && !onlyDelimits(transition.action())) {
+        throw CarriedSession.notRepeatable();
+      }
       if (frame.refusal() != null) {
         throw frame.refusal();
       }
@@ -124,6 +131,10 @@ final class RequestLoop {
     } catch (Throwable failure) {
       return fail(failure, transition);
     }
+  }
+
+  private static boolean onlyDelimits(Action action) {
+    return action == Action.SYNC || action == Action.FLUSH;
   }
 
   private static boolean endsRequest(Action action) {
@@ -243,7 +254,8 @@ final class RequestLoop {
     }
     if (isRepeating) {
       // The former leader may have got past this message, to statements that write.
-      return Resumption.outcomeUnknown().causedBy(error);
+      error = Resumption.outcomeUnknown().causedBy(error);
+      hasDiverged = true;
     }
     try {
       encoder.error(ErrorReports.of(error, "ERROR", texts.current()));

@@ -46,9 +46,19 @@ final class SessionNotes {
   /** The session goes on from another leader's. Takes the protocol's parts out of the state. */
   Login resume(Resumption resumption) {
     connection.frames().countFrom(resumption.answeredBytes());
-    doubtfulBytes = resumption.doubtfulBytes();
+    doubtfulBytes = resumption.answeredBytes() + resumption.doubtful().length;
     reported.putAll(Wire.decode(take(resumption, REPORTED), "report", Login::readTexts));
     return Login.decode(take(resumption, LOGIN));
+  }
+
+  /** Gives a new session the rest of the state. */
+  void restore(BackendSession session, Resumption resumption) {
+    session.carried().restore(resumption.parts());
+    if (session.status() != BackendSession.TransactionStatus.IDLE
+        && !DoubtfulRequests.mayEndTransaction(
+            resumption.doubtful(), connection.text(), session.carried())) {
+      doubtfulBytes = 0;
+    }
   }
 
   private static byte[] take(Resumption resumption, String name) {
@@ -69,10 +79,7 @@ final class SessionNotes {
 
   /** Appends ReadyForQuery behind its note. */
   void ready(BackendSession session) {
-    String obstacle =
-        session.status() == BackendSession.TransactionStatus.IDLE
-            ? session.carried().describe(changes::put)
-            : "The session's transaction was rolled back.";
+    String obstacle = session.carried().describe(changes::put);
     if (hasReported) {
       changes.put(REPORTED, Wire.encode(sink -> Login.writeTexts(reported, sink)));
       hasReported = false;

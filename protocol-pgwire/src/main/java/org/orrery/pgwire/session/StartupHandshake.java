@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -94,7 +95,10 @@ final class StartupHandshake {
       timeout.cancel();
     }
     admit();
-    return open(server.cancelKeys().register(connection::cancel), null);
+    CancelKeys.Key key = server.cancelKeys().register(connection::cancel);
+    return open(
+        key,
+        _ -> connection.beginNotes(new Login(parameters, key, connection.encryption(), proof)));
   }
 
   private void admit() {
@@ -107,7 +111,9 @@ final class StartupHandshake {
 
   /** Lets a session go on if its client could log in now as it did then. */
   private Admission resume(Resumption resumption) {
-    Login login = connection.resumeNotes(resumption);
+    SessionNotes notes = connection.resumeNotes();
+    Login login = notes.resume(resumption);
+    connection.encryptedAtRelay(login.encryption());
     parameters = login.parameters();
     requireEncryption(login.encryption() != null);
     if (!login.satisfies(server.backend().credential(user(), connection.origin()))) {
@@ -122,7 +128,7 @@ final class StartupHandshake {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE, "process id %d is in use", login.key().processId());
     }
-    return open(login.key(), resumption);
+    return open(login.key(), session -> notes.restore(session, resumption));
   }
 
   /** The user that the client names; empty before its start-up packet. */
@@ -338,17 +344,13 @@ final class StartupHandshake {
     };
   }
 
-  private Admission open(CancelKeys.Key key, @Nullable Resumption resumption) {
+  private Admission open(CancelKeys.Key key, Consumer<BackendSession> preparation) {
     boolean isOpen = false;
     try {
       var client = new SessionClient(connection, key.processId());
       BackendSession session = server.backend().open(parameters, client);
       connection.attach(session);
-      if (resumption != null) {
-        session.carried().restore(resumption.parts());
-      } else {
-        connection.beginNotes(() -> new Login(parameters, key, connection.encryption(), proof));
-      }
+      preparation.accept(session);
       session.reportedSettings().forEach(connection::parameterStatus);
       encoder.backendKeyData(key.processId(), key.secret());
       connection.ready(session);

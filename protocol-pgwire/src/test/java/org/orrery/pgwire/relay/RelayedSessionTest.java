@@ -63,7 +63,7 @@ class RelayedSessionTest {
     var body = new byte[opening.getInt() - 4];
     opening.get(body);
     Resumption state = Resumption.decode(body);
-    boolean isInDoubt = state.doubtfulBytes() > state.answeredBytes();
+    boolean isInDoubt = state.doubtful().length > 0;
     return state.parts().keySet() + (isInDoubt ? "?" : "") + text(opening);
   }
 

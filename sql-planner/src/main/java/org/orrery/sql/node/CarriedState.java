@@ -17,17 +17,23 @@ import org.orrery.base.setting.SettingValue;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
 import org.orrery.pgwire.spi.CarriedSession;
+import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.node.transaction.SessionTransaction;
+import org.orrery.sql.parser.Dialect;
+import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.session.RoleSwitch;
 
 /**
- * What a session has between two transactions, for the next leader. Whatever else outlasts a
+ * What a session would have after a rollback, for the next leader. Whatever else outlasts a
  * transaction must be an {@link #obstacle}, so that no client loses it unawares.
  *
  * <pre>
  * identity        role OID i32, database OID i32
  * settings        the initial values, then those of SET; each: name, text, number f64, source
  * sequences       as SequenceValues writes them
+ * block           a byte, while a transaction block is open
  * statement NAME  see CarriedStatement
  * </pre>
  */
@@ -39,11 +45,13 @@ final class CarriedState implements CarriedSession {
   private static final String IDENTITY = "identity";
   private static final String SETTINGS = "settings";
   private static final String SEQUENCES = "sequences";
+  private static final String BLOCK = "block";
   private static final String STATEMENT = "statement ";
 
   private final SqlSession session;
   private final SessionTransaction transaction;
   private final Statements statements;
+  private final String temporarySchema;
 
   /** By name; null for a statement that is gone. */
   private final Map<String, @Nullable CarriedStatement> changedStatements = new LinkedHashMap<>();
@@ -51,11 +59,13 @@ final class CarriedState implements CarriedSession {
   private final Set<String> longStatements = new HashSet<>();
   private SessionSettings.@Nullable Chosen toldSettings;
   private long toldSequenceChanges;
+  private boolean isBlockTold;
 
   CarriedState(SqlSession session, SessionTransaction transaction, Statements statements) {
     this.session = session;
     this.transaction = transaction;
     this.statements = statements;
+    this.temporarySchema = TemporaryObjects.schemaName(session.client().processId());
     statements.watch(this::changed);
   }
 
@@ -87,6 +97,10 @@ final class CarriedState implements CarriedSession {
       changes.accept(SEQUENCES, Wire.encode(session.sequenceValues()::write));
       toldSequenceChanges = session.sequenceValues().changeCount();
     }
+    if (isBlockTold != transaction.isBlock()) {
+      isBlockTold = !isBlockTold;
+      changes.accept(BLOCK, new byte[isBlockTold ? 1 : 0]);
+    }
     changedStatements.forEach(
         (name, now) -> changes.accept(STATEMENT + name, now == null ? new byte[0] : now.encode()));
     changedStatements.clear();
@@ -94,10 +108,10 @@ final class CarriedState implements CarriedSession {
   }
 
   private @Nullable String obstacle() {
-    if (session.access().temporaryTables().schema() != null) {
+    if (hasTemporaryObjects()) {
       return "The session had temporary objects.";
     }
-    if (!session.portals().isEmpty()) {
+    if (session.portals().hasLasting()) {
       return "The session had an open cursor.";
     }
     if (session.locks().holdsForSession()) {
@@ -113,6 +127,12 @@ final class CarriedState implements CarriedSession {
       return "The session's last commits may be lost: synchronous_commit was off.";
     }
     return longStatements.isEmpty() ? null : "The session had a very long prepared statement.";
+  }
+
+  /** Those of the open transaction go with it, and those that it has dropped come back. */
+  private boolean hasTemporaryObjects() {
+    RunningSession access = session.access();
+    return access.catalogOf(access.catalog().database()).schema(temporarySchema) != null;
   }
 
   private void writeIdentity(ByteSink sink) {
@@ -165,6 +185,9 @@ final class CarriedState implements CarriedSession {
     // The client's node has all of this already.
     toldSettings = session.settings().chosen();
     toldSequenceChanges = session.sequenceValues().changeCount();
+    if (isBlockTold) {
+      transaction.beginLost(session.node().clock().wallMicros());
+    }
     session.sync();
   }
 
@@ -181,6 +204,7 @@ final class CarriedState implements CarriedSession {
           session
               .settings()
               .restore(new SessionSettings.Chosen(readValues(source), readValues(source)));
+      case BLOCK -> isBlockTold = true;
       case SEQUENCES -> session.sequenceValues().read(source);
       default -> {
         if (!name.startsWith(STATEMENT)) {
@@ -197,6 +221,47 @@ final class CarriedState implements CarriedSession {
     return OrreryException.of(
         SqlState.INVALID_AUTHORIZATION_SPECIFICATION,
         "another role or database has the name of the session's");
+  }
+
+  /** The lost transaction may have changed how strings are read, so both ways count. */
+  @Override
+  public boolean mayEndTransaction(String sql) {
+    boolean isRead = false;
+    for (Dialect dialect : List.of(Dialect.STANDARD, new Dialect(true, false))) {
+      try {
+        if (PgParser.parse(sql, dialect).stream().anyMatch(each -> ends(each.statement()))) {
+          return true;
+        }
+        isRead = true;
+      } catch (OrreryException e) {
+        // Nothing runs of a text with a syntax error.
+        if (e.state() != SqlState.SYNTAX_ERROR) {
+          return true;
+        }
+      }
+    }
+    // The former leader's version may have read it.
+    return !isRead;
+  }
+
+  @Override
+  public boolean endsTransaction(String name) {
+    return statements.has(name) && ends(statements.get(name).statement());
+  }
+
+  private boolean ends(@Nullable Statement statement) {
+    return switch (statement) {
+      case UtilityStatement.Transaction control ->
+          switch (control.kind()) {
+            case COMMIT, ROLLBACK, PREPARE -> true;
+            default -> false;
+          };
+      // The protocol can prepare any statement, also another EXECUTE.
+      case UtilityStatement.Execute execute ->
+          statements.has(execute.name())
+              && statements.get(execute.name()).statement() instanceof UtilityStatement;
+      case null, default -> false;
+    };
   }
 
   @Override

@@ -60,8 +60,9 @@ final class Portals {
     return byName.containsKey(name);
   }
 
-  boolean isEmpty() {
-    return byName.isEmpty();
+  /** Whether a cursor has outlasted its transaction. */
+  boolean hasLasting() {
+    return !byName.isEmpty() && all().stream().anyMatch(Portal::isFromBefore);
   }
 
   /** Adds a cursor. */

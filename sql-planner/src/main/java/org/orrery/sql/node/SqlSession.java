@@ -251,6 +251,9 @@ public final class SqlSession implements BackendSession {
               default -> false;
             };
     if (!endsBlock && statement != null) {
+      if (transaction.isLost()) {
+        throw TransactionCommands.lost();
+      }
       throw OrreryException.of(
           SqlState.IN_FAILED_SQL_TRANSACTION,
           "current transaction is aborted, commands ignored until end of transaction block");
@@ -342,12 +345,19 @@ public final class SqlSession implements BackendSession {
 
   @Override
   public @Nullable List<ResultColumn> describePortal(String name) {
-    return portals.get(name).columns();
+    return portal(name).columns();
+  }
+
+  private Portal portal(String name) {
+    if (transaction.isLost() && !portals.has(name)) {
+      throw TransactionCommands.lost();
+    }
+    return portals.get(name);
   }
 
   @Override
   public void execute(String name, int rowsMax, ResultSink sink) {
-    Portal portal = portals.get(name);
+    Portal portal = portal(name);
     Statement statement = portal.statement();
     if (statement == null) {
       sink.emptyQuery();
@@ -423,9 +433,6 @@ public final class SqlSession implements BackendSession {
   @Override
   public byte @Nullable [] callFunction(
       int function, short[] formats, List<byte @Nullable []> arguments, short resultFormat) {
-    if (isRepeating) {
-      throw CarriedSession.notRepeatable();
-    }
     return new FunctionCall(this).run(function, formats, arguments, resultFormat);
   }
 

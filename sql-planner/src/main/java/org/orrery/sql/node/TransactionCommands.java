@@ -12,6 +12,7 @@ import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.node.transaction.SessionTransaction.State;
 import org.orrery.sql.parser.ast.UtilityStatement.SetTransaction;
 import org.orrery.sql.parser.ast.UtilityStatement.Transaction;
+import org.orrery.sql.parser.ast.UtilityStatement.TransactionKind;
 import org.orrery.sql.parser.ast.UtilityStatement.TransactionMode;
 import org.orrery.sql.routine.Routines;
 
@@ -28,7 +29,28 @@ final class TransactionCommands {
     this.transaction = transaction;
   }
 
+  /** What the statements of a transaction get that was lost with a cluster's leader. */
+  static OrreryException lost() {
+    return OrreryException.of(
+            SqlState.SERIALIZATION_FAILURE,
+            "the transaction was rolled back because its server was lost")
+        .withHint("The transaction might succeed if retried.");
+  }
+
+  /** Only a plain ROLLBACK succeeds, since the savepoints and the modes are gone too. */
+  private void checkNotLost(Transaction statement) {
+    TransactionKind kind = statement.kind();
+    if (transaction.isLost() && (kind != TransactionKind.ROLLBACK || statement.chain())) {
+      if (kind == TransactionKind.COMMIT || kind == TransactionKind.PREPARE) {
+        portals.endTransaction();
+        transaction.rollback();
+      }
+      throw lost();
+    }
+  }
+
   Execution run(Transaction statement) {
+    checkNotLost(statement);
     String tag =
         switch (statement.kind()) {
           case BEGIN -> begin(statement, "BEGIN");

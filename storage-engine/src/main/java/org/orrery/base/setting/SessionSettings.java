@@ -209,9 +209,9 @@ public final class SessionSettings implements SettingView {
    */
   public record Chosen(Map<String, SettingValue> initial, Map<String, SettingValue> set) {}
 
-  /** The values that outlast the transaction. Costs no copy, and neither does comparing them. */
+  /** The values that a rollback would leave. Costs no copy, and neither does comparing them. */
   public Chosen chosen() {
-    return new Chosen(initial, state.session);
+    return new Chosen(initial, (undo.isEmpty() ? state : undo.getLast()).session);
   }
 
   /**

@@ -103,6 +103,7 @@ public final class SessionTransaction {
   private boolean isImplicitBlock;
   private boolean hasRun;
   private boolean hasExported;
+  private boolean isLost;
   private boolean hasCommittedUnsynced;
   private long startMicros;
 
@@ -531,6 +532,7 @@ public final class SessionTransaction {
       ownBase = null;
       isReadOnly = false;
       hasExported = false;
+      isLost = false;
       state = State.NONE;
       if (end != End.PREPARED) {
         counters.transactionEnded(isCommitted);
@@ -541,6 +543,18 @@ public final class SessionTransaction {
         actions.forEach(Runnable::run);
       }
     }
+  }
+
+  /** Begins a failed block, in place of one that was lost with a cluster's leader. */
+  public void beginLost(long nowMicros) {
+    ensure(nowMicros);
+    state = State.FAILED;
+    isLost = true;
+  }
+
+  /** Whether the open block is one of {@link #beginLost}. */
+  public boolean isLost() {
+    return isLost;
   }
 
   /** After an error: a block fails, an implicit transaction is undone. */
