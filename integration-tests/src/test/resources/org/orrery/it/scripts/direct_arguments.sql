@@ -45,3 +45,6 @@ SELECT rank(sum(b)) WITHIN GROUP (ORDER BY b) FROM t;
 SELECT rank(1) WITHIN GROUP (ORDER BY point '1,1');
 --> ERROR | 42804 | WITHIN GROUP types point and integer cannot be matched
 --> position: 13
+SELECT rank(1) WITHIN GROUP (ORDER BY 1 / (b - 5)) FILTER (WHERE a > 0) FROM t;
+--> (rank int8)
+--> 4

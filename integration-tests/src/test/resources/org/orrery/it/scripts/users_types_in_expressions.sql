@@ -101,3 +101,15 @@ WITH RECURSIVE r (n, way) AS (SELECT 1, ARRAY[ROW(m)] FROM t WHERE id = 1 UNION 
 --> (n int4, way _record)
 --> 1 | {(glad)}
 --> 2 | {(glad),(1)}
+
+-- ANY and ALL order rows as their type does.
+CREATE TYPE feeling AS (m mood);
+SELECT m, ROW(m)::feeling < ANY (SELECT ROW(m)::feeling FROM t), ROW(m)::feeling >= ALL ('{(ok),(sad)}'::feeling[]) FROM t ORDER BY m;
+--> ERROR | 42883 | operator does not exist: mood < feeling
+--> position: 27
+--> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+
+-- An array of a domain is described as such.
+SELECT ARRAY[1::positive], '{1}'::positive[], 1::positive;
+--> (array _positive, positive _positive, positive int4)
+--> {1} | {1} | 1

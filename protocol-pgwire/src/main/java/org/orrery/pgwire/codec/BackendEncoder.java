@@ -231,7 +231,7 @@ public final class BackendEncoder {
       string(column.name());
       sink.writeInt(column.tableOid());
       sink.writeShort(column.attributeNumber());
-      sink.writeInt(column.type().oid());
+      sink.writeInt(column.described().oid());
       sink.writeShort(column.type().length());
       sink.writeInt(column.typmod());
       sink.writeShort(column.format());

@@ -52,7 +52,7 @@ public final class RowEncoder {
     this.fieldStarts = new int[columns.size()];
     this.fieldBytes = new int[columns.size()];
     for (int i = 0; i < codecs.length; i++) {
-      codecs[i] = columns.get(i).type().codec();
+      codecs[i] = columns.get(i).described().codec();
       isBinary[i] = columns.get(i).format() == 1;
       isNumberText[i] =
           !isBinary[i] && (columns.get(i).type().isInteger() || codecs[i] instanceof FloatCodec);

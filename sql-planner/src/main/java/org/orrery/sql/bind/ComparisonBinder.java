@@ -370,9 +370,13 @@ final class ComparisonBinder {
       analysis.storedNames.note(quantified, match.operator());
     }
     SqlType leftType = match.left();
-    RexNode operand = analysis.coercion.implicit(left, leftType == null ? match.right() : leftType);
+    // Rows of one type keep it: it says how their fields are ordered.
+    boolean isOfRows = match.right() == BuiltinTypes.RECORD && left.type() == element;
+    RexNode operand =
+        analysis.coercion.implicit(
+            left, isOfRows ? left.type() : leftType == null ? match.right() : leftType);
     SqlType arrayType =
-        element == match.right()
+        isOfRows || element == match.right()
             ? array.type()
             : Polymorphism.arrayOf(match.right(), quantified.position());
     RexNode rex =

@@ -286,7 +286,7 @@ final class GroupBinder {
   /** The key that an argument of GROUPING names; -1 for none. */
   private int keyOf(RexNode argument) {
     int key = keys.indexOf(argument);
-    return key >= 0 ? key : keys.indexOf(GroupingBinder.constantKey(analysis, argument));
+    return key >= 0 ? key : keys.indexOf(GroupingBinder.apart(analysis, argument));
   }
 
   /** Checks the arguments of GROUPING calls. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class GroupingBinder {
   private final SortBinder entries;
   private final List<Target> targets;
   private final List<RexNode> keys = new ArrayList<>();
+  private final Set<Integer> keyTargets = new HashSet<>();
   private boolean hasSets;
 
   GroupingBinder(ExpressionBinder binder, SortBinder entries, List<Target> targets) {
@@ -129,11 +131,14 @@ final class GroupingBinder {
     Bound.Value value = binder.analysis.coercion.value(targets.get(target).value());
     binder.operators.requireEquality(value.type(), expression.position());
     RexNode rex = value.rex();
-    if (hasSets && !keys.contains(rex) && isConstant(rex)) {
-      rex = constantKey(binder.analysis, rex);
+    if (hasSets && !keyTargets.contains(target)) {
+      while (keys.contains(rex) || (rex.equals(value.rex()) && isConstant(rex))) {
+        rex = apart(binder.analysis, rex);
+      }
       var marked =
           new Bound.Value(rex, value.type(), value.typmod(), value.position(), value.declared());
       targets.set(target, targets.get(target).withValue(marked));
+      keyTargets.add(target);
     }
     if (!keys.contains(rex)) {
       keys.add(rex);
@@ -142,11 +147,11 @@ final class GroupingBinder {
   }
 
   /**
-   * A constant as a key of grouping sets. Only the column that GROUP BY names is NULL in the sets
-   * without it, so it must differ from the same constant in other expressions.
+   * A key of grouping sets as an expression that equals no other. Only the column that GROUP BY
+   * names is NULL in the sets without it: not the same constant elsewhere, nor an equal key.
    */
-  static RexNode constantKey(Analysis analysis, RexNode constant) {
-    return analysis.relabel(constant, PgRelType.typeOf(constant.getType()));
+  static RexNode apart(Analysis analysis, RexNode key) {
+    return analysis.relabel(key, PgRelType.typeOf(key.getType()));
   }
 
   private static boolean isConstant(RexNode value) {

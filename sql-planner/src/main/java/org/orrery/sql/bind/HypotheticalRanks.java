@@ -144,7 +144,9 @@ final class HypotheticalRanks {
             .findFirst()
             .orElseThrow();
     RexNode counted =
-        condition == null ? filter : filter == null ? condition : and(filter, condition);
+        condition == null || filter == null
+            ? (condition == null ? filter : condition)
+            : and(analysis.rex.makeCall(SqlStdOperatorTable.IS_TRUE, filter), condition);
     return value(
         owner.add(
             new AggregateCalls.Call(

@@ -227,6 +227,7 @@ final class SubqueryBinder {
     var columns = new ArrayList<RexNode>();
     boolean isConverted = false;
     boolean isByKey = operator.symbol().equals(isAll ? "<>" : "=");
+    boolean isEquality = operator.symbol().equals("=") || operator.symbol().equals("<>");
     boolean isKnown = COMPARISONS.contains(operator.symbol());
     for (int i = 0; i < count; i++) {
       Target column = query.columns().get(i);
@@ -242,16 +243,22 @@ final class SubqueryBinder {
       }
       // The rules take a symbol for the built-in operator, and turn it into its negator.
       isKnown &= !match.operator().isUsers() && !HashKeys.isGeometric(match.right());
-      SqlType leftType = match.left();
+      // Rows of one type keep it: it says how their fields are ordered.
+      boolean isOrderOfRows =
+          !isEquality
+              && columnType.variety() == SqlType.Variety.COMPOSITE
+              && left.get(i).type() == columnType;
+      isKnown &= !isOrderOfRows;
+      SqlType rightType = isOrderOfRows ? columnType : match.right();
+      SqlType leftType = isOrderOfRows ? columnType : match.left();
       RexNode value =
-          analysis.coercion.implicit(left.get(i), leftType == null ? match.right() : leftType);
+          analysis.coercion.implicit(left.get(i), leftType == null ? rightType : leftType);
       RexNode field = analysis.rex.makeInputRef(query.rel(), i);
       isByKey &=
           count == 1 || HashKeys.areComparable(PgRelType.typeOf(value.getType()), match.right());
-      isConverted |= match.right() != columnType;
+      isConverted |= rightType != columnType;
       RexNode right =
-          analysis.coercion.implicit(
-              new Bound.Value(field, columnType, -1, position), match.right());
+          analysis.coercion.implicit(new Bound.Value(field, columnType, -1, position), rightType);
       DerivedCollation collation =
           DerivedCollation.merge(
               analysis.collations.of(value),

@@ -70,11 +70,12 @@ final class WindowCallBinder {
             window.limits(),
             window.frameOrDefault());
     return new Bound.Value(
-        binder.analysis.collations.result(
-            windows.calls().add(bound, call.position()), resolved.arguments()),
-        resolved.type(),
-        -1,
-        call.position());
+            binder.analysis.collations.result(
+                windows.calls().add(bound, call.position()), resolved.arguments()),
+            resolved.type(),
+            -1,
+            call.position())
+        .as(resolved.domain());
   }
 
   private static OrreryException notAWindowFunction(FunctionCall call) {
