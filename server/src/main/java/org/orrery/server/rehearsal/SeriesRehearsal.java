@@ -82,23 +82,24 @@ final class SeriesRehearsal {
               + " NULL)",
           "UPDATE rehearsal.hosts SET rack = rack + 1 WHERE host = '%1$s' AND id > 0");
 
+  /** With a minute, which moves the edges of their ranges. */
   private static final List<String> LONG =
       List.of(
           "SELECT time_bucket('1 hour', time) AS hour, host, avg(busy), max(idle)"
               + " FROM rehearsal.cpu GROUP BY hour, host ORDER BY hour, host",
-          "WITH hourly AS (SELECT time_bucket('1 hour', time) AS hour, host, avg(busy) AS busy"
-              + " FROM rehearsal.cpu WHERE time >= '2020-01-01 00:50' AND time < '2020-01-01 09:10'"
-              + " GROUP BY 1, 2) SELECT hour, rack, h.host, busy FROM hourly"
-              + " JOIN rehearsal.hosts h USING (host) ORDER BY hour, h.host",
-          "SELECT * FROM rehearsal.cpu WHERE busy > 90.0 AND time >= '2020-01-01 00:50'"
-              + " AND time < '2020-01-01 09:10'",
+          "WITH hourly AS (SELECT time_bucket('1 hour', time) AS hour, host, avg(busy) AS busy FROM"
+              + " rehearsal.cpu WHERE time >= '2020-01-01 00:%1$d' AND time < '2020-01-01 09:%1$d'"
+              + " GROUP BY 1, 2) SELECT hour, rack, h.host, busy FROM hourly JOIN rehearsal.hosts h"
+              + " USING (host) ORDER BY hour, h.host",
+          "SELECT * FROM rehearsal.cpu WHERE busy > 90.0 AND time >= '2020-01-01 00:%1$d'"
+              + " AND time < '2020-01-01 09:%1$d'",
           "SELECT time_bucket('1 minute', time) AS minute, max(busy) FROM rehearsal.cpu"
-              + " WHERE time < '2020-01-01 09:10' GROUP BY minute ORDER BY minute DESC LIMIT 5",
+              + " WHERE time < '2020-01-01 09:%1$d' GROUP BY minute ORDER BY minute DESC LIMIT 5",
           "WITH hourly AS (SELECT time_bucket('1 hour', time) AS hour, host_id, avg(used) AS used,"
-              + " avg(waited) AS waited FROM rehearsal.load WHERE time >= '2020-01-01 00:50' AND"
-              + " time < '2020-01-01 09:10' GROUP BY 1, 2) SELECT hour, h.host, used, waited FROM"
+              + " avg(waited) AS waited FROM rehearsal.load WHERE time >= '2020-01-01 00:%1$d' AND"
+              + " time < '2020-01-01 09:%1$d' GROUP BY 1, 2) SELECT hour, h.host, used, waited FROM"
               + " hourly JOIN rehearsal.hosts h ON h.id = host_id ORDER BY hour, h.host",
-          "SELECT * FROM rehearsal.load WHERE used > 70.0 AND time >= '2020-01-01 00:50'",
+          "SELECT * FROM rehearsal.load WHERE used > 70.0 AND time >= '2020-01-01 00:%1$d'",
           "SELECT DISTINCT ON (host) * FROM rehearsal.cpu ORDER BY host, time DESC",
           "SELECT h.rack, count(*), last(c.busy, c.time) FROM rehearsal.cpu c"
               + " JOIN rehearsal.hosts h USING (host) WHERE c.busy > 90 GROUP BY h.rack",
@@ -156,7 +157,8 @@ final class SeriesRehearsal {
     }
     for (int round = 0; round < longRounds; round++) {
       boolean isPrepared = round % 2 == 0;
-      LONG.forEach(query -> statements.execute(query, isPrepared));
+      int minute = 10 + 7 * round % 50;
+      LONG.forEach(query -> statements.execute(query.formatted(minute), isPrepared));
       for (String change : CHANGES) {
         statements.execute(change.formatted(round), isPrepared);
       }

@@ -36,4 +36,25 @@ class RangeKernelsTest {
           .isEqualTo(IntStream.range(from, to).filter(isInside).findFirst().orElse(to));
     }
   }
+
+  @Test
+  void aStrayValueAmongEvenStepsEndsTheRun() {
+    var random = new SplittableRandom(54);
+    for (int round = 0; round < 3000; round++) {
+      var values = new long[400];
+      long step = random.nextLong(-3, 4);
+      Arrays.setAll(values, row -> 1000 + row * step);
+      values[random.nextInt(values.length)] = EDGES[random.nextInt(EDGES.length)];
+      long low = random.nextLong(-500, 1000);
+      long high = random.nextLong(1000, 2500);
+      int from = random.nextInt(50);
+
+      assertThat(RangeKernels.endOfInside(values, from, values.length, low, high))
+          .isEqualTo(
+              IntStream.range(from, values.length)
+                  .filter(row -> values[row] < low || values[row] > high)
+                  .findFirst()
+                  .orElse(values.length));
+    }
+  }
 }

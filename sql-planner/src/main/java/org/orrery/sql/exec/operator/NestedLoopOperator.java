@@ -25,8 +25,6 @@ final class NestedLoopOperator implements Operator {
   private final Operator left;
   private final JoinPairs pairs;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
-  private final int[] variantSpools;
-  private final boolean mayRewind;
   private final List<SqlType> rightTypes;
   private final QueryMemory.Share memory;
 
@@ -42,6 +40,11 @@ final class NestedLoopOperator implements Operator {
   private int leftIndex;
   private int rightRow;
 
+  /** Found out for the first run: where rows are found by keys there is none. */
+  private int @Nullable [] variantSpools;
+
+  private boolean mayRewind;
+
   /** The right input for the current left row. */
   private @Nullable Operator run;
 
@@ -56,8 +59,6 @@ final class NestedLoopOperator implements Operator {
     this.factory = factory;
     this.left = left;
     this.memory = factory.context().memory().share("A nested loop");
-    this.variantSpools = isCorrelated() ? Plans.variantSpools(join.right()) : new int[0];
-    this.mayRewind = isCorrelated() && !Plans.hasSubqueries(join.right());
     this.rightTypes = join.right().types();
     this.byKey =
         isCorrelated() && join.right() instanceof PhysicalPlan.KeyedRows keyed
@@ -196,6 +197,10 @@ final class NestedLoopOperator implements Operator {
 
   private Operator startRun(Batch batch, int position) {
     factory.context().checkCancelled();
+    if (variantSpools == null) {
+      variantSpools = Plans.variantSpools(join.right());
+      mayRewind = !Plans.hasSubqueries(join.right());
+    }
     factory.context().bindOuter(join.correlation(), batch, position);
     factory.context().forget(variantSpools);
     if (run == null || !mayRewind || !run.rewind()) {

@@ -36,6 +36,13 @@ public final class RowLookup {
 
   private static final int BLOCKS_MIN = 2;
 
+  /**
+   * Rows of a plain table's segment from which on single values and lists are looked up. The blocks
+   * of a look-up stay decoded, while a scan of a table of devices unpacks all their names each
+   * time. Small chunks are too many for that.
+   */
+  private static final int PLAIN_ROWS_MIN = 128;
+
   /** Candidates for each block of a segment above which it is scanned. */
   private static final int PER_BLOCK = 2;
 
@@ -56,14 +63,13 @@ public final class RowLookup {
 
   private final List<TermLookup> terms;
   private final @Nullable List<Object> rowIds;
+  private final boolean isPlain;
   private boolean hasMissed;
 
   private RowLookup(
-      List<KeyRanges> keys,
-      List<KeyRanges> oneOf,
-      List<TermLookup> terms,
-      @Nullable List<Object> rowIds) {
-    this.rowIds = rowIds;
+      List<KeyRanges> keys, List<KeyRanges> oneOf, List<TermLookup> terms, ScanRequest request) {
+    this.rowIds = request.lookups().rowIds();
+    this.isPlain = request.schema().partitioning() == null;
     this.keys = keys;
     this.oneOf = oneOf;
     this.terms = terms;
@@ -83,7 +89,7 @@ public final class RowLookup {
             && terms.isEmpty()
             && request.lookups().rowIds() == null
         ? null
-        : new RowLookup(keys, oneOf, terms, request.lookups().rowIds());
+        : new RowLookup(keys, oneOf, terms, request);
   }
 
   /** The rows that the scan names by their ids, among some that are numbered from an id on. */
@@ -157,7 +163,12 @@ public final class RowLookup {
     if (isSorted(rows, wanted)) {
       return SortedLookup.find(rows, reader, wanted);
     }
-    if (blocks(rows.rowCount()) < BLOCKS_MIN) {
+    int rowCount = rows.rowCount();
+    boolean isSmall =
+        (isPlain && wanted.isOfValues())
+            ? rowCount < PLAIN_ROWS_MIN
+            : blocks(rowCount) < BLOCKS_MIN;
+    if (isSmall) {
       return null;
     }
     SegmentIndex index = rows.indexes().by(wanted.index());
