@@ -104,3 +104,11 @@ SELECT time_bucket('1 day', timestamptz '2026-01-01 10:00+00', zone) FROM unnest
 --> 2026-01-01 05:00:00+00
 SELECT time_bucket('1 day', timestamptz '2026-01-01 10:00+00', 'Nowhere');
 --> ERROR | 22023 | time zone "Nowhere" not recognized
+
+-- first and last follow the order of the second argument's type, such as a row that breaks ties.
+CREATE TABLE changes (n int, t timestamptz, seq int, lsn pg_lsn, version int[]);
+INSERT INTO changes VALUES (1, '1999-01-01', 5, '1/0', '{-1}'), (2, '2026-01-01', -1, '2/0', '{9,1}'), (3, '2026-01-01', 0, 'FFFFFFFF/0', '{10}');
+--> 3 rows
+SELECT first(n, (t, seq)), last(n, (t, seq)), first(n, lsn), last(n, lsn), first(n, version), last(n, version) FROM changes;
+--> (first int4, last int4, first int4, last int4, first int4, last int4)
+--> 1 | 3 | 1 | 3 | 1 | 3

@@ -3,9 +3,9 @@ package org.orrery.sql.timeseries.bucket;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
@@ -23,15 +23,15 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   private final GroupValues times;
   private boolean[] isSet = new boolean[0];
 
-  private FirstLastAccumulator(boolean isLast, PhysicalKind value, PhysicalKind time) {
+  private FirstLastAccumulator(boolean isLast, SqlType value, SqlType time) {
     this.sign = isLast ? -1 : 1;
-    this.isTimeLong = time == PhysicalKind.LONG;
+    this.isTimeLong = TypeOrder.isOfLongs(time);
     this.values = new GroupValues(value);
     this.times = new GroupValues(time);
   }
 
   public static FirstLastAccumulator of(boolean isLast, SqlType value, SqlType time) {
-    return new FirstLastAccumulator(isLast, value.kind(), time.kind());
+    return new FirstLastAccumulator(isLast, value, time);
   }
 
   @Override

@@ -1,27 +1,36 @@
 package org.orrery.sql.timeseries.bucket;
 
-import static java.util.Objects.requireNonNull;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
-import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.StateTransfer;
 
 /** One value or NULL per group, of any kind. Longs and doubles are kept without objects. */
 final class GroupValues {
 
+  private final SqlType type;
   private final PhysicalKind kind;
+  private final boolean isOfLongs;
+
+  /** A group's value as a vector, for comparing. */
+  private final Vector held;
+
   private boolean[] isNull = new boolean[0];
   private long[] longs = new long[0];
   private double[] doubles = new double[0];
   private @Nullable Object[] objects = new Object[0];
 
-  GroupValues(PhysicalKind kind) {
-    this.kind = kind;
+  GroupValues(SqlType type) {
+    this.type = type;
+    this.kind = type.kind();
+    this.isOfLongs = TypeOrder.isOfLongs(type);
+    this.held = Vector.allocate(kind, 1);
   }
 
   void grow(int count) {
@@ -77,22 +86,19 @@ final class GroupValues {
 
   /** Orders a value that is not NULL against a group's value, which is not NULL either. */
   int compare(Vector source, int row, int group) {
-    return switch (kind) {
-      case LONG -> Long.compare(((LongVector) source).values()[row], longs[group]);
-      case DOUBLE -> Double.compare(((DoubleVector) source).values()[row], doubles[group]);
-      case BYTES, NUMERIC, INTERVAL ->
-          PlainOrder.compare(requireNonNull(source.get(row)), requireNonNull(objects[group]));
-    };
+    return isOfLongs
+        ? Long.compare(((LongVector) source).values()[row], longs[group])
+        : TypeOrder.compare(type, source, row, held(group), 0);
   }
 
   int compare(GroupValues source, int sourceGroup, int group) {
-    return switch (kind) {
-      case LONG -> Long.compare(source.longs[sourceGroup], longs[group]);
-      case DOUBLE -> Double.compare(source.doubles[sourceGroup], doubles[group]);
-      case BYTES, NUMERIC, INTERVAL ->
-          PlainOrder.compare(
-              requireNonNull(source.objects[sourceGroup]), requireNonNull(objects[group]));
-    };
+    return compare(source.held(sourceGroup), 0, group);
+  }
+
+  private Vector held(int group) {
+    held.clear();
+    get(group, held, 0);
+    return held;
   }
 
   void transfer(StateTransfer states) {
