@@ -8,7 +8,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -331,11 +330,7 @@ final class ConditionBounds {
       case GREATER_OR_EQUAL -> Comparison.LESS;
       case GREATER -> Comparison.LESS_OR_EQUAL;
       case EQUAL, ANY -> null;
-      case null ->
-          Oids.isBuiltIn(function.oid())
-                  && "<>".equals(context.catalog().functions().symbol(function))
-              ? Comparison.EQUAL
-              : null;
+      case null -> context.isInequality(function) ? Comparison.EQUAL : null;
     };
   }
 

@@ -90,11 +90,21 @@ public final class SegmentIndex {
    * @throws OrreryException {@code XX001} when the file is damaged
    */
   public @Nullable WantedRows find(KeyRanges wanted, int limit) {
+    return find(wanted, limit, null);
+  }
+
+  /**
+   * The same among some rows, for one term. The rows of a term ascend, so they are searched for and
+   * not read.
+   *
+   * @param among ascending; null for all rows
+   */
+  public @Nullable WantedRows find(KeyRanges wanted, int limit, int @Nullable [] among) {
     if (!handle.tryAcquire()) {
       return null;
     }
     try {
-      return new Search(handle.reader(), wanted, limit, decoders).run();
+      return new Search(handle.reader(), wanted, limit, among, decoders).run();
     } finally {
       handle.release();
     }
@@ -222,13 +232,20 @@ public final class SegmentIndex {
     private final SegmentReader reader;
     private final KeyRanges wanted;
     private final int limit;
+    private final int @Nullable [] among;
     private final int[] columns;
     private final Vector[] keys;
     private final DecoderPool decoders;
     private int[] found = new int[16];
     private int count;
 
-    Search(SegmentReader reader, KeyRanges wanted, int limit, DecoderPool decoders) {
+    Search(
+        SegmentReader reader,
+        KeyRanges wanted,
+        int limit,
+        int @Nullable [] among,
+        DecoderPool decoders) {
+      this.among = among;
       this.decoders = decoders;
       this.reader = reader;
       this.wanted = wanted;
@@ -291,23 +308,47 @@ public final class SegmentIndex {
               && wanted.ranges().getFirst().anyOf() == null
               && wanted.wants(keys, first)
               && wanted.wants(keys, end - 1);
+      if (among != null && areAllWanted) {
+        addAmong(among, ordinals(block).values(), first, end);
+        return true;
+      }
       for (int row = first; row < end; row++) {
         if (!areAllWanted && !wanted.wants(keys, row)) {
           row = keys.length == 1 ? byFirst.after(keys[0], row, end) - 1 : row;
           continue;
         }
         if (ordinals == null) {
-          ordinals = (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, null, decoders);
+          ordinals = ordinals(block);
         }
-        if (count == limit) {
+        if (count >= limit) {
           return false;
         }
-        if (count == found.length) {
-          found = Arrays.copyOf(found, 2 * count);
-        }
-        found[count++] = (int) ordinals.values()[row];
+        add((int) ordinals.values()[row]);
       }
       return true;
+    }
+
+    private LongVector ordinals(int block) {
+      return (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, null, decoders);
+    }
+
+    /** Adds the rows that are among {@code ordinals[first, end)}; both ascend. */
+    private void addAmong(int[] rows, long[] ordinals, int first, int end) {
+      int place = Arrays.binarySearch(rows, (int) ordinals[first]);
+      for (int i = place < 0 ? -place - 1 : place;
+          i < rows.length && rows[i] <= ordinals[end - 1];
+          i++) {
+        if (Arrays.binarySearch(ordinals, first, end, rows[i]) >= 0) {
+          add(rows[i]);
+        }
+      }
+    }
+
+    private void add(int row) {
+      if (count == found.length) {
+        found = Arrays.copyOf(found, 2 * count);
+      }
+      found[count++] = row;
     }
   }
 }

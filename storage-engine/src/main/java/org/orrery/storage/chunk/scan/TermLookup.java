@@ -56,19 +56,23 @@ final class TermLookup {
   /** Entries of one container. */
   @FunctionalInterface
   private interface Entries {
-    /** The rows of entries; null when they are more than the limit. */
-    @Nullable RoaringBitmap of(TermQuery.Entry wanted, int limit);
+    /**
+     * The rows of entries; null when they are more than the limit.
+     *
+     * @param among other rows may be left out; null for none
+     */
+    @Nullable RoaringBitmap of(TermQuery.Entry wanted, int limit, @Nullable RoaringBitmap among);
   }
 
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SegmentIndex entries, int rowCount) {
-    return find((wanted, limit) -> find(entries, wanted, limit), rowCount);
+    return find((wanted, limit, among) -> find(entries, wanted, limit, among), rowCount);
   }
 
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(HotRows rows, int rowCount) {
     HotTerms terms = HotIndexes.of(rows).byTerms(index);
-    return find((wanted, limit) -> terms.find(wanted, rowCount, limit), rowCount);
+    return find((wanted, limit, _) -> terms.find(wanted, rowCount, limit), rowCount);
   }
 
   private @Nullable WantedRows find(Entries entries, int rowCount) {
@@ -83,7 +87,7 @@ final class TermLookup {
 
   private static @Nullable RoaringBitmap find(TermQuery query, Entries entries, int limit) {
     return switch (query) {
-      case TermQuery.Entry entry -> entries.of(entry, limit);
+      case TermQuery.Entry entry -> entries.of(entry, limit, null);
       case TermQuery.Some(int least, List<TermQuery> queries)
           when least == queries.size() && least > 1 ->
           inAll(queries, entries, limit);
@@ -118,7 +122,13 @@ final class TermLookup {
     for (TermQuery each : common) {
       long worth = found == null ? limit : found.getLongCardinality() * ENTRIES_A_CANDIDATE;
       if (worth > RARE_ROWS_MAX) {
-        found = both(found, find(each, entries, (int) Math.min(limit, worth)));
+        int most = (int) Math.min(limit, worth);
+        found =
+            both(
+                found,
+                each instanceof TermQuery.Entry entry
+                    ? entries.of(entry, most, found)
+                    : find(each, entries, most));
       }
     }
     return found;
@@ -144,7 +154,8 @@ final class TermLookup {
     return reached[least - 1];
   }
 
-  private @Nullable RoaringBitmap find(SegmentIndex entries, TermQuery.Entry wanted, int limit) {
+  private @Nullable RoaringBitmap find(
+      SegmentIndex entries, TermQuery.Entry wanted, int limit, @Nullable RoaringBitmap among) {
     var columns = new ArrayList<ColumnSchema>(List.of(TermIndexWriter.FIRST));
     var ranges = new ArrayList<ColumnRange>();
     ranges.add(new ColumnRange(0, wanted.firstLow(), wanted.firstHigh()));
@@ -154,7 +165,12 @@ final class TermLookup {
     }
     List<BlockPruner> pruners =
         ranges.stream().map(range -> BlockPruner.of(range, TermIndexWriter.FIRST.kind())).toList();
-    WantedRows rows = entries.find(new KeyRanges(index, columns, ranges, pruners), limit);
+    boolean isOneTerm = wanted.firstLow() == wanted.firstHigh();
+    WantedRows rows =
+        entries.find(
+            new KeyRanges(index, columns, ranges, pruners),
+            limit,
+            among != null && isOneTerm ? among.toArray() : null);
     return rows == null ? null : RoaringBitmap.bitmapOf(rows.toArray());
   }
 }
