@@ -38,6 +38,9 @@ public final class RelayedSession {
   /** How often a request is sent again that a leader may have begun. It may be what kills them. */
   private static final int REPETITIONS_MAX = 1;
 
+  /** A busy leader may hang up on a resumption, and one of an older version always does. */
+  private static final int HANG_UPS_MAX = 20;
+
   private final CopyPacker packer;
   private final Consumer<TlsOffer> encrypter;
   private final KeptRequests requests = new KeptRequests();
@@ -51,6 +54,7 @@ public final class RelayedSession {
   private long doubtfulBytes;
 
   private int repetitions;
+  private int hangUps;
 
   /** Whether the client has got a message since the last ReadyForQuery. */
   private boolean isAnswerBegun;
@@ -113,6 +117,8 @@ public final class RelayedSession {
     byte[] again = requests.unanswered();
     if (end != null && end.kind() == SessionNote.Kind.ENDED) {
       obstacle = "The next leader refused the session: " + end.reason() + ".";
+    } else if (leg.isResuming && ++hangUps > HANG_UPS_MAX) {
+      obstacle = "The next leader did not take the session.";
     } else if (!ready.reason().isEmpty()) {
       obstacle = ready.reason();
     } else if (again == null || stateBytes > Resumption.STATE_BYTES_MAX) {
@@ -163,6 +169,7 @@ public final class RelayedSession {
   private void becomeReady(SessionNote note) {
     ready = note;
     isAnswerBegun = false;
+    hangUps = 0;
     requests.answer(note.requestBytes());
     if (!isInDoubt()) {
       repetitions = 0;

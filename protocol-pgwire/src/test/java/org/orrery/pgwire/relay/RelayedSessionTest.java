@@ -116,6 +116,16 @@ class RelayedSessionTest {
   }
 
   @Test
+  void aLeaderThatKnowsNoResumptionIsGivenUp() {
+    for (int attempts = 0; session.resume(); attempts++) {
+      assertThat(attempts).isLessThan(100);
+      assertThat(answer(message('E', "unsupported protocol"))).isEmpty();
+    }
+
+    assertThat(lastWords()).contains("C57P01", "did not take");
+  }
+
+  @Test
   void aSessionThatTheLeaderHasEndedStaysEnded() {
     String fatal = message('E', "FATAL");
 

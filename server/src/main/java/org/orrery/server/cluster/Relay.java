@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -48,6 +47,9 @@ final class Relay implements ClientPort.Receiver {
 
   /** How long a client waits for a leader. */
   static final long WAIT_NANOS_MAX = 10_000_000_000L;
+
+  /** How long a session that is to be resumed waits for a leader that is elected and recovers. */
+  static final long RECOVERY_NANOS_MAX = 60_000_000_000L;
 
   /** Clients that wait or are relayed, each with a thread; more are closed at once. */
   static final int CLIENTS_MAX = 4_096;
@@ -128,7 +130,10 @@ final class Relay implements ClientPort.Receiver {
   /** True when the own engine has the socket now. */
   private boolean bring(SocketChannel socket, Arrival arrival) throws IOException {
     long deadline = clock.nanos() + WAIT_NANOS_MAX;
-    for (RaftView view = awaitLeader(0, deadline); view != null; view = retry(view, 0, deadline)) {
+    while (signal.await(deadline - clock.nanos(), () -> isClosed || views.get().isServed())
+        && !isClosed
+        && deadline - clock.nanos() > 0) {
+      RaftView view = views.get();
       Engine own = engines.get();
       if (view.isLeading() && own != null) {
         own.accept(socket, arrival);
@@ -140,24 +145,15 @@ final class Relay implements ClientPort.Receiver {
         follow(socket, arrival, tls, way);
         return false;
       }
+      pause(view);
     }
     Refusal.send(socket, refusal(), scheduler);
     return false;
   }
 
-  /** Waits until a leader of this term or a later one serves; null when none does in time. */
-  private @Nullable RaftView awaitLeader(long termMin, long deadline) {
-    BooleanSupplier isServed = () -> views.get().isServed() && views.get().term() >= termMin;
-    return signal.await(deadline - clock.nanos(), () -> isClosed || isServed.getAsBoolean())
-            && !isClosed
-            && deadline - clock.nanos() > 0
-        ? views.get()
-        : null;
-  }
-
-  private @Nullable RaftView retry(RaftView failed, long termMin, long deadline) {
-    boolean _ = signal.await(RETRY_NANOS, () -> !views.get().equals(failed));
-    return awaitLeader(termMin, deadline);
+  /** Waits a moment, or until the view is another. */
+  private void pause(RaftView view) {
+    boolean _ = signal.await(RETRY_NANOS, () -> !views.get().equals(view));
   }
 
   private OrreryException refusal() {
@@ -204,24 +200,17 @@ final class Relay implements ClientPort.Receiver {
     Way way = first;
     try (var client = new SplicedSocket(socket)) {
       var session = new RelayedSession(packer, offer -> encrypt(client, tls, offer));
-      long deadline = 0;
+      long lostNanos = 0;
       while (way != null) {
         way.tunnel.carry(client, session::toSession, session::toClient);
         close(way.tunnel);
-        boolean wasResuming = session.isResuming();
-        deadline = wasResuming ? deadline : clock.nanos() + WAIT_NANOS_MAX;
+        if (session.isResuming()) {
+          pause(way.view);
+        } else {
+          lostNanos = clock.nanos();
+        }
         long termMin = way.view.term() + (session.hasLeaderLeft() ? 1 : 0);
-        if (!session.resume() || client.isOver()) {
-          break;
-        }
-
-        // This node's own engine is reached through a tunnel too, so the session can move again.
-        RaftView view =
-            wasResuming ? retry(way.view, termMin, deadline) : awaitLeader(termMin, deadline);
-        way = null;
-        while (view != null && (way = open(view, arrival, null, Carrying.RESUMED)) == null) {
-          view = retry(view, termMin, deadline);
-        }
+        way = session.resume() && !client.isOver() ? reopen(arrival, termMin, lostNanos) : null;
       }
       client.finish(session.lastWords(isClosed));
     } finally {
@@ -229,6 +218,26 @@ final class Relay implements ClientPort.Receiver {
         close(way.tunnel);
       }
     }
+  }
+
+  /**
+   * The way to a session's next leader; null when there is none in time. This node's own engine is
+   * reached through a tunnel too, so that the session can move again.
+   */
+  private @Nullable Way reopen(Arrival arrival, long termMin, long lostNanos) {
+    while (!isClosed) {
+      RaftView view = views.get();
+      boolean isElected = view.leader() != null && view.term() >= termMin;
+      if (clock.nanos() - lostNanos > (isElected ? RECOVERY_NANOS_MAX : WAIT_NANOS_MAX)) {
+        break;
+      }
+      Way way = isElected && view.isServed() ? open(view, arrival, null, Carrying.RESUMED) : null;
+      if (way != null) {
+        return way;
+      }
+      pause(view);
+    }
+    return null;
   }
 
   private static void encrypt(SplicedSocket client, @Nullable ServerTls tls, TlsOffer offer) {
