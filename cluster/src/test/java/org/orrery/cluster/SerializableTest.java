@@ -137,9 +137,10 @@ class SerializableTest {
     void transact(String name) {
       for (int i = 0; i < TRANSACTIONS; i++) {
         boolean isReadOnly = rng.nextInt(4) == 0;
-        boolean isDeferrable = isReadOnly && isolation.isSerializable() && rng.nextInt(2) == 0;
+        boolean isSerializable = isolation.compareTo(Transaction.Isolation.SERIALIZABLE) >= 0;
+        boolean isDeferrable = isReadOnly && isSerializable && rng.nextInt(2) == 0;
         Isolation level =
-            !isReadOnly || !isolation.isSerializable()
+            !isReadOnly || !isSerializable
                 ? isolation
                 : isDeferrable
                     ? Isolation.SERIALIZABLE_DEFERRABLE

@@ -48,29 +48,6 @@ public record BindContext(
     parameterTypes = Collections.unmodifiableList(new ArrayList<>(parameterTypes));
   }
 
-  /** A context for a statement of the server's own, outside of routines. */
-  public BindContext(
-      Catalog catalog,
-      SearchPath searchPath,
-      List<@Nullable SqlType> parameterTypes,
-      boolean infersParameters,
-      FormatSettings format,
-      String databaseName,
-      int calledAt) {
-    this(
-        catalog,
-        searchPath,
-        parameterTypes,
-        infersParameters,
-        format,
-        databaseName,
-        RowReader.SERVER,
-        calledAt,
-        null,
-        false,
-        () -> {});
-  }
-
   /** The context of a session's statement. */
   public static BindContext of(List<@Nullable SqlType> parameterTypes, PlanningContext context) {
     return new BindContext(

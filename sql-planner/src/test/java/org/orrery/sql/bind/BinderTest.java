@@ -11,23 +11,13 @@ import java.util.stream.Collectors;
 import org.apache.calcite.plan.RelOptUtil;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
-import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
-import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.parser.PgParser;
 
 class BinderTest {
 
-  private static final BindContext CONTEXT =
-      new BindContext(
-          new FakeCatalog(),
-          new SearchPath(List.of(FakeCatalog.PG_CATALOG, FakeCatalog.PUBLIC)),
-          List.of(),
-          true,
-          FormatSettings.DEFAULT,
-          "db",
-          -1);
+  private static final BindContext CONTEXT = new FakeCatalog().context();
 
   private static BoundStatement bind(String sql) {
     return Binder.bind(PgParser.parse(sql).getFirst().statement(), CONTEXT);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
@@ -14,10 +15,12 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.privilege.RowReader;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -217,5 +220,21 @@ public final class FakeCatalog extends CatalogDouble {
   private static ColumnSchema schemaOf(ColumnEntry column) {
     return new ColumnSchema(
         column.number(), column.name(), column.type().kind(), column.isNotNull(), null);
+  }
+
+  /** A context for the server's own statements against this catalog, with inferred parameters. */
+  public BindContext context() {
+    return new BindContext(
+        this,
+        new SearchPath(List.of(PG_CATALOG, PUBLIC)),
+        List.of(),
+        true,
+        FormatSettings.DEFAULT,
+        "db",
+        RowReader.SERVER,
+        -1,
+        null,
+        false,
+        () -> {});
   }
 }

@@ -8,12 +8,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.orrery.data.form.FormatSettings;
-import org.orrery.sql.bind.BindContext;
 import org.orrery.sql.bind.Binder;
 import org.orrery.sql.bind.FakeCatalog;
-import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -27,21 +23,12 @@ import org.orrery.sql.plan.estimate.TableStatistics;
  */
 class PlanTest {
 
-  private static final Catalog CATALOG = new FakeCatalog();
+  private static final FakeCatalog CATALOG = new FakeCatalog();
   private static final TableStatistics ROWS =
       table -> table.name().equals("cpu") ? 1_000_000 : table.name().equals("t") ? 1_000 : 10;
 
   private static PhysicalPlan plan(String sql) {
-    var context =
-        new BindContext(
-            CATALOG,
-            new SearchPath(List.of(FakeCatalog.PG_CATALOG, FakeCatalog.PUBLIC)),
-            List.of(),
-            true,
-            FormatSettings.DEFAULT,
-            "db",
-            -1);
-    var bound = Binder.bind(PgParser.parse(sql).getFirst().statement(), context);
+    var bound = Binder.bind(PgParser.parse(sql).getFirst().statement(), CATALOG.context());
     return new Planner(ROWS).plan(bound.rel(), CATALOG);
   }
 

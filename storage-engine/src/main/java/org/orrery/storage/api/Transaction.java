@@ -39,11 +39,6 @@ public interface Transaction extends AutoCloseable {
     public boolean isRepeatable() {
       return this != READ_COMMITTED;
     }
-
-    /** Whether transactions behave as if they ran one after the other. */
-    public boolean isSerializable() {
-      return compareTo(SERIALIZABLE) >= 0;
-    }
   }
 
   /** The transaction's number, which is given when it first writes or is asked for it. */

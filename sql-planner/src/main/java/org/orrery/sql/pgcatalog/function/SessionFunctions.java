@@ -56,7 +56,12 @@ final class SessionFunctions {
 
   private SessionFunctions() {}
 
-  private static void bindResets(Contributions to) {
+  private static void bindStatistics(Contributions to) {
+    // Counters are read as they are, never from a snapshot.
+    to.nothing("pg_stat_get_snapshot_timestamp()");
+    for (String last : List.of("vacuum", "autovacuum", "analyze", "autoanalyze")) {
+      to.nothing("pg_stat_get_last_" + last + "_time(oid)");
+    }
     for (String name : List.of("pg_stat_clear_snapshot()", "pg_stat_force_next_flush()")) {
       to.count(name, (_, _, _) -> VOID);
     }
@@ -119,12 +124,7 @@ final class SessionFunctions {
         "pg_trigger_depth()",
         (context, _, _) -> (long) Routines.of(SessionAccess.of(context)).triggerDepth());
     to.nothing("pg_current_logfile()", "pg_current_logfile(text)");
-    // Counters are read as they are, never from a snapshot.
-    to.nothing("pg_stat_get_snapshot_timestamp()");
-    for (String last : List.of("vacuum", "autovacuum", "analyze", "autoanalyze")) {
-      to.nothing("pg_stat_get_last_" + last + "_time(oid)");
-    }
-    bindResets(to);
+    bindStatistics(to);
     // Rows have no numbers of transactions that could wrap around.
     to.count("age(xid)", (_, _, _) -> 0L);
     to.count("mxid_age(xid)", (_, _, _) -> 0L);
