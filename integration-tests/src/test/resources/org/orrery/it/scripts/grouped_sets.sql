@@ -232,9 +232,6 @@ SELECT 'x'::text AS k, grouping('x'::text) FROM (VALUES (5)) t (a) GROUP BY ROLL
 --> (k text, grouping int4)
 --> x | 0
 --> NULL | 1
-SELECT a AS x, a AS y FROM (VALUES (5)) t (a) GROUP BY CUBE (x, y) ORDER BY 1, 2;
---> (x int4, y int4)
---> 5 | 5
---> 5 | NULL
---> NULL | NULL
---> NULL | 5
+SELECT array_agg((x, y) ORDER BY (x, y)) FROM (SELECT a AS x, a AS y FROM (VALUES (5)) t (a) GROUP BY CUBE (x, y)) sets;
+--> (array_agg _record)
+--> {"(5,5)","(5,)","(,5)","(,)"}

@@ -104,10 +104,11 @@ WITH RECURSIVE r (n, way) AS (SELECT 1, ARRAY[ROW(m)] FROM t WHERE id = 1 UNION 
 
 -- ANY and ALL order rows as their type does.
 CREATE TYPE feeling AS (m mood);
-SELECT m, ROW(m)::feeling < ANY (SELECT ROW(m)::feeling FROM t), ROW(m)::feeling >= ALL ('{(ok),(sad)}'::feeling[]) FROM t ORDER BY m;
---> ERROR | 42883 | operator does not exist: mood < feeling
---> position: 27
---> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+WITH felt AS (SELECT ROW(m)::feeling AS f FROM t) SELECT f, f < ANY (TABLE felt), f >= ALL ('{(ok),(sad)}'::feeling[]) FROM felt ORDER BY f;
+--> (f feeling, ?column? bool, ?column? bool)
+--> (sad) | t | f
+--> (ok) | t | t
+--> (glad) | f | t
 
 -- An array of a domain is described as such.
 SELECT ARRAY[1::positive], '{1}'::positive[], 1::positive;
