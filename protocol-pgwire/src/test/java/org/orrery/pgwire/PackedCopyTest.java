@@ -148,6 +148,15 @@ class PackedCopyTest {
   }
 
   @Test
+  void batchesThatAreHeldComeBeforeTheRest() {
+    byte[] lines = data("a\nbb\n".repeat(1_000));
+
+    assertThat(relayed(join(lines, data("!\n"), DONE), 50))
+        .isEqualTo("#1#2".repeat(1_000) + "!\n<c>");
+    assertThat(relayed(join(lines, message('f')), 50)).isEqualTo("#1#2".repeat(1_000) + "<f>");
+  }
+
+  @Test
   void anOfferIsStaleOnceAnotherMessageIsOnItsWay() {
     assertThat(relayed(join(query("copy in"), data("a\n"), DONE), 7)).isEqualTo("<Q>a\n<c>");
   }

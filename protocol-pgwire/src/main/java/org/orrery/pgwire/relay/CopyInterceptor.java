@@ -1,6 +1,8 @@
 package org.orrery.pgwire.relay;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,15 @@ import org.orrery.pgwire.spi.ResultSink;
  */
 final class CopyInterceptor {
   private static final int COPY_DATA = MessageKind.COPY_DATA.tag();
+
+  /**
+   * Batches leave together once they have so many bytes: each message between nodes wakes three
+   * threads. The session's socket has room for them.
+   */
+  private static final int HELD_BYTES_MAX = 96 << 10;
+
+  /** At most this part of a COPY's batches is held, so a short COPY meets its errors at once. */
+  private static final int HELD_DIVISOR = 16;
 
   private final CopyPacker packer;
   private volatile @Nullable PackingOffer offer;
@@ -77,6 +88,12 @@ final class CopyInterceptor {
     /** Unread bytes of the CopyData that the packer reads. */
     private int bodyBytesLeft;
 
+    /** The parts of whole CopyData messages that the session has not got yet. */
+    private final List<byte[]> held = new ArrayList<>();
+
+    private int heldBytes;
+    private long packedBytes;
+
     Requests(Supplier<@Nullable ByteBuffer> source, Consumer<ByteBuffer> target) {
       this.source = source;
       this.target = target;
@@ -120,10 +137,12 @@ final class CopyInterceptor {
 
     private void pack(PackingOffer taken) {
       offer = null;
-      byte[] rest = packer.pack(taken.recipe(), this, batch -> sendData(taken.key(), batch));
+      packedBytes = 0;
+      byte[] rest = packer.pack(taken.recipe(), this, batch -> holdBatch(taken.key(), batch));
       if (rest.length > 0) {
-        sendData(new byte[0], rest);
+        hold(new byte[0], rest);
       }
+      sendHeld();
       // The packer may stop anywhere. The session gets the remainder as a message of its own.
       if (bodyBytesLeft > 0) {
         header.put((byte) COPY_DATA).putInt(Integer.BYTES + bodyBytesLeft);
@@ -135,10 +154,34 @@ final class CopyInterceptor {
       }
     }
 
-    private void sendData(byte[] key, byte[] data) {
+    private void holdBatch(byte[] key, byte[] batch) {
+      hold(key, batch);
+      packedBytes += batch.length;
+      if (heldBytes >= Math.min(HELD_BYTES_MAX, packedBytes / HELD_DIVISOR)) {
+        sendHeld();
+      }
+    }
+
+    private void hold(byte[] key, byte[] data) {
       int length = Integer.BYTES + key.length + data.length;
-      ByteBuffer message = ByteBuffer.allocate(1 + length).put((byte) COPY_DATA).putInt(length);
-      send(message.put(key).put(data).flip(), target);
+      held.add(
+          ByteBuffer.allocate(1 + Integer.BYTES + key.length)
+              .put((byte) COPY_DATA)
+              .putInt(length)
+              .put(key)
+              .array());
+      held.add(data);
+      heldBytes += 1 + length;
+    }
+
+    private void sendHeld() {
+      if (heldBytes > 0) {
+        ByteBuffer messages = ByteBuffer.allocate(heldBytes);
+        held.forEach(messages::put);
+        held.clear();
+        heldBytes = 0;
+        send(messages.flip(), target);
+      }
     }
 
     private void send(ByteBuffer written, Consumer<ByteBuffer> way) {
