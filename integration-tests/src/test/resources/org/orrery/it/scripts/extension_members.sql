@@ -81,3 +81,59 @@ select constraint_name, nulls_distinct from information_schema.table_constraints
 --> (constraint_name name, nulls_distinct varchar)
 --> pairs_a_key | NO
 --> pairs_b_key | YES
+
+-- Operators, classes and casts of an extension that was not created.
+drop operator if exists % (text, text);
+--> NOTICE | 00000 | operator % does not exist, skipping
+drop operator class if exists gin_trgm_ops using gin;
+--> NOTICE | 00000 | operator class "gin_trgm_ops" does not exist for access method "gin", skipping
+create function unlike(text, text) returns bool language sql as 'select false';
+create operator % (leftarg = text, rightarg = text, function = unlike);
+drop operator % (text, text);
+create extension pg_trgm schema kept_apart;
+create extension citext schema kept_apart;
+select oprnamespace::regnamespace from pg_operator where oid = 'kept_apart.%(text,text)'::regoperator;
+--> (oprnamespace regnamespace)
+--> kept_apart
+select opcnamespace::regnamespace from pg_opclass where opcname = 'gin_trgm_ops';
+--> (opcnamespace regnamespace)
+--> kept_apart
+
+-- Two ways to index texts without their accents.
+create extension unaccent schema kept_apart;
+set search_path = kept_apart;
+drop operator % (text, text);
+--> ERROR | 2BP01 | cannot drop operator %(text,text) because extension pg_trgm requires it
+--> hint: You can drop extension pg_trgm instead.
+create table places (name text, code citext);
+insert into places values ('Zürich', 'ZRH');
+--> 1 row
+create index on places (code citext_pattern_ops);
+create index on places (unaccent(name));
+--> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE
+alter function unaccent(text) immutable;
+select provolatile from pg_proc where oid = 'unaccent(text)'::regprocedure;
+--> (provolatile char)
+--> i
+create unique index on places (unaccent(name));
+insert into places values ('Zurich');
+--> ERROR | 23505 | duplicate key value violates unique constraint "places_unaccent_idx"
+--> detail: Key (unaccent(name))=(Zurich) already exists.
+--> schema: kept_apart
+--> table: places
+--> constraint: places_unaccent_idx
+create function fixed_unaccent(regdictionary, text) returns text language c immutable strict as '$libdir/unaccent', 'unaccent_dict';
+select pg_get_functiondef('fixed_unaccent'::regproc), probin from pg_proc where proname = 'fixed_unaccent';
+--> (pg_get_functiondef text, probin text)
+--> «CREATE OR REPLACE FUNCTION kept_apart.fixed_unaccent(regdictionary, text)¶ RETURNS text¶ LANGUAGE c¶ IMMUTABLE STRICT¶AS '$libdir/unaccent', $function$unaccent_dict$function$¶» | $libdir/unaccent
+create function plain(text) returns text immutable return fixed_unaccent('unaccent', $1);
+create index on places (plain(name));
+select name from places where plain(name) = 'Zurich';
+--> (name text)
+--> Zürich
+drop extension unaccent cascade;
+--> NOTICE | 00000 | drop cascades to 3 other objects | drop cascades to index places_unaccent_idx¶drop cascades to function plain(text)¶drop cascades to index places_plain_idx
+create extension unaccent;
+select provolatile from pg_proc where oid = 'unaccent(text)'::regprocedure;
+--> (provolatile char)
+--> s

@@ -13,7 +13,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.catalog.AvailableExtension;
-import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.SystemSchemas;
@@ -184,10 +183,7 @@ final class OperatorResolver {
     if (operator.isUsers()) {
       return operator.schema().equals(schemaName);
     }
-    AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
-    ExtensionEntry created =
-        extension == null ? null : analysis.catalog.extension(extension.sqlName());
-    SchemaEntry schema = created == null ? null : analysis.catalog.schema(created.schemaOid());
+    SchemaEntry schema = AvailableExtension.schemaOfMember(analysis.catalog, operator.oid());
     // Texts of former releases name the schema that the extension was in then.
     return schema != null
         && (schema.name().equals(schemaName) || analysis.searchPath().isOfCatalog());

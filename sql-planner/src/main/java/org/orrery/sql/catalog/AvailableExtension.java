@@ -342,4 +342,11 @@ public enum AvailableExtension {
         .filter(function -> isCreated(catalog, function))
         .toList();
   }
+
+  /** The schema of the created extension that has a built-in operator, class or family, or null. */
+  public static @Nullable SchemaEntry schemaOfMember(Catalog catalog, int oid) {
+    AvailableExtension of = ofBuiltIn(oid);
+    ExtensionEntry extension = of == null ? null : catalog.extension(of.sqlName());
+    return extension == null ? null : catalog.schema(extension.schemaOid());
+  }
 }

@@ -150,10 +150,11 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
                 this::type);
   }
 
-  /** The casts and operators that users made, by OID. */
+  /** The casts and operators that users made, and extensions with altered functions, by OID. */
   private List<CatalogEntry> usesOfRoutines() {
     var uses = new ArrayList<CatalogEntry>(all(CastEntry.class));
     uses.addAll(all(OperatorEntry.class));
+    extensions.values().stream().filter(each -> !each.altered().isEmpty()).forEach(uses::add);
     uses.sort(BY_OID);
     return uses;
   }

@@ -1,5 +1,9 @@
 package org.orrery.sql.catalog;
 
+import java.util.HashMap;
+import java.util.Map;
+import org.orrery.sql.function.FunctionDef;
+
 /**
  * An {@link AvailableExtension} that was created.
  *
@@ -8,6 +12,7 @@ package org.orrery.sql.catalog;
  * @param uuid a UUID of its own, as text
  * @param exportedUuid another
  * @param ownerOid 0 for {@code timescaledb} and where none was kept: the database's owner counts
+ * @param altered what ALTER FUNCTION has made of its functions, by their OIDs
  */
 public record ExtensionEntry(
     int oid,
@@ -17,7 +22,8 @@ public record ExtensionEntry(
     long createdMicros,
     String uuid,
     String exportedUuid,
-    int ownerOid)
+    int ownerOid,
+    Map<Integer, Traits> altered)
     implements CatalogEntry {
 
   /** PostgreSQL creates it in every database; schema files of applications ask for it. */
@@ -30,10 +36,18 @@ public record ExtensionEntry(
           0,
           "",
           "",
-          0);
+          0,
+          Map.of());
 
   /** The extension that hypertables belong to. */
   public static final String TIMESCALEDB = "timescaledb";
+
+  public ExtensionEntry {
+    altered = Map.copyOf(altered);
+  }
+
+  /** What a function promises. */
+  public record Traits(FunctionDef.Volatility volatility, boolean isLeakproof) {}
 
   /** Whether every database has it for good. */
   public boolean isBuiltIn() {
@@ -49,12 +63,20 @@ public record ExtensionEntry(
   /** A copy in another schema. */
   public ExtensionEntry withSchema(int schema) {
     return new ExtensionEntry(
-        oid, name, schema, version, createdMicros, uuid, exportedUuid, ownerOid);
+        oid, name, schema, version, createdMicros, uuid, exportedUuid, ownerOid, altered);
   }
 
   /** A copy of another owner. */
   public ExtensionEntry withOwner(int roleOid) {
     return new ExtensionEntry(
-        oid, name, schemaOid, version, createdMicros, uuid, exportedUuid, roleOid);
+        oid, name, schemaOid, version, createdMicros, uuid, exportedUuid, roleOid, altered);
+  }
+
+  /** A copy in which a function promises something else. */
+  public ExtensionEntry with(int functionOid, Traits traits) {
+    var all = new HashMap<>(altered);
+    all.put(functionOid, traits);
+    return new ExtensionEntry(
+        oid, name, schemaOid, version, createdMicros, uuid, exportedUuid, ownerOid, all);
   }
 }

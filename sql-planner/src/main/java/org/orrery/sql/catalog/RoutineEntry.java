@@ -60,6 +60,9 @@ public record RoutineEntry(
   /** The language of other names for built-in functions; aggregates are said to have it too. */
   public static final String INTERNAL = "internal";
 
+  /** The language of other names for the functions of extensions. */
+  public static final String C = "c";
+
   public RoutineEntry {
     parameters = List.copyOf(parameters);
     settings = List.copyOf(settings);
@@ -295,5 +298,10 @@ public record RoutineEntry(
           body,
           aggregate);
     }
+  }
+
+  /** Whether a language only gives other names to functions that are built in. */
+  public static boolean isOfAliases(String language) {
+    return language.equals(INTERNAL) || language.equals(C);
   }
 }

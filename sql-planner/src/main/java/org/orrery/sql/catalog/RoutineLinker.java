@@ -16,7 +16,7 @@ public interface RoutineLinker {
    * One registry of the built-in functions and the users' own.
    *
    * @param schemas by OID
-   * @param uses casts and operators that users made
+   * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   FunctionRegistry link(

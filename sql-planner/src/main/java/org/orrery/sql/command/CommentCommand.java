@@ -119,7 +119,6 @@ final class CommentCommand {
     CatalogValue catalog = session.catalog();
     return switch (comment.kind()) {
       case FUNCTION, PROCEDURE, ROUTINE, AGGREGATE -> {
-        Names.requireUsage(session, name.schema());
         FunctionDef function = new RoutineNames(session).builtIn(comment.object());
         yield function == null
             ? null

@@ -181,8 +181,14 @@ public record FunctionDef(
 
   /** A copy that is known never to raise an error or to show its arguments. */
   public FunctionDef asLeakproof() {
+    return promising(volatility, true);
+  }
+
+  /** A copy that promises something else about its calls. */
+  public FunctionDef promising(Volatility newVolatility, boolean isNowLeakproof) {
     var copy = new Copy();
-    copy.isLeakproof = true;
+    copy.volatility = newVolatility;
+    copy.isLeakproof = isNowLeakproof;
     return copy.build();
   }
 

@@ -137,10 +137,7 @@ final class CatalogNames implements ObjectNames {
               .collect(Collectors.joining(",", name + "(", ")"));
     }
     if (regType.equals("regproc")) {
-      long namesakes =
-          catalog.functionsNamed(function.name()).stream()
-              .filter(each -> isMeant(catalog, List.of(function.name()), each))
-              .count();
+      long namesakes = named(catalog, List.of(function.name())).size();
       return namesakes > 1 || !isVisible(catalog, function)
           ? Deparser.identifier(AvailableExtension.schemaOf(catalog, function))
               + "."
@@ -254,17 +251,13 @@ final class CatalogNames implements ObjectNames {
   }
 
   /** Whether a name, with a schema or by the search path, leads to a function of that name. */
-  private boolean isMeant(Catalog catalog, List<String> parts, FunctionDef function) {
-    return parts.size() == 1
-        ? SqlNames.isVisible(catalog, paths.get().withoutTemporary(), function)
-        : AvailableExtension.isIn(catalog, function, parts.get(parts.size() - 2));
+  private List<FunctionDef> named(Catalog catalog, List<String> parts) {
+    String schema = parts.size() == 1 ? null : parts.get(parts.size() - 2);
+    return SqlNames.functions(catalog, paths.get(), schema, parts.getLast());
   }
 
   private long functionOid(Catalog catalog, List<String> parts) {
-    List<FunctionDef> functions =
-        catalog.functionsNamed(parts.getLast()).stream()
-            .filter(each -> isMeant(catalog, parts, each))
-            .toList();
+    List<FunctionDef> functions = named(catalog, parts);
     if (functions.size() > 1) {
       throw OrreryException.of(
           SqlState.AMBIGUOUS_FUNCTION,
@@ -323,9 +316,8 @@ final class CatalogNames implements ObjectNames {
       }
       types.add((int) oid);
     }
-    for (FunctionDef function : catalog.functionsNamed(parts.getLast())) {
-      if (isMeant(catalog, parts, function)
-          && catalog.signature(function).stream().map(SqlType::oid).toList().equals(types)) {
+    for (FunctionDef function : named(catalog, parts)) {
+      if (catalog.signature(function).stream().map(SqlType::oid).toList().equals(types)) {
         return Integer.toUnsignedLong(function.oid());
       }
     }

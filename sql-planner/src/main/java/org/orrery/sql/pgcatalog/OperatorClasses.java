@@ -68,7 +68,16 @@ public final class OperatorClasses {
 
   /** Whether an access method has an operator class of a name, whatever its type. */
   public boolean exists(String method, String name) {
-    return of(method).stream().anyMatch(each -> each.name.equals(name));
+    return oid(method, name) != 0;
+  }
+
+  /** OID of an access method's operator class, 0 when there is none. */
+  public int oid(String method, String name) {
+    return of(method).stream()
+        .filter(each -> each.name.equals(name))
+        .mapToInt(OperatorClass::oid)
+        .findFirst()
+        .orElse(0);
   }
 
   /** OID of the schema of an access method's operator class, 0 when there is none. */

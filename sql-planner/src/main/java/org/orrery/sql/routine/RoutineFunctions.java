@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.exec.ExecutionContext;
@@ -36,7 +37,7 @@ public final class RoutineFunctions {
   /** A routine of a schema. */
   static FunctionDef of(RoutineEntry routine, String schema, FunctionRegistry builtIn) {
     boolean isInternal =
-        routine.language().equals(RoutineEntry.INTERNAL) && routine.aggregate() == null;
+        RoutineEntry.isOfAliases(routine.language()) && routine.aggregate() == null;
     FunctionDef body = isInternal ? BuiltInBodies.find(builtIn, routine) : null;
     List<Parameter> inputs = routine.arguments();
     // Callers see what domains are over; calls check what they get and give.

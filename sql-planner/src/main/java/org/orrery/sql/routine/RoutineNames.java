@@ -151,6 +151,7 @@ public final class RoutineNames {
 
   /** The function of the system or of a created extension that a command names, or null. */
   public @Nullable FunctionDef builtIn(ObjectReference reference) {
+    Names.requireUsage(session, reference.name().schema());
     return builtIn(reference.name(), argumentTypes(reference, false));
   }
 

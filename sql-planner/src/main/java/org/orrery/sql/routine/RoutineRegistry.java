@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.CatalogEntry;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -26,6 +27,7 @@ public final class RoutineRegistry implements FunctionRegistry {
   private final FunctionRegistry builtin;
   private final Map<Integer, FunctionDef> routines = new LinkedHashMap<>();
   private final Map<String, List<FunctionDef>> byName = new HashMap<>();
+  private final Map<Integer, FunctionDef> altered = new HashMap<>();
   private final Map<Types, CastDef> casts = new LinkedHashMap<>();
   private final Map<Integer, OperatorDef> operators = new LinkedHashMap<>();
 
@@ -36,7 +38,7 @@ public final class RoutineRegistry implements FunctionRegistry {
    * A registry over another.
    *
    * @param schemas by OID
-   * @param uses casts and operators that users made
+   * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   public RoutineRegistry(
@@ -60,9 +62,24 @@ public final class RoutineRegistry implements FunctionRegistry {
         add(cast, types);
       } else if (use instanceof OperatorEntry operator) {
         made.add(operator);
+      } else if (use instanceof ExtensionEntry extension) {
+        extension.altered().forEach(this::alter);
       }
     }
     made.all().forEach(each -> operators.put(each.oid(), each));
+  }
+
+  private void alter(int oid, ExtensionEntry.Traits traits) {
+    FunctionDef function = builtin.function(oid);
+    if (function != null) {
+      altered.put(oid, function.promising(traits.volatility(), traits.isLeakproof()));
+    }
+  }
+
+  private List<FunctionDef> asAltered(List<FunctionDef> functions) {
+    return altered.isEmpty()
+        ? functions
+        : functions.stream().map(each -> altered.getOrDefault(each.oid(), each)).toList();
   }
 
   private void add(CastEntry cast, IntFunction<@Nullable SqlType> types) {
@@ -80,22 +97,23 @@ public final class RoutineRegistry implements FunctionRegistry {
   public List<FunctionDef> functions(String name) {
     List<FunctionDef> own = byName.get(name);
     if (own == null) {
-      return builtin.functions(name);
+      return asAltered(builtin.functions(name));
     }
-    var all = new ArrayList<>(builtin.functions(name));
+    var all = new ArrayList<>(asAltered(builtin.functions(name)));
     all.addAll(own);
     return all;
   }
 
   @Override
   public @Nullable FunctionDef function(int oid) {
-    FunctionDef own = routines.get(oid);
+    FunctionDef own = routines.getOrDefault(oid, altered.get(oid));
     return own == null ? builtin.function(oid) : own;
   }
 
   @Override
   public Collection<FunctionDef> allFunctions() {
     var all = new ArrayList<>(builtin.allFunctions());
+    all.replaceAll(each -> altered.getOrDefault(each.oid(), each));
     all.addAll(routines.values());
     return Collections.unmodifiableCollection(all);
   }

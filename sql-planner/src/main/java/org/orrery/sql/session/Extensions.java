@@ -39,7 +39,8 @@ public record Extensions(SessionAccess session) {
             uuid(context.rng()),
             uuid(context.rng()),
             // Whoever makes the first hypertable must not own what all hypertables need.
-            extension == AvailableExtension.TIMESCALEDB ? 0 : session.currentRole().oid());
+            extension == AvailableExtension.TIMESCALEDB ? 0 : session.currentRole().oid(),
+            Map.of());
     for (var view : ExtensionViews.of(entry, session.catalog().systemRelations())) {
       if (session.catalog().relation(schema, view.name()) != null) {
         throw Names.duplicate(view.name());

@@ -3,6 +3,7 @@ package org.orrery.sql.pgcatalog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -286,7 +287,8 @@ final class SampleCatalog extends CatalogDouble {
 
   @Override
   public Collection<ExtensionEntry> extensions() {
-    return List.of(new ExtensionEntry(16385, "timescaledb", PUBLIC, "2.28.3", 0, "", "", 0));
+    return List.of(
+        new ExtensionEntry(16385, "timescaledb", PUBLIC, "2.28.3", 0, "", "", 0, Map.of()));
   }
 
   @Override

@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry.Member;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorClass;
@@ -70,13 +71,17 @@ final class OperatorClassCommands {
     return null;
   }
 
-  private static int builtIn(ObjectKind kind, QualifiedName name, String method) {
-    boolean mayBe = name.schema() == null || "pg_catalog".equals(name.schema());
-    return !mayBe
-        ? 0
-        : kind == ObjectKind.OPERATOR_FAMILY
+  private int builtIn(ObjectKind kind, QualifiedName name, String method) {
+    int oid =
+        kind == ObjectKind.OPERATOR_FAMILY
             ? BUILT_IN.family(method, name.name())
-            : BUILT_IN.exists(method, name.name()) ? 1 : 0;
+            : BUILT_IN.oid(method, name.name());
+    SchemaEntry home = AvailableExtension.schemaOfMember(session.catalog(), oid);
+    boolean isThere =
+        AvailableExtension.isCreated(session.catalog(), AvailableExtension.ofBuiltIn(oid))
+            && (name.schema() == null
+                || (home == null ? "pg_catalog" : home.name()).equals(name.schema()));
+    return isThere ? oid : 0;
   }
 
   /** Words for what does not exist of a name; null when the object exists. */

@@ -15,12 +15,15 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.function.FunctionDef;
@@ -34,6 +37,7 @@ import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.UncallableFunctions;
+import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.pgcatalog.text.OperatorText;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.role.SecuredObject;
@@ -315,7 +319,9 @@ public final class OperatorCommands {
     var types = new ArrayList<@Nullable SqlType>();
     types.add(left);
     types.add(right);
-    return new OperatorText(session.catalog(), session.searchPath()).find(schema, symbol, types);
+    var operators = new OperatorText(session.catalog(), session.searchPath());
+    OperatorDef found = operators.find(schema, symbol, types);
+    return found != null && operators.exists(found) ? found : null;
   }
 
   /**
@@ -347,6 +353,13 @@ public final class OperatorCommands {
       if (!session.currentRole().isSuperuser()) {
         throw OrreryException.of(
             SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of operator %s", name.name());
+      }
+      AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
+      if (extension != null) {
+        throw Drops.required(
+            new ObjectDescriptions(session)
+                .of(ObjectAddress.of(SystemClasses.PG_OPERATOR, operator.oid())),
+            "extension " + extension.sqlName());
       }
       throw OrreryException.of(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

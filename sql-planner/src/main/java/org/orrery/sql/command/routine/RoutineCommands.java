@@ -5,12 +5,16 @@ import static org.orrery.sql.command.routine.RoutineDeclaration.invalid;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
@@ -18,6 +22,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.job.Job;
@@ -35,10 +40,10 @@ import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
-import org.orrery.sql.routine.BuiltInBodies;
 import org.orrery.sql.routine.RoutineNames;
 import org.orrery.sql.routine.SqlCheck;
 import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
+import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TemporaryTables;
 
@@ -83,7 +88,7 @@ public final class RoutineCommands {
             false,
             false,
             'u',
-            language.equals(RoutineEntry.INTERNAL) ? 1 : COST,
+            RoutineEntry.isOfAliases(language) ? 1 : COST,
             declaration.returnsSet() ? ROWS : 0,
             List.of(),
             source(create, options),
@@ -96,6 +101,7 @@ public final class RoutineCommands {
     switch (language) {
       case RoutineEntry.PLPGSQL -> PlpgsqlBody.checkTypes(routine);
       case RoutineEntry.SQL -> SqlCheck.checkTypes(routine);
+      case RoutineEntry.C -> checkLibrary(routine, options);
       default -> checkBuiltIn(routine);
     }
     if (create.body() != null) {
@@ -107,6 +113,16 @@ public final class RoutineCommands {
       check(routine, create, options);
     }
     return create.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION";
+  }
+
+  /** Refuses a function in C unless an extension that is built in has it. */
+  private void checkLibrary(RoutineEntry routine, RoutineOptions options) {
+    String file = text(Objects.requireNonNull(options.source()).getFirst());
+    String library = BuiltInBodies.library(session.catalog().functions(), routine);
+    if (!file.equals(library) && !("$libdir/" + file).equals(library)) {
+      throw OrreryException.notSupported("functions in language c are not supported")
+          .withHint("Only functions of the extensions that are built in can be given other names.");
+    }
   }
 
   /** Refuses a function in LANGUAGE internal that no built-in function can run. */
@@ -138,10 +154,8 @@ public final class RoutineCommands {
       requireUse(object);
     }
     return switch (language) {
-      case RoutineEntry.SQL, RoutineEntry.PLPGSQL, RoutineEntry.INTERNAL -> language;
-      case "c" ->
-          throw OrreryException.notSupported(
-              "functions in language %s are not supported", language);
+      case RoutineEntry.SQL, RoutineEntry.PLPGSQL, RoutineEntry.INTERNAL, RoutineEntry.C ->
+          language;
       default ->
           throw OrreryException.of(
               SqlState.UNDEFINED_OBJECT, "language \"%s\" does not exist", language);
@@ -172,10 +186,17 @@ public final class RoutineCommands {
     if (strings == null) {
       throw invalid("no function body specified");
     }
-    if (strings.size() > 1) {
+    if (strings.size() > 1 && !RoutineEntry.C.equals(options.language())) {
       throw invalid("only one AS item needed for language \"" + options.language() + "\"");
     }
-    return strings.getFirst() instanceof Expression.StringLiteral(String text, var _) ? text : "";
+    // Without a symbol, a function in C has its own name in the library.
+    return strings.size() == 1 && RoutineEntry.C.equals(options.language())
+        ? create.name().name()
+        : text(strings.getLast());
+  }
+
+  private static String text(Expression string) {
+    return string instanceof Expression.StringLiteral(String text, var _) ? text : "";
   }
 
   private static @Nullable String body(@Nullable FunctionBody body) {
@@ -332,6 +353,19 @@ public final class RoutineCommands {
 
   /** ALTER with clauses of CREATE FUNCTION; its tag. */
   public String alter(AlterStatement.AlterRoutine alter) {
+    FunctionDef builtIn = names.builtIn(alter.object());
+    AvailableExtension of =
+        builtIn == null || builtIn.kind() != 'f' ? null : AvailableExtension.of(builtIn);
+    if (builtIn != null && of != null && session.catalog().routine(builtIn.oid()) == null) {
+      if (!session.currentRole().isSuperuser()) {
+        throw Roles.denied("must be owner of function " + alter.object().name().display());
+      }
+      ExtensionEntry extension = Objects.requireNonNull(session.catalog().extension(of.sqlName()));
+      session.put(
+          extension.with(
+              builtIn.oid(), new RoutineOptions(alter.options(), false).appliedTo(builtIn)));
+      return alter.tag();
+    }
     RoutineEntry routine = find(alter.kind(), alter.object(), alter.kind());
     session
         .permissions()
@@ -386,6 +420,13 @@ public final class RoutineCommands {
 
   /** OWNER TO; its tag. */
   public String changeOwner(AlterStatement.ChangeOwner change) {
+    FunctionDef builtIn = names.builtIn(change.object());
+    if (builtIn != null
+        && SecuredObject.of(session.catalog(), builtIn).owner()
+            == Roles.find(session, change.newOwner()).oid()) {
+      // Old dumps name the owner that an extension's function has.
+      return change.tag();
+    }
     RoutineEntry routine = existing(change.kind(), change.object());
     new Ownership(session).give(routine, change.newOwner());
     return "ALTER " + change.kind().sql();

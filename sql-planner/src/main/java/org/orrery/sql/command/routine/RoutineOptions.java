@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Setting;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
@@ -119,6 +122,22 @@ final class RoutineOptions {
         routine.source(),
         routine.body(),
         routine.aggregate());
+  }
+
+  /**
+   * What an extension's function promises after the clauses.
+   *
+   * @throws OrreryException {@code 0A000} for clauses about anything else
+   */
+  ExtensionEntry.Traits appliedTo(FunctionDef function) {
+    if (!settings.isEmpty() || !Set.of("volatility", "leakproof").containsAll(byName.keySet())) {
+      throw OrreryException.notSupported(
+          "only the volatility and LEAKPROOF of an extension's function can be changed");
+    }
+    String volatility = text("volatility");
+    return new ExtensionEntry.Traits(
+        volatility == null ? function.volatility() : Volatility.of(volatility.charAt(0)),
+        flag("leakproof", function.isLeakproof()));
   }
 
   static char parallel(@Nullable String parallel, char otherwise) {

@@ -8,6 +8,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.TypeEntry;
@@ -210,7 +211,7 @@ public final class CastCommands {
     SqlType source = type(drop.source());
     SqlType target = type(drop.target());
     CastDef cast = session.catalog().functions().cast(source, target);
-    if (cast == null) {
+    if (cast == null || !(isUsers(cast) || (isCreated(source) && isCreated(target)))) {
       String missing = shown(source, target) + " does not exist";
       if (!drop.ifExists()) {
         throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "%s", missing);
@@ -227,6 +228,10 @@ public final class CastCommands {
     }
     new Drops(session).dropEntries(List.of(CastEntry.of(cast)), false);
     return "DROP CAST";
+  }
+
+  private boolean isCreated(SqlType type) {
+    return AvailableExtension.isCreated(session.catalog(), AvailableExtension.ofType(type.oid()));
   }
 
   private static boolean isUsers(CastDef cast) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
@@ -114,7 +115,9 @@ final class RoutineTexts {
     while (routine.source().contains(tag + "$")) {
       tag += "x";
     }
+    String library = BuiltInBodies.library(catalog.functions(), routine);
     return text.append("AS ")
+        .append(library == null ? "" : Deparser.literal(library) + ", ")
         .append(tag)
         .append('$')
         .append(routine.source())
@@ -140,7 +143,7 @@ final class RoutineTexts {
     if (routine.isLeakproof()) {
       options.append(" LEAKPROOF");
     }
-    if (routine.cost() != (routine.language().equals(RoutineEntry.INTERNAL) ? 1 : COST)) {
+    if (routine.cost() != (RoutineEntry.isOfAliases(routine.language()) ? 1 : COST)) {
       options.append(" COST ").append(number(routine.cost()));
     }
     if (routine.rows() != 0 && routine.rows() != ROWS) {

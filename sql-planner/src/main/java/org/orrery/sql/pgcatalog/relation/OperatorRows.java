@@ -37,12 +37,15 @@ final class OperatorRows {
       }
       SqlType left = operator.left();
       OperatorDef.Made made = operator.made();
-      SchemaEntry schema = catalog.schema(operator.schema());
+      SchemaEntry schema =
+          made == null
+              ? AvailableExtension.schemaOfMember(catalog, operator.oid())
+              : catalog.schema(operator.schema());
       String[] fact = facts.get(operator.oid());
       rows.row()
           .set("oid", operator.oid())
           .set("oprname", operator.name())
-          .set("oprnamespace", made == null || schema == null ? PG_CATALOG : schema.oid())
+          .set("oprnamespace", schema == null ? PG_CATALOG : schema.oid())
           .set("oprowner", made == null ? ClassRows.SYSTEM_OWNER : made.owner())
           .set("oprkind", left == null ? 'l' : 'b')
           .set("oprcanmerge", made != null ? flag(made.canMerge()) : fact == null ? "f" : fact[1])

@@ -4,6 +4,7 @@ import java.util.List;
 import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
@@ -19,6 +20,7 @@ final class RoutineRows {
   private static final int PLPGSQL = 13_563;
 
   private static final int INTERNAL = 12;
+  private static final int C = 13;
 
   private RoutineRows() {}
 
@@ -26,6 +28,7 @@ final class RoutineRows {
     return switch (routine.language()) {
       case RoutineEntry.SQL -> SQL;
       case RoutineEntry.INTERNAL -> INTERNAL;
+      case RoutineEntry.C -> C;
       default -> PLPGSQL;
     };
   }
@@ -83,7 +86,8 @@ final class RoutineRows {
         .set("pronargdefaults", inputs.stream().filter(p -> p.defaultSql() != null).count())
         .set("prorettype", routine.returnType().oid())
         .set("proargtypes", inputs.stream().map(Parameter::type).map(SqlType::oid).toList())
-        .set("prosrc", routine.source());
+        .set("prosrc", routine.source())
+        .set("probin", BuiltInBodies.library(catalog.functions(), routine));
     if (!inputs.isEmpty() && inputs.getLast().mode() == 'v') {
       rows.set("provariadic", PolymorphicTypes.variadicElement(inputs.getLast().type()).oid());
     }

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.Resources;
@@ -30,16 +31,16 @@ final class StaticRows {
     to.pg(
         "pg_opfamily",
         (catalog, rows) -> {
-          owned(catalog, "opfamily.tsv", "opfowner", rows);
+          owned(catalog, "opfamily.tsv", "opf", rows);
           OperatorClassRows.families(catalog, rows);
         });
     to.pg(
         "pg_opclass",
         (catalog, rows) -> {
-          owned(catalog, "opclass.tsv", "opcowner", rows);
+          owned(catalog, "opclass.tsv", "opc", rows);
           OperatorClassRows.classes(catalog, rows);
         });
-    to.pg("pg_language", (catalog, rows) -> owned(catalog, "language.tsv", "lanowner", rows));
+    to.pg("pg_language", (catalog, rows) -> owned(catalog, "language.tsv", "lan", rows));
     to.pg("pg_tablespace", StaticRows::tablespaces);
   }
 
@@ -50,11 +51,15 @@ final class StaticRows {
   }
 
   /** PostgreSQL's own objects, and the objects of extensions that were created. */
-  private static void owned(Catalog catalog, String file, String owner, RowWriter rows) {
+  private static void owned(Catalog catalog, String file, String prefix, RowWriter rows) {
     for (Map<String, String> row : Resources.named(file)) {
       AvailableExtension extension = AvailableExtension.ofBuiltIn(oid(row));
       if (extension == null || catalog.extension(extension.sqlName()) != null) {
-        rows.row().setAll(row).set(owner, ClassRows.SYSTEM_OWNER);
+        rows.row().setAll(row).set(prefix + "owner", ClassRows.SYSTEM_OWNER);
+        SchemaEntry schema = AvailableExtension.schemaOfMember(catalog, oid(row));
+        if (schema != null && row.containsKey(prefix + "namespace")) {
+          rows.set(prefix + "namespace", schema.oid());
+        }
       }
     }
   }

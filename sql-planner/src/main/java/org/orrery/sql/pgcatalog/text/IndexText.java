@@ -9,7 +9,6 @@ import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.ColumnEntry;
-import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.Relation;
@@ -177,9 +176,9 @@ public final class IndexText {
 
   /** An extension's operator classes are where the extension is. */
   private static int schemaOfClass(Catalog catalog, String method, String name, SqlType type) {
-    AvailableExtension of = AvailableExtension.ofBuiltIn(CLASSES.find(method, name, type));
-    ExtensionEntry extension = of == null ? null : catalog.extension(of.sqlName());
-    return extension == null ? CLASSES.schema(method, name) : extension.schemaOid();
+    SchemaEntry schema =
+        AvailableExtension.schemaOfMember(catalog, CLASSES.find(method, name, type));
+    return schema == null ? CLASSES.schema(method, name) : schema.oid();
   }
 
   /** The columns of a constraint's index, in parentheses. */

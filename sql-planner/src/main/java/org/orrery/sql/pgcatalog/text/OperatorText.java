@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.OperatorDef;
 
 /**
@@ -45,13 +45,13 @@ public final class OperatorText {
   private String symbol(OperatorDef operator) {
     return isVisible(operator)
         ? operator.name()
-        : SqlNames.qualifier(operator.schema()) + operator.name();
+        : SqlNames.qualifier(schemaOf(operator)) + operator.name();
   }
 
   /** The symbol alone where no other operator has it, as {@code regoper} shows it. */
   public String shortest(OperatorDef operator) {
     return all(operator.name()).count() > 1
-        ? SqlNames.qualifier(operator.schema()) + operator.name()
+        ? SqlNames.qualifier(schemaOf(operator)) + operator.name()
         : symbol(operator);
   }
 
@@ -80,7 +80,7 @@ public final class OperatorText {
       @Nullable String schema, String symbol, @Nullable List<@Nullable SqlType> types) {
     List<OperatorDef> found = new ArrayList<>();
     all(symbol)
-        .filter(each -> schema == null ? isVisible(each) : each.schema().equals(schema))
+        .filter(each -> schema == null ? isVisible(each) : schemaOf(each).equals(schema))
         .filter(
             each ->
                 types == null
@@ -93,12 +93,22 @@ public final class OperatorText {
     return found.isEmpty() ? null : first(found);
   }
 
+  /** An extension's operators are where the extension is, once it is created. */
+  private String schemaOf(OperatorDef operator) {
+    SchemaEntry schema = AvailableExtension.schemaOfMember(catalog, operator.oid());
+    return schema == null ? operator.schema() : schema.name();
+  }
+
+  /** Whether an operator is there, and not only usable before its extension is created. */
+  public boolean exists(OperatorDef operator) {
+    return AvailableExtension.isCreated(catalog, AvailableExtension.ofBuiltIn(operator.oid()));
+  }
+
   private OperatorDef first(List<OperatorDef> found) {
     for (int schemaOid : path.schemaOids()) {
       for (OperatorDef each : found) {
-        SchemaEntry schema = catalog.schema(each.schema());
-        boolean isOfSystem = schemaOid == SystemSchemas.PG_CATALOG && !each.isUsers();
-        if (isOfSystem || (schema != null && schema.oid() == schemaOid)) {
+        SchemaEntry schema = catalog.schema(schemaOf(each));
+        if (exists(each) && schema != null && schema.oid() == schemaOid) {
           return each;
         }
       }

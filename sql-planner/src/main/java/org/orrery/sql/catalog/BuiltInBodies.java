@@ -1,11 +1,10 @@
-package org.orrery.sql.routine;
+package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.FunctionRegistry;
@@ -13,7 +12,9 @@ import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.scalar.RangeFunctions;
 
-/** The body of a function in LANGUAGE internal: the built-in function that its source names. */
+/**
+ * The body of a function in LANGUAGE internal or c: the built-in function that its source names.
+ */
 public final class BuiltInBodies {
   private BuiltInBodies() {}
 
@@ -24,11 +25,15 @@ public final class BuiltInBodies {
    * @return null when there is none of that name whose arguments and result fit
    */
   public static @Nullable FunctionDef find(FunctionRegistry functions, RoutineEntry routine) {
-    for (FunctionDef function : functions.functions(routine.source())) {
+    boolean isOfExtension = routine.language().equals(RoutineEntry.C);
+    String name = isOfExtension ? sqlName(routine.source()) : routine.source();
+    for (FunctionDef function : functions.functions(name)) {
       List<SqlType> declared = function.argumentTypes();
       List<SqlType> own = routine.inputTypes();
       boolean fits =
-          function.schema().equals("pg_catalog")
+          (isOfExtension
+                  ? AvailableExtension.ofBuiltIn(function.oid()) != null
+                  : function.schema().equals("pg_catalog"))
               && Oids.isBuiltIn(function.oid())
               && (function.implementation() instanceof Implementation.Scalar
                   || function.returnsSet())
@@ -41,6 +46,20 @@ public final class BuiltInBodies {
       }
     }
     return null;
+  }
+
+  /** The name in SQL of a symbol in an extension's library; most are the same. */
+  private static String sqlName(String symbol) {
+    return symbol.equals("unaccent_dict") ? "unaccent" : symbol.replaceFirst("^pg_", "");
+  }
+
+  /**
+   * {@code pg_proc.probin}: the library in which PostgreSQL has a function in C; null for others.
+   */
+  public static @Nullable String library(FunctionRegistry functions, RoutineEntry routine) {
+    FunctionDef body = routine.language().equals(RoutineEntry.C) ? find(functions, routine) : null;
+    AvailableExtension extension = body == null ? null : AvailableExtension.ofBuiltIn(body.oid());
+    return extension == null ? null : "$libdir/" + extension.sqlName();
   }
 
   private static boolean isAlike(SqlType own, SqlType builtIn) {
@@ -59,7 +78,7 @@ public final class BuiltInBodies {
   }
 
   /** What runs for the routine, whose built-in function is given. */
-  static Implementation implementation(RoutineEntry routine, @Nullable FunctionDef builtIn) {
+  public static Implementation implementation(RoutineEntry routine, @Nullable FunctionDef builtIn) {
     if (routine.isRangeConstructor()) {
       return new Implementation.Scalar(
           RangeFunctions.constructor(routine.source().startsWith("multi")));
