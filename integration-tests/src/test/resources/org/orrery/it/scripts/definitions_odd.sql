@@ -56,3 +56,14 @@ select atttypid::regtype from pg_attribute where attrelid = 'remote'::regclass a
 create table alone (a int);
 create unique index only_one on alone ((1));
 cluster alone using only_one;
+
+-- An index that a partition lacks decides no conflict.
+create table parted (a int) partition by list (a);
+create table part partition of parted default;
+create unique index parted_key on only parted (a);
+insert into parted values (1) on conflict (a) do nothing;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+create unique index part_key on part (a);
+alter index parted_key attach partition part_key;
+insert into parted values (1), (1) on conflict (a) do nothing;
+--> 1 row

@@ -137,3 +137,10 @@ create extension unaccent;
 select provolatile from pg_proc where oid = 'unaccent(text)'::regprocedure;
 --> (provolatile char)
 --> s
+
+-- A function is shown with its extension's schema when the path does not lead there.
+create view likeness as select similarity(name, 'x') from places;
+set search_path = public;
+select pg_get_viewdef('kept_apart.likeness'), pg_function_is_visible('kept_apart.similarity'::regproc);
+--> (pg_get_viewdef text, pg_function_is_visible bool)
+--> « SELECT kept_apart.similarity(places.name, 'x'::text) AS similarity¶   FROM kept_apart.places;» | f

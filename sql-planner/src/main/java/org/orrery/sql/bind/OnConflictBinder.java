@@ -24,6 +24,7 @@ import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
@@ -236,7 +237,10 @@ final class OnConflictBinder {
     Scope rows = CatalogExpressions.over(analysis, target.table());
     var found = new ArrayList<UniqueKey>();
     for (IndexEntry index : analysis.catalog.indexes(target.table().oid())) {
-      if (index.isUnique() && hasElements(index, elements) && coversRows(index, rows, given)) {
+      if (index.isUnique()
+          && TableTree.isComplete(analysis.catalog, index)
+          && hasElements(index, elements)
+          && coversRows(index, rows, given)) {
         requireEnforced(index);
         keys.stream().filter(key -> key.indexOid() == index.oid()).forEach(found::add);
       }

@@ -1,13 +1,14 @@
 package org.orrery.sql.pgcatalog.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.text.CharacterTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -154,16 +155,22 @@ public final class SqlNames {
    */
   public static List<FunctionDef> functions(
       Catalog catalog, SearchPath path, @Nullable String schemaName, String name) {
-    SchemaEntry schema = schemaName == null ? null : path.schema(catalog, schemaName);
+    List<@Nullable SchemaEntry> schemas = new ArrayList<>();
+    if (schemaName == null) {
+      path.withoutTemporary().schemaOids().forEach(oid -> schemas.add(catalog.schema(oid)));
+    } else {
+      schemas.add(path.schema(catalog, schemaName));
+    }
     var bySignature = new LinkedHashMap<List<SqlType>, FunctionDef>();
-    for (FunctionDef each : catalog.functionsNamed(name)) {
-      if (schemaName == null
-          ? isVisible(catalog, path.withoutTemporary(), each)
-          : schema != null && AvailableExtension.isIn(catalog, each, schema.name())) {
-        bySignature.merge(
-            catalog.signature(each),
-            each,
-            (first, second) -> Oids.isBuiltIn(first.oid()) ? second : first);
+    List<FunctionDef> named = catalog.functionsNamed(name);
+    // Where a function is counts before the schema that it was declared in.
+    for (Function<FunctionDef, String> home :
+        List.<Function<FunctionDef, String>>of(
+            each -> AvailableExtension.schemaOf(catalog, each), FunctionDef::schema)) {
+      for (SchemaEntry schema : schemas) {
+        named.stream()
+            .filter(each -> schema != null && home.apply(each).equals(schema.name()))
+            .forEach(each -> bySignature.putIfAbsent(catalog.signature(each), each));
       }
     }
     return List.copyOf(bySignature.values());
@@ -176,11 +183,11 @@ public final class SqlNames {
       if (schema == null) {
         continue;
       }
-      if (AvailableExtension.isIn(catalog, function, schema.name())) {
+      if (AvailableExtension.schemaOf(catalog, function).equals(schema.name())) {
         return true;
       }
       for (FunctionDef other : catalog.functionsNamed(function.name())) {
-        if (other.schema().equals(schema.name())
+        if (AvailableExtension.schemaOf(catalog, other).equals(schema.name())
             && other.argumentTypes().equals(function.argumentTypes())) {
           return false;
         }
