@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.orrery.it.harness.DumpPrograms.load;
 import static org.orrery.it.harness.DumpPrograms.program;
 import static org.orrery.it.harness.DumpPrograms.statements;
+import static org.orrery.it.harness.OrreryCluster.eventually;
 
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -177,6 +178,23 @@ class DumpIT {
     try (Connection connection = connect("from_timescaledb")) {
       assertThat(RowSet.of(connection, LOADED).rows())
           .containsExactly(List.of("3", "17.5", "2", "1000", "0"));
+    }
+  }
+
+  @Test
+  void theNextSessionSeesNothingOfALoadThatIsEnding() throws Exception {
+    Path dump =
+        Path.of(requireNonNull(DumpIT.class.getResource("dump/timescaledb.sql"), "dump").toURI());
+    subject().execute("CREATE DATABASE unannounced");
+    try (Connection watcher = subject().connect()) {
+      String _ = load(subject().port(), "unannounced", dump);
+      String loaders = "SELECT pid FROM pg_stat_activity WHERE datname = 'unannounced'";
+      eventually("the loader has gone", () -> RowSet.of(watcher, loaders).rows().isEmpty());
+    }
+
+    try (Connection next = connect("unannounced")) {
+      String waiting = "SELECT tablename FROM pg_tables WHERE schemaname = '_timescaledb_cache'";
+      assertThat(RowSet.of(next, waiting).rows()).isEmpty();
     }
   }
 

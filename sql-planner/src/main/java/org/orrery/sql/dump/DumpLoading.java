@@ -179,7 +179,8 @@ public final class DumpLoading {
   }
 
   /**
-   * Ends what began by itself before a statement reads tables, which dumps do not do.
+   * Ends what began by itself before a statement reads tables, which dumps do not do. A session
+   * that does not load ends it before any query, so that it never sees the catalog of half a load.
    *
    * @param privileges what the statement needs
    * @throws OrreryException {@code 55000} when it reads a hypertable whose rows could not be loaded
@@ -197,10 +198,9 @@ public final class DumpLoading {
         read.add(access.relationOid());
       }
     }
-    if (!read.isEmpty()
-        && !isRestoring()
-        && endUnasked()
-        && DumpedCatalog.isLoading(session.catalog())) {
+    boolean mayBeLoader = session.locks().holdsForSession();
+    boolean isDue = !read.isEmpty() || (session.mayCommit() && !mayBeLoader);
+    if (isDue && !isRestoring() && endUnasked() && DumpedCatalog.isLoading(session.catalog())) {
       LoadedCatalog loaded = LoadedCatalog.read(session);
       EncodedChunks encoded = EncodedChunks.find(session, loaded);
       LoadedRow unread = encoded.firstOf(session, loaded, read);
