@@ -30,6 +30,16 @@ public sealed interface Relation
     return null;
   }
 
+  /** The column of an attribute number; null when there is none. */
+  default @Nullable ColumnEntry columnNumbered(int number) {
+    for (ColumnEntry column : columns()) {
+      if (column.number() == number) {
+        return column;
+      }
+    }
+    return null;
+  }
+
   /**
    * The column of a name.
    *

@@ -336,12 +336,8 @@ final class GrantCommand {
   }
 
   private static String name(Relation relation, int number) {
-    for (ColumnEntry column : relation.columns()) {
-      if (column.number() == number) {
-        return column.name();
-      }
-    }
-    return relation.name();
+    ColumnEntry column = relation.columnNumbered(number);
+    return column == null ? relation.name() : column.name();
   }
 
   private static int number(Relation relation, String name) {

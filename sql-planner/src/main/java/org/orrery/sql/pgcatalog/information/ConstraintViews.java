@@ -18,7 +18,6 @@ import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.ExpressionText;
-import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.role.Permissions;
@@ -273,7 +272,7 @@ final class ConstraintViews {
         continue;
       }
       for (int number : key == null ? constraint.columns() : key.referencedColumns()) {
-        ColumnEntry column = IndexColumns.column(table, number);
+        ColumnEntry column = table.columnNumbered(number);
         named(rows.row(), constraint).set("column_name", column == null ? "" : column.name());
         InformationSchema.table(rows, database, catalog, table);
       }
@@ -298,7 +297,7 @@ final class ConstraintViews {
   }
 
   private static String columnName(Constraint constraint, int number) {
-    ColumnEntry column = IndexColumns.column(constraint.table(), number);
+    ColumnEntry column = constraint.table().columnNumbered(number);
     return column == null ? "" : column.name();
   }
 }

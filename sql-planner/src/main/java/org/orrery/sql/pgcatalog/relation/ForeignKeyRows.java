@@ -10,7 +10,6 @@ import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.pgcatalog.RowWriter;
-import org.orrery.sql.pgcatalog.text.IndexColumns;
 
 /** Foreign keys in {@code pg_constraint}. */
 final class ForeignKeyRows {
@@ -62,7 +61,7 @@ final class ForeignKeyRows {
   private static List<SqlType> types(TableEntry table, List<Integer> numbers) {
     var types = new ArrayList<SqlType>();
     for (int number : numbers) {
-      ColumnEntry column = IndexColumns.column(table, number);
+      ColumnEntry column = table.columnNumbered(number);
       if (column != null) {
         types.add(column.type());
       }

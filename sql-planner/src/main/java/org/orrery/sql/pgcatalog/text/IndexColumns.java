@@ -33,7 +33,7 @@ public final class IndexColumns {
     List<IndexEntry.Key> keys = index.keys();
     int number =
         key < keys.size() ? keys.get(key).column() : index.included().get(key - keys.size());
-    return table == null ? null : column(table, number);
+    return table == null ? null : table.columnNumbered(number);
   }
 
   /** The type of an index's column; of an expression from before types were kept, text. */
@@ -44,16 +44,6 @@ public final class IndexColumns {
     }
     SqlType type = index.keys().get(key).type();
     return type == null ? BuiltinTypes.TEXT : type;
-  }
-
-  /** A relation's column by number, or null. */
-  public static @Nullable ColumnEntry column(Relation relation, int number) {
-    for (ColumnEntry column : relation.columns()) {
-      if (column.number() == number) {
-        return column;
-      }
-    }
-    return null;
   }
 
   /** The name of an index's column: the table's, a function's, or {@code expr}; made unique. */

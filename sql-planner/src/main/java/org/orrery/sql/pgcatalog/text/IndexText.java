@@ -201,7 +201,7 @@ public final class IndexText {
 
   /** The name of a column of the index's table. */
   public static String column(Catalog catalog, IndexEntry index, int number) {
-    ColumnEntry column = IndexColumns.column(table(catalog, index), number);
+    ColumnEntry column = table(catalog, index).columnNumbered(number);
     if (column == null) {
       throw Invariant.broken("index " + index.name() + " has no column " + number);
     }

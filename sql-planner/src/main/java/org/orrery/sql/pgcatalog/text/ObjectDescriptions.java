@@ -201,8 +201,7 @@ public final class ObjectDescriptions implements ObjectNaming {
     if (object.isColumn()) {
       String name =
           words(
-              relation == null ? null : IndexColumns.column(relation, object.part()),
-              ColumnEntry::name);
+              relation == null ? null : relation.columnNumbered(object.part()), ColumnEntry::name);
       if (holder instanceof TypeEntry type
           && type.definition() instanceof TypeEntry.Composite composite) {
         for (TypeEntry.Field field : composite.fields()) {
