@@ -48,3 +48,28 @@ SELECT rank(1) WITHIN GROUP (ORDER BY point '1,1');
 SELECT rank(1) WITHIN GROUP (ORDER BY 1 / (b - 5)) FILTER (WHERE a > 0) FROM t;
 --> (rank int8)
 --> 4
+
+-- A user's ordered-set aggregate: the final function gets the direct arguments, also without rows.
+CREATE FUNCTION nth_of(anyarray, int, anyelement) RETURNS anyelement LANGUAGE sql AS 'SELECT v FROM unnest($1) v ORDER BY v OFFSET $2 - 1 LIMIT 1';
+CREATE FUNCTION appended(anyarray, anyelement) RETURNS anyarray LANGUAGE sql AS 'SELECT $1 || $2';
+CREATE AGGREGATE nth (int ORDER BY anyelement) (STYPE = anyarray, SFUNC = appended, FINALFUNC = nth_of, FINALFUNC_EXTRA);
+CREATE AGGREGATE sum_plus (int ORDER BY int) (STYPE = int, SFUNC = int4pl, FINALFUNC = int4pl, INITCOND = 0);
+SELECT a, nth(1) WITHIN GROUP (ORDER BY m), sum_plus(a) WITHIN GROUP (ORDER BY b) FILTER (WHERE b < 20) FROM t GROUP BY ROLLUP (a) ORDER BY grouping(a), a;
+--> (a int4, nth mood, sum_plus int4)
+--> 1 | sad | 21
+--> 2 | glad | 2
+--> NULL | NULL | NULL
+--> NULL | sad | NULL
+SELECT sum_plus(7) WITHIN GROUP (ORDER BY b) FROM t WHERE false;
+--> (sum_plus int4)
+--> 7
+SELECT (SELECT sum_plus(1) WITHIN GROUP (ORDER BY t.b)) FROM t;
+--> (sum_plus int4)
+--> 46
+SELECT sum_plus(a) WITHIN GROUP (ORDER BY b) FROM t;
+--> ERROR | 42803 | column "t.a" must appear in the GROUP BY clause or be used in an aggregate function
+--> position: 17
+--> detail: Direct arguments of an ordered-set aggregate must use only grouped columns.
+SELECT sum_plus(1, b) FROM t;
+--> ERROR | 42809 | WITHIN GROUP is required for ordered-set aggregate sum_plus
+--> position: 8

@@ -327,3 +327,9 @@ SELECT jsonb_object_agg(DISTINCT k, '-') FROM (VALUES ('a'), ('a')) v (k);
 SELECT '1'::json EXCEPT ALL SELECT '1';
 --> ERROR | 42883 | could not identify an equality operator for type json
 --> position: 8
+
+-- A parameter that is compared twice keeps the type of its first comparison.
+PREPARE within AS SELECT $1 BETWEEN low AND high FROM (SELECT date '2020-01-01', timestamptz '2020-01-03 00:00Z') span (low, high);
+EXECUTE within ('2020-01-02');
+--> (?column? bool)
+--> t

@@ -13,10 +13,12 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.CallBinder.Resolved;
+import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
+import org.orrery.sql.routine.RoutineAggregate;
 
 /** One call of an aggregate without OVER. */
 final class AggregateBinder {
@@ -59,15 +61,58 @@ final class AggregateBinder {
       }
     }
     RexNode value =
-        owner.add(
-            new AggregateCalls.Call(
-                resolved.function(), resolved.type(), arguments, filter, call.distinct(), order));
+        call.withinGroup()
+                && resolved.function().implementation()
+                    instanceof FunctionDef.Implementation.Aggregate(RoutineAggregate own)
+                && own.builtIn() == null
+            ? finished(resolved, own, owner)
+            : owner.add(
+                new AggregateCalls.Call(
+                    resolved.function(),
+                    resolved.type(),
+                    arguments,
+                    filter,
+                    call.distinct(),
+                    order));
     return new Bound.Value(
             analysis.collations.result(value, resolved.arguments()),
             resolved.type(),
             -1,
             call.position())
         .as(resolved.domain());
+  }
+
+  /**
+   * A user's ordered-set aggregate: its final function of the last state and the direct arguments.
+   * As in PostgreSQL, sorting the rows is left to its functions.
+   */
+  private RexNode finished(Resolved resolved, RoutineAggregate aggregate, Owner owner) {
+    AggregateParts parts = aggregate.parts();
+    List<RexNode> all = resolved.arguments();
+    List<RexNode> ofRows = all.subList(parts.directCount(), all.size());
+    List<SqlType> types = all.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
+    SqlType stateType = aggregate.routine().actual(parts.stateType(), types).base();
+    FunctionDef states =
+        resolved
+            .function()
+            .variant(
+                resolved.function().name(),
+                new FunctionDef.Implementation.Aggregate(aggregate.states()));
+    RexNode state =
+        owner.add(new AggregateCalls.Call(states, stateType, ofRows, filter, false, List.of()));
+    FunctionDef finisher =
+        parts.finalOid() == 0 ? null : analysis.functions.function(parts.finalOid());
+    if (finisher == null) {
+      return state;
+    }
+    var operands = new ArrayList<>(List.of(state));
+    operands.addAll(all.subList(0, parts.directCount()));
+    if (parts.isFinalExtra()) {
+      types.stream()
+          .skip(parts.directCount())
+          .forEach(type -> operands.add(analysis.constant(type, null)));
+    }
+    return analysis.call(finisher, resolved.type(), operands);
   }
 
   /** A call whose arguments of no type are texts, which can be compared. */

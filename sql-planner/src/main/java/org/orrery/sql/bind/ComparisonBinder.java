@@ -187,8 +187,9 @@ final class ComparisonBinder {
 
   /** Compares two values; rows among them as records, in which NULLs are equal. */
   private RexNode compareValues(OperatorName operator, Bound left, Bound right, int position) {
+    Bound operand = analysis.parameters.again(left);
     return analysis.coercion.condition(
-        binder.operators.call(operator, left, right, position), operator.symbol());
+        binder.operators.call(operator, operand, right, position), operator.symbol());
   }
 
   /** {@code a IN (…)}: one test for several constants, else a chain of comparisons. */

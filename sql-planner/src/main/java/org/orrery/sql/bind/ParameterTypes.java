@@ -46,6 +46,13 @@ final class ParameterTypes {
     return new Bound.Value(rex(number - 1, type), type, -1, position).as(declared);
   }
 
+  /** An operand that is used once more: a parameter has the type that its first use gave it. */
+  Bound again(Bound operand) {
+    return operand instanceof Bound.Parameter(int index, int position) && types.get(index) != null
+        ? reference(index + 1, position)
+        : operand;
+  }
+
   /** Whether a parameter was said to be {@code void}, as JDBC does where results go. */
   boolean isVoid(int number) {
     return number >= 1 && number <= types.size() && types.get(number - 1) == BuiltinTypes.VOID;

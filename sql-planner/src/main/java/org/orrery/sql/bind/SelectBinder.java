@@ -330,11 +330,11 @@ final class SelectBinder {
       groups.checkGroupings();
       var primaryKeys = new GroupRewriter.PrimaryKeys(analysis, scope.items());
       var checker = new GroupRewriter(analysis, groups, correlations, primaryKeys);
+      checkDirectArguments(checker);
       forEachValue(value -> value.rex().accept(checker));
       if (having != null) {
         having.accept(checker);
       }
-      checkDirectArguments(checker);
       GapFillBinder gapFill = GapFillBinder.find(scope, input, where, groups);
       RelNode rel = groups.build(input, correlations);
       if (having != null) {

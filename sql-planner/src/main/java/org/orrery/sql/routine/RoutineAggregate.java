@@ -55,6 +55,25 @@ public record RoutineAggregate(
     return accumulator(plain, context, argumentTypes, resultType);
   }
 
+  /**
+   * The part of an ordered-set aggregate that reads rows. It takes the arguments of WITHIN GROUP,
+   * and its result is the last state.
+   */
+  public AggregateFunction states() {
+    return AggregateFunction.ordered(
+        (context, argumentTypes, state) -> {
+          var given = new ArrayList<>(List.of(state));
+          given.addAll(argumentTypes);
+          String initial = parts.initialValue();
+          return new RoutineAccumulator(
+              context,
+              step(context, parts.transitionOid(), given, state),
+              null,
+              null,
+              initial == null ? null : value(initial, state, context.format()));
+        });
+  }
+
   @Override
   public AggregateFunction moving() {
     AggregateParts.Moving moving = parts.moving();

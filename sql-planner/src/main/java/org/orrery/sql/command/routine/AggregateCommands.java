@@ -267,7 +267,7 @@ public final class AggregateCommands {
         directCount,
         serial,
         deserial,
-        isOpaque(state) || directCount >= 0 ? builtIn(transition, finisher, parameters) : 0,
+        isOpaque(state) ? builtIn(transition, finisher, parameters) : 0,
         moving);
   }
 
@@ -283,14 +283,13 @@ public final class AggregateCommands {
   /** The built-in aggregate that runs for one with an opaque state. */
   private int builtIn(
       FunctionDef transition, @Nullable CalledFunction finisher, List<Parameter> parameters) {
-    if (finisher == null && directCount < 0) {
+    if (finisher == null) {
       RoutineDeclaration.requireDetermined("result", transition.returnType(), parameters);
     }
     String name = finisher == null ? null : OpaqueStates.aggregate(transition, finisher.function());
     if (name == null) {
       throw OrreryException.notSupported(
-          "%s are supported only with the functions of a built-in aggregate",
-          directCount < 0 ? "states of type internal" : "ordered-set aggregates");
+          "states of type internal are supported only with the functions of a built-in aggregate");
     }
     List<SqlType> types = parameters.stream().map(Parameter::type).toList();
     return session
