@@ -233,7 +233,8 @@ public final class BackendEncoder {
       sink.writeShort(column.attributeNumber());
       sink.writeInt(column.described().oid());
       sink.writeShort(column.type().length());
-      sink.writeInt(column.typmod());
+      // A domain holds its modifier itself.
+      sink.writeInt(column.described().isConstrained() ? -1 : column.typmod());
       sink.writeShort(column.format());
     }
     end(start);

@@ -146,7 +146,10 @@ final class FunctionResolver {
   boolean hasFunctionOfUnknown(List<String> name) {
     var call = new Call(name, List.of(BuiltinTypes.UNKNOWN), List.of(""), false);
     SqlType type = new TypeResolver(analysis).find(name);
-    List<Match> matches = type == null || type.category() == 'S' ? List.of() : candidates(call);
+    List<Match> matches =
+        type == null || type.category() == 'S'
+            ? List.of()
+            : distinct(candidates(call), 1, call, OrreryException.NO_POSITION);
     return matches.size() == 1
         || (matches.size() > 1
             && new Candidates(analysis.coercion)
