@@ -38,6 +38,11 @@ import org.orrery.storage.kernel.PartitionHash;
  * once, and not whatever is done with a batch with them, which takes it half a second.
  */
 final class BatchRouter {
+  /**
+   * With space partitions, neighbouring rows go to different chunks. So many chunks of a batch are
+   * tried before a row's chunk is looked up and locked.
+   */
+  private static final int RECENT_SHARES = 16;
 
   /** Takes the rows of one chunk. */
   interface Target {
@@ -110,6 +115,22 @@ final class BatchRouter {
           && (columns.length == 0 || place.contains(point(position)));
     }
 
+    /** The share whose chunk holds a row: the likely one, or one of the first others; else null. */
+    @Nullable Share shareOf(int position, Share likely, Share[] others, int count) {
+      long time = times[position];
+      SpacePoint at = point(position);
+      Share share = likely;
+      for (int next = 0;
+          !share.place.contains(time) || (columns.length > 0 && !share.place.contains(at));
+          next++) {
+        if (next == count) {
+          return null;
+        }
+        share = others[next];
+      }
+      return share;
+    }
+
     /** What makes the chunk of a row. */
     MetaEntry.EnsureChunk entry(int position, long wallMicros) {
       long[] coordinates = point(position).coordinates();
@@ -170,13 +191,20 @@ final class BatchRouter {
 
   private Collection<Share> shares(Coordinates coordinates, Batch rows, ChunkPlace first) {
     Map<Long, Share> shares = new LinkedHashMap<>();
+    var recent = new Share[RECENT_SHARES];
     var share = new Share(first, rows.size());
     shares.put(first.info().chunkId(), share);
+    recent[0] = share;
+    int located = 1;
     for (int i = 0; i < rows.size(); i++) {
       int position = rows.position(i);
-      if (!coordinates.areIn(share.place, position)) {
+      Share known = coordinates.shareOf(position, share, recent, Math.min(located, RECENT_SHARES));
+      if (known != null) {
+        share = known;
+      } else {
         ChunkPlace place = locate(coordinates, rows, i);
         share = shares.computeIfAbsent(place.info().chunkId(), _ -> new Share(place, rows.size()));
+        recent[located++ % RECENT_SHARES] = share;
       }
       share.positions[share.count++] = position;
     }
