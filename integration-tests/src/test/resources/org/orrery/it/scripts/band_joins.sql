@@ -133,3 +133,35 @@ SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON (a.tz, upper(a.tr)) OVERLAP
 SELECT count(*), sum(a.id * b.id) FROM a JOIN a b ON a.id > 3 AND b.id > 3 AND int4range(3, a.id) @> b.id;
 --> (count int8, sum int8)
 --> 79003 | 3236989919
+
+SET timezone = 'UTC';
+-- Periods without an end, elements of ranges, and elements of arrays.
+SELECT count(*), sum(r.id * p.id) FROM readings r JOIN periods p ON at >= starts AND (at < ends OR ends IS NULL);
+--> (count int8, sum int8)
+--> 5212 | 929485121
+SELECT count(*), sum(r.id * p.id) FROM readings r JOIN periods p ON r.meter = p.meter AND (starts IS NULL OR starts <= at) AND (ends IS NULL OR at < ends);
+--> (count int8, sum int8)
+--> 1708 | 231321690
+SELECT count(*), sum(r.id * p.id) FROM periods p JOIN readings r ON at >= starts AND (at < ends OR at IS NULL) WHERE r.id < 150;
+--> (count int8, sum int8)
+--> 119 | 999385
+SELECT count(*), sum(r.id * p.id) FROM readings r JOIN periods p ON at >= starts AND (at < ends OR p.meter IS NULL);
+--> (count int8, sum int8)
+--> 46686 | 8962736744
+CREATE INDEX ON readings (at);
+CREATE INDEX ON readings (id);
+SELECT x, (SELECT count(*) FROM readings WHERE at <@ x) FROM unnest(ARRAY['[2026-01-02Z,2026-01-03Z]', '(2026-01-02Z,2026-01-03Z)', '(,2026-01-02Z)', '[2026-01-07Z,)', '(,)', 'empty', NULL]::tstzrange[]) x;
+--> (x tstzrange, count int8)
+--> ["2026-01-02 00:00:00+00","2026-01-03 00:00:00+00"] | 476
+--> ("2026-01-02 00:00:00+00","2026-01-03 00:00:00+00") | 474
+--> (,"2026-01-02 00:00:00+00") | 475
+--> ["2026-01-07 00:00:00+00",) | 120
+--> (,) | 2971
+--> empty | 0
+--> NULL | 0
+SELECT count(*) FROM readings WHERE int4range(2990, NULL) @> id AND at::date <@ daterange(NULL, '2026-01-08');
+--> (count int8)
+--> 11
+SELECT count(*), count(p.id), sum(p.id) FROM (SELECT ARRAY[id, id, meter, NULL] AS ids FROM readings WHERE id BETWEEN 150 AND 250 OFFSET 0) r LEFT JOIN periods p ON p.id = ANY (ids) AND low > 100;
+--> (count int8, count int8, sum int8)
+--> 101 | 51 | 8925

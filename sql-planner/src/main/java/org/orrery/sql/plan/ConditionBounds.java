@@ -85,6 +85,7 @@ final class ConditionBounds {
         if (comparison == null) {
           addPrefix(function, operands, bounds);
           addBetween(implied().ofNetwork(function, operands), bounds);
+          addBetween(implied().ofRange(function, operands), bounds);
           return;
         }
         addBound(operands.get(0), comparison, operands.get(1), bounds);

@@ -3,9 +3,11 @@ package org.orrery.sql.plan;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -22,6 +24,15 @@ import org.orrery.storage.api.schema.ColumnSchema;
 final class ImpliedBounds {
 
   private static final String FIRST_WORD = "^[^\u0001- ]*";
+
+  /** The least and greatest values of the types whose ranges give bounds. */
+  private static final Map<SqlType, List<Long>> EXTREMES =
+      Map.of(
+          BuiltinTypes.INT4, List.of((long) Integer.MIN_VALUE, (long) Integer.MAX_VALUE),
+          BuiltinTypes.INT8, List.of(Long.MIN_VALUE, Long.MAX_VALUE),
+          BuiltinTypes.DATE, List.of(Dates.DATE_NEGATIVE_INFINITY, Dates.DATE_INFINITY),
+          BuiltinTypes.TIMESTAMP, List.of(Dates.NEGATIVE_INFINITY, Dates.INFINITY),
+          BuiltinTypes.TIMESTAMPTZ, List.of(Dates.NEGATIVE_INFINITY, Dates.INFINITY));
 
   private final FunctionRegistry functions;
 
@@ -49,6 +60,37 @@ final class ImpliedBounds {
         sides.getFirst(),
         call("network", network),
         call("set_masklen", call("broadcast", network), allBits));
+  }
+
+  /** The elements of a built-in range lie between its ends; null for other calls. */
+  @Nullable Between ofRange(FunctionDef function, List<Expr> operands) {
+    List<Expr> sides =
+        switch (Oids.isBuiltIn(function.oid()) ? function.name() : "") {
+          case "elem_contained_by_range" -> operands;
+          case "range_contains_elem" -> operands.reversed();
+          default -> List.of();
+        };
+    Expr range = sides.isEmpty() ? null : sides.getLast();
+    List<Long> extremes =
+        range == null || range.type().isDefined() ? null : EXTREMES.get(range.type().boundType());
+    return range == null || extremes == null
+        ? null
+        : new Between(
+            sides.getFirst(),
+            end("lower", range, extremes.getFirst()),
+            end("upper", range, extremes.getLast()));
+  }
+
+  private Expr end(String name, Expr range, long ofNone) {
+    SqlType type = range.type().boundType();
+    FunctionDef function =
+        functions.functions(name).stream()
+            .filter(each -> Oids.isBuiltIn(each.oid()))
+            .filter(each -> each.argumentTypes().equals(List.of(BuiltinTypes.ANYRANGE)))
+            .findFirst()
+            .orElseThrow();
+    Expr end = new Expr.Call(function, List.of(range), type);
+    return new Expr.Coalesce(List.of(end, new Expr.Constant(ofNone, type)), type);
   }
 
   /**

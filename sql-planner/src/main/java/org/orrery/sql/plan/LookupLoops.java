@@ -20,6 +20,8 @@ final class LookupLoops {
   /** Rows of a table from which on looking up is faster than comparing with all. */
   private static final int ROWS_MIN = 1_000;
 
+  private static final int ROWS_MIN_OF_ARRAYS = 50;
+
   private final PlanContext context;
   private final ScanLowering scans;
 
@@ -144,7 +146,12 @@ final class LookupLoops {
         conditions.add(seen);
       }
     }
-    return lookedUp(plan, conditions, isOnce, ROWS_MIN);
+    // A scan unpacks the other row's array once, where a loop does so for each pair.
+    boolean hasArray =
+        conditions.stream()
+            .anyMatch(
+                each -> each instanceof Expr.Quantified any && Exprs.inputs(any.array()).isEmpty());
+    return lookedUp(plan, conditions, isOnce || hasArray, hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN);
   }
 
   private boolean isOneRow(PhysicalPlan plan) {
@@ -154,7 +161,7 @@ final class LookupLoops {
   /**
    * The plan with the conditions by which it looks its rows up; null when no condition serves.
    *
-   * @param isOnce whether it runs for one row only, so that any bound is worth it
+   * @param isOnce whether any bound is worth it, as when it runs for one row only
    * @param rowsMin smaller tables are not looked up in
    */
   private @Nullable PhysicalPlan lookedUp(

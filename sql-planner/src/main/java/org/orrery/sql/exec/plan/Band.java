@@ -42,14 +42,9 @@ public record Band(@Nullable Limit below, @Nullable Limit above) {
   public static @Nullable Band of(Expr condition, int leftWidth) {
     var all = new ArrayList<Ordered>();
     for (Expr conjunct : Exprs.conjuncts(condition)) {
-      if (conjunct instanceof Expr.Call call
-          && Oids.isBuiltIn(call.function().oid())
-          && Exprs.isRepeatable(call)
-          && !Exprs.hasEffects(call)) {
-        List<Ordered> said = ordered(call.function().name(), call.arguments());
-        // Two limits from one operator belong together.
-        all.addAll(said.size() > 1 ? 0 : all.size(), said);
-      }
+      List<Ordered> said = ordered(conjunct);
+      // Two limits from one operator belong together.
+      all.addAll(said.size() > 1 ? 0 : all.size(), said);
     }
     List<Ordered> lows =
         all.stream().filter(each -> arePair(each.greater(), each.lesser(), leftWidth)).toList();
@@ -72,6 +67,38 @@ public record Band(@Nullable Limit below, @Nullable Limit above) {
     return new Band(
         low == null ? null : new Limit(low.greater(), low.lesser()),
         high == null ? null : new Limit(high.lesser(), high.greater()));
+  }
+
+  /** What holds of ranks when a condition is true. */
+  private static List<Ordered> ordered(Expr condition) {
+    return switch (condition) {
+      case Expr.Call call
+          when Oids.isBuiltIn(call.function().oid())
+              && Exprs.isRepeatable(call)
+              && !Exprs.hasEffects(call) ->
+          ordered(call.function().name(), call.arguments());
+      case Expr.Or(List<Expr> both) when both.size() == 2 ->
+          openEnded(both.getFirst() instanceof Expr.IsNull ? both.reversed() : both);
+      default -> List.of();
+    };
+  }
+
+  /** What {@code at < valid_to OR valid_to IS NULL} says: NULL stands for no end. */
+  private static List<Ordered> openEnded(List<Expr> branches) {
+    List<Ordered> said = ordered(branches.getFirst());
+    if (said.size() != 1
+        || !(branches.getLast() instanceof Expr.IsNull(Expr end, boolean isNegated))
+        || isNegated
+        || !Exprs.children(branches.getFirst()).contains(end)) {
+      return List.of();
+    }
+    // The condition also holds when both values are NULL.
+    Ordered given = said.getFirst();
+    return List.of(
+        new Ordered(
+            Ranks.orElse(given.lesser(), Long.MIN_VALUE),
+            Ranks.orElse(given.greater(), Long.MAX_VALUE),
+            given.family()));
   }
 
   /** What holds of ranks when a built-in function is true. */

@@ -91,6 +91,12 @@ final class Ranks {
         BuiltinTypes.INT8);
   }
 
+  /** A rank, or another one where it is NULL. */
+  static Expr orElse(Expr rank, long ofNull) {
+    return new Expr.Coalesce(
+        List.of(rank, new Expr.Constant(ofNull, BuiltinTypes.INT8)), BuiltinTypes.INT8);
+  }
+
   private static Expr call(ScalarKernel kernel, Expr... arguments) {
     List<Expr> all = List.of(arguments);
     SqlType type = BuiltinTypes.INT8;

@@ -52,6 +52,9 @@ public final class RowLookup {
   /** The figure for a hot table, of which only the candidates are read. */
   private static final int PER_HOT_BLOCK = 128;
 
+  /** So many hot rows are tested in the time of searching for one value of a list. */
+  private static final int HOT_ROWS_A_SEARCH = 32;
+
   /** Rows from which on parts of values are looked up: they cost more to read than to find. */
   private static final int TERM_ROWS_MIN = 128;
 
@@ -240,6 +243,10 @@ public final class RowLookup {
   private static @Nullable WantedRows in(
       HotRows rows, int rowCount, KeyRanges wanted, UnaryOperator<HotIndex> seen) {
     if (wanted.isOneKey() ? rowCount <= WantedRows.FEW : blocks(rowCount) < BLOCKS_MIN) {
+      return null;
+    }
+    List<Object> listed = wanted.ranges().getLast().anyOf();
+    if (listed != null && listed.size() > rowCount / HOT_ROWS_A_SEARCH) {
       return null;
     }
     for (int columnId : wanted.index()) {
