@@ -9,27 +9,33 @@ public final class RangeKernels {
   /** Shorter runs are over before vector code has begun. */
   private static final int GUESSED_MIN = 64;
 
+  /** How far beside a range values are taken to lie; the kernel needs a width below 2^63. */
+  private static final long BESIDE_MAX = 1L << 62;
+
   private RangeKernels() {}
 
   /** The first index of {@code [from, to)} whose value is outside the range; else {@code to}. */
   public static int endOfInside(long[] values, int from, int to, long low, long high) {
     long span = high - low;
-    int guess = from + guessedRun(values, from, to, low, high);
-    int i = guess - from >= GUESSED_MIN && areInside(values, from, guess, low, span) ? guess : from;
+    int i = skipInside(values, from, to, low, high);
     while (i < to && Long.compareUnsigned(values[i] - low, span) <= 0) {
       i++;
     }
     return i;
   }
 
-  /** How many values are inside if all are as far apart as the first two; at most all. */
-  private static int guessedRun(long[] values, int from, int to, long low, long high) {
+  /**
+   * An index before which all values are inside. It is the end of their run, or close to it, if all
+   * are as far apart as the first two.
+   */
+  private static int skipInside(long[] values, int from, int to, long low, long high) {
     if (to - from < GUESSED_MIN) {
-      return 0;
+      return from;
     }
     long step = values[from + 1] - values[from];
     long room = (step < 0 ? low : high) - values[from];
-    return step == 0 ? to - from : Math.clamp(room / step, 0, to - from);
+    int end = step == 0 ? to : from + Math.clamp(room / step, 0, to - from);
+    return end - from >= GUESSED_MIN && areInside(values, from, end, low, high - low) ? end : from;
   }
 
   /** True is certain. A loop without an early exit compiles to vector code. */
@@ -49,6 +55,13 @@ public final class RangeKernels {
   public static int endOfOutside(long[] values, int from, int to, long low, long high) {
     long span = high - low;
     int i = from;
+    if (i < to && values[i] < low) {
+      long least = Math.max(low, Long.MIN_VALUE + BESIDE_MAX) - BESIDE_MAX;
+      i = skipInside(values, from, to, least, low - 1);
+    } else if (i < to && values[i] > high) {
+      long most = Math.min(high, Long.MAX_VALUE - BESIDE_MAX) + BESIDE_MAX;
+      i = skipInside(values, from, to, high + 1, most);
+    }
     while (i < to && Long.compareUnsigned(values[i] - low, span) > 0) {
       i++;
     }

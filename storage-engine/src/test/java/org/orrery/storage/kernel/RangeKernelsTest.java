@@ -55,6 +55,13 @@ class RangeKernelsTest {
                   .filter(row -> values[row] < low || values[row] > high)
                   .findFirst()
                   .orElse(values.length));
+      long near = low - 600;
+      assertThat(RangeKernels.endOfOutside(values, from, values.length, near, low))
+          .isEqualTo(
+              IntStream.range(from, values.length)
+                  .filter(row -> values[row] >= near && values[row] <= low)
+                  .findFirst()
+                  .orElse(values.length));
     }
   }
 }

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,26 @@ class RunSumsTest {
   }
 
   @Test
+  void aBlockWithManyRunsLeavesThoseOfItsNeighbours() {
+    int blocks = 70;
+    var sums = new RunSums(blocks * 1024, new OpenSegments(1, 1 << 20));
+
+    for (int first = 0; first < 20; first++) {
+      for (int block = first % 2; block < blocks; block += 1 + first % 2) {
+        sums.keep(block, first, 1, Cut.NOWHERE, 100L * block + first, block % 3);
+      }
+    }
+
+    for (int block = 0; block < blocks; block++) {
+      assertThat(sums.exponent(block)).isEqualTo(block % 3);
+      for (int first = 0; first < 20; first++) {
+        assertThat(sums.sum(block, first, 1))
+            .isEqualTo(first % 2 > block % 2 ? DoubleVector.NO_SUM : 100L * block + first);
+      }
+    }
+  }
+
+  @Test
   void theEdgesOfRangesPushNoOtherRunsOut() {
     var sums = new RunSums(1024, new OpenSegments(1, 1 << 20));
     sums.keep(0, 300, 300, Cut.NOWHERE, 7, 0);
@@ -65,9 +86,10 @@ class RunSumsTest {
   void allWantedValuesAreThereAfterTheSumOfAnEdge() {
     var shard = new ShardDouble(new SimFileStore(), new TreeMap<>(), 1);
     var rows = new Row[1000];
+    var random = new SplittableRandom(7);
     var walk = new long[rows.length + 1];
     for (int i = 0; i < rows.length; i++) {
-      walk[i + 1] = walk[i] + i * i % 7 - 1;
+      walk[i + 1] = walk[i] + random.nextInt(-3, 4);
       rows[i] = new Row(i, "tag", (double) walk[i]);
     }
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, Tables.batch(rows)));
