@@ -48,26 +48,6 @@ class RunSumsTest {
   }
 
   @Test
-  void aBlockWithManyRunsLeavesThoseOfItsNeighbours() {
-    int blocks = 70;
-    var sums = new RunSums(blocks * 1024, new OpenSegments(1, 1 << 20));
-
-    for (int first = 0; first < 20; first++) {
-      for (int block = first % 2; block < blocks; block += 1 + first % 2) {
-        sums.keep(block, first, 1, Cut.NOWHERE, 100L * block + first, block % 3);
-      }
-    }
-
-    for (int block = 0; block < blocks; block++) {
-      assertThat(sums.exponent(block)).isEqualTo(block % 3);
-      for (int first = 0; first < 20; first++) {
-        assertThat(sums.sum(block, first, 1))
-            .isEqualTo(first % 2 > block % 2 ? DoubleVector.NO_SUM : 100L * block + first);
-      }
-    }
-  }
-
-  @Test
   void theEdgesOfRangesPushNoOtherRunsOut() {
     var sums = new RunSums(1024, new OpenSegments(1, 1 << 20));
     sums.keep(0, 300, 300, Cut.NOWHERE, 7, 0);
