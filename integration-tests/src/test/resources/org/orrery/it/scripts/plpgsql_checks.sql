@@ -363,3 +363,9 @@ do $$ begin execute 'select 1 as a into made_by_execute'; end $$;
 --> ERROR | 0A000 | EXECUTE of SELECT ... INTO is not implemented
 --> hint: You might want to use EXECUTE ... INTO or EXECUTE CREATE TABLE ... AS instead.
 --> context: PL/pgSQL function inline_code_block line 1 at EXECUTE
+-- A raised code of a lost server ends no session.
+do $$ begin raise sqlstate '57P01'; end $$;
+--> ERROR | 57P01 | 57P01
+--> context: PL/pgSQL function inline_code_block line 1 at RAISE
+do $$ begin raise connection_failure; exception when connection_exception then raise notice '%', sqlstate; end $$;
+--> NOTICE | 00000 | 08006

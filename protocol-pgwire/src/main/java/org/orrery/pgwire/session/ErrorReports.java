@@ -40,20 +40,6 @@ final class ErrorReports {
     };
   }
 
-  /** Whether the session ends with an error of this state. */
-  static boolean endsSession(SqlState state) {
-    return switch (state) {
-      case CONNECTION_FAILURE,
-          ADMIN_SHUTDOWN,
-          CRASH_SHUTDOWN,
-          DATABASE_DROPPED,
-          IDLE_SESSION_TIMEOUT,
-          IDLE_IN_TRANSACTION_SESSION_TIMEOUT ->
-          true;
-      default -> false;
-    };
-  }
-
   /**
    * The fields of an error.
    *

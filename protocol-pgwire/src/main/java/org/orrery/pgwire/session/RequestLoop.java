@@ -249,7 +249,7 @@ final class RequestLoop {
           : termination;
     }
     OrreryException error = ErrorReports.known(failure, processId);
-    if (ErrorReports.endsSession(error.state())) {
+    if (error.state().endsSession()) {
       return error;
     }
     if (isRepeating) {

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The part of a {@link Rehearsal} in which three nodes run in this process: commits go through the
- * journal and the network, a client is relayed, all nodes read a table, and another node takes
- * over.
+ * journal and the network, a client is relayed, all nodes read a table, and another node takes over
+ * with its session.
  */
 final class ClusterRehearsal {
 
@@ -41,7 +41,11 @@ final class ClusterRehearsal {
       }
       work(nodes.getLast(), "first", COMMITS);
       scan(nodes.getLast(), "first");
-      nodes.getFirst().close();
+      try (var carried = new RehearsalClient(nodes.getLast().address())) {
+        carried.execute("PREPARE again AS SELECT count(*) FROM first", true);
+        nodes.getFirst().close();
+        carried.execute("EXECUTE again", true);
+      }
       work(nodes.getLast(), "second", COMMITS / 10);
     } catch (IOException | OrreryException e) {
       // The rest of the cache is still worth having.

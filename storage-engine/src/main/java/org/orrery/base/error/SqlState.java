@@ -300,4 +300,18 @@ public enum SqlState {
   public String code() {
     return code;
   }
+
+  /** Whether a session ends with an error of this state. */
+  public boolean endsSession() {
+    return switch (this) {
+      case CONNECTION_FAILURE,
+          ADMIN_SHUTDOWN,
+          CRASH_SHUTDOWN,
+          DATABASE_DROPPED,
+          IDLE_SESSION_TIMEOUT,
+          IDLE_IN_TRANSACTION_SESSION_TIMEOUT ->
+          true;
+      default -> false;
+    };
+  }
 }

@@ -150,12 +150,11 @@ final class Messages {
 
   private static OrreryException error(Said said, String code, String message) {
     SqlState known = STATES.get(code);
+    // A routine may raise the code of a lost server, and its session goes on.
     OrreryException error =
-        OrreryException.of(
-            Objects.requireNonNullElse(known, SqlState.RAISE_EXCEPTION), "%s", message);
-    if (known == null) {
-      error = error.withCode(code);
-    }
+        known == null || known.endsSession()
+            ? OrreryException.of(SqlState.RAISE_EXCEPTION, "%s", message).withCode(code)
+            : OrreryException.of(known, "%s", message);
     if (said.detail != null) {
       error = error.withDetail(said.detail);
     }
