@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleToLongFunction;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
@@ -103,6 +104,12 @@ public final class Kernels {
         return factory.kernel(argumentTypes, resultType);
       }
     };
+  }
+
+  /** A kernel that is made for each batch, so that it may keep something from row to row. */
+  public static ScalarKernel forBatch(Function<EvaluationContext, ScalarKernel> kernel) {
+    return (context, arguments, selection, count, result) ->
+        kernel.apply(context).evaluate(context, arguments, selection, count, result);
   }
 
   /** A boolean of a row. */

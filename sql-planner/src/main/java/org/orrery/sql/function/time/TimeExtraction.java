@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.zone.ZoneOffsets;
-import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
 import org.orrery.data.Numeric;
@@ -16,6 +15,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.NamedArgument;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.Timestamps;
 
@@ -80,17 +80,13 @@ public final class TimeExtraction {
     void set(Field value, int row, Vector result);
   }
 
-  /** The name of a unit, which is looked up once for all rows that share its bytes. */
+  /** The name of a unit, which is looked up once. */
   private static final class UnitName {
-    private final int offset;
-    private final int length;
     private final String text;
     private @Nullable TimeUnit unit;
 
-    UnitName(BytesVector names, int row) {
-      offset = names.offsets()[row];
-      length = names.lengths()[row];
-      text = names.getString(row);
+    UnitName(String text) {
+      this.text = text;
     }
 
     TimeUnit unit(String type) {
@@ -131,16 +127,10 @@ public final class TimeExtraction {
   private static ScalarKernel kernel(Extractor extractor, Setter setter) {
     return (context, arguments, selection, count, result) -> {
       ZoneOffsets zone = context.format().timeZone();
-      var names = (BytesVector) arguments[0];
-      UnitName name = null;
+      var name = new NamedArgument<>(0, UnitName::new);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
-        if (name == null
-            || name.offset != names.offsets()[row]
-            || name.length != names.lengths()[row]) {
-          name = new UnitName(names, row);
-        }
-        Field value = extractor.extract(zone, name, arguments, row);
+        Field value = extractor.extract(zone, name.at(arguments, row), arguments, row);
         if (value == null) {
           result.setNull(row);
         } else {

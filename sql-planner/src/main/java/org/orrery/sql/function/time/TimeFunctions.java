@@ -24,8 +24,10 @@ import org.orrery.data.time.Dates;
 import org.orrery.data.time.IntervalTypmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.NamedArgument;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
@@ -77,22 +79,26 @@ public final class TimeFunctions {
   }
 
   private static void bindZones(Bindings to) {
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) ->
-                Zones.toLocal(longAt(a, 1, row), context.format().zone(textAt(a, 0, row)))),
-        "timezone(text,timestamptz)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) ->
-                Zones.toUtc(longAt(a, 1, row), context.format().zone(textAt(a, 0, row)))),
-        "timezone(text,timestamp)");
+    to.scalar(inZone(true), "timezone(text,timestamptz)");
+    to.scalar(inZone(false), "timezone(text,timestamp)");
     to.scalar(
         Kernels.toLong((_, a, row) -> shift(longAt(a, 1, row), offset(intervalAt(a, 0, row)))),
         "timezone(interval,timestamptz)");
     to.scalar(
         Kernels.toLong((_, a, row) -> shift(longAt(a, 1, row), -offset(intervalAt(a, 0, row)))),
         "timezone(interval,timestamp)");
+  }
+
+  private static ScalarKernel inZone(boolean isToLocal) {
+    return Kernels.forBatch(
+        context -> {
+          var zone = NamedArgument.zone(0, context);
+          return Kernels.toLong(
+              (_, a, row) ->
+                  isToLocal
+                      ? Zones.toLocal(longAt(a, 1, row), zone.at(a, row))
+                      : Zones.toUtc(longAt(a, 1, row), zone.at(a, row)));
+        });
   }
 
   private static long shift(long micros, long offset) {

@@ -10,8 +10,11 @@ import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.time.Dates;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.NamedArgument;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
@@ -21,24 +24,10 @@ public final class TimeTruncation {
   private TimeTruncation() {}
 
   public static void bind(Bindings to) {
+    to.scalar(Kernels.forBatch(_ -> local()), "date_trunc(text,timestamp)");
+    to.scalar(Kernels.forBatch(context -> inZone(context, false)), "date_trunc(text,timestamptz)");
     to.scalar(
-        Kernels.toLong(
-            (_, a, row) ->
-                local(textAt(a, 0, row), longAt(a, 1, row), "timestamp without time zone")),
-        "date_trunc(text,timestamp)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) ->
-                inZone(textAt(a, 0, row), longAt(a, 1, row), context.format().timeZone())),
-        "date_trunc(text,timestamptz)");
-    to.scalar(
-        Kernels.toLong(
-            (context, a, row) ->
-                inZone(
-                    textAt(a, 0, row),
-                    longAt(a, 1, row),
-                    context.format().zone(textAt(a, 2, row)).place())),
-        "date_trunc(text,timestamptz,text)");
+        Kernels.forBatch(context -> inZone(context, true)), "date_trunc(text,timestamptz,text)");
     to.scalar(
         Kernels.toInterval((_, a, row) -> ofInterval(textAt(a, 0, row), intervalAt(a, 1, row))),
         "date_trunc(text,interval)");
@@ -49,24 +38,36 @@ public final class TimeTruncation {
         "date_bin(interval,timestamptz,timestamptz)");
   }
 
-  private static long local(String name, long micros, String type) {
-    TimeUnit unit = TimeUnit.of(name, type);
-    checkSupported(unit, name, type);
+  private static ScalarKernel local() {
+    var unit = new NamedArgument<>(0, name -> unit(name, "timestamp without time zone"));
+    return Kernels.toLong((_, a, row) -> local(unit.at(a, row), longAt(a, 1, row)));
+  }
+
+  private static long local(TimeUnit unit, long micros) {
     return Timestamps.isFinite(micros) ? Timestamps.checked(truncate(unit, micros)) : micros;
   }
 
-  private static void checkSupported(TimeUnit unit, String name, String type) {
+  private static TimeUnit unit(String name, String type) {
+    TimeUnit unit = TimeUnit.of(name, type);
     if (unit.compareTo(TimeUnit.MILLENNIUM) > 0) {
       throw unit.compareTo(TimeUnit.TIMEZONE) >= 0
           ? TimeUnit.notSupported(name, type)
           : TimeUnit.notRecognized(name, type);
     }
+    return unit;
   }
 
-  private static long inZone(String name, long micros, ZoneOffsets zone) {
-    String type = "timestamp with time zone";
-    TimeUnit unit = TimeUnit.of(name, type);
-    checkSupported(unit, name, type);
+  private static ScalarKernel inZone(EvaluationContext context, boolean isZoneGiven) {
+    var unit = new NamedArgument<>(0, name -> unit(name, "timestamp with time zone"));
+    var given = NamedArgument.zone(2, context);
+    return Kernels.toLong(
+        (_, a, row) -> {
+          ZoneOffsets zone = isZoneGiven ? given.at(a, row).place() : context.format().timeZone();
+          return inZone(unit.at(a, row), longAt(a, 1, row), zone);
+        });
+  }
+
+  private static long inZone(TimeUnit unit, long micros, ZoneOffsets zone) {
     if (!Timestamps.isFinite(micros)) {
       return micros;
     }
@@ -110,8 +111,7 @@ public final class TimeTruncation {
   }
 
   private static Interval ofInterval(String name, Interval interval) {
-    TimeUnit unit = TimeUnit.of(name, "interval");
-    checkSupported(unit, name, "interval");
+    TimeUnit unit = unit(name, "interval");
     int months = interval.months();
     return switch (unit) {
       case MICROSECOND -> interval;

@@ -22,6 +22,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Kernels.RowToLong;
+import org.orrery.sql.function.kernel.NamedArgument;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 import org.orrery.sql.function.time.UuidV7;
@@ -291,6 +292,10 @@ public final class TimeBucketKernels {
 
   /** (width, time, timezone, origin, offset), where the last two may be NULL. */
   private static ScalarKernel zoned(RowToLong time) {
+    return Kernels.forBatch(context -> zoned(time, NamedArgument.zone(2, context)));
+  }
+
+  private static ScalarKernel zoned(RowToLong time, NamedArgument<ZoneOffsets> named) {
     return Kernels.rows(
         (context, a, row, result) -> {
           if (a[0].isNull(row) || a[1].isNull(row) || a[2].isNull(row)) {
@@ -298,7 +303,7 @@ public final class TimeBucketKernels {
             return;
           }
           TimeBucket.Width width = width(a, row);
-          ZoneOffsets zone = context.format().zone(Kernels.textAt(a, 2, row));
+          ZoneOffsets zone = named.at(a, row);
           long origin =
               !a[3].isNull(row)
                   ? Zones.toLocal(longAt(a, 3, row), zone)
