@@ -235,3 +235,7 @@ SELECT 'x'::text AS k, grouping('x'::text) FROM (VALUES (5)) t (a) GROUP BY ROLL
 SELECT array_agg((x, y) ORDER BY (x, y)) FROM (SELECT a AS x, a AS y FROM (VALUES (5)) t (a) GROUP BY CUBE (x, y)) sets;
 --> (array_agg _record)
 --> {"(5,5)","(5,)","(,5)","(,)"}
+SELECT 'x'::text, a FROM (VALUES (5)) t (a) GROUP BY GROUPING SETS ('x'::text, ('x'::text, a)) ORDER BY 2;
+--> (text text, a int4)
+--> x | 5
+--> x | NULL

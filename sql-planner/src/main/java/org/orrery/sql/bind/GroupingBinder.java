@@ -1,9 +1,10 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -26,7 +27,7 @@ final class GroupingBinder {
   private final SortBinder entries;
   private final List<Target> targets;
   private final List<RexNode> keys = new ArrayList<>();
-  private final Set<Integer> keyTargets = new HashSet<>();
+  private final Map<Integer, RexNode> keysOfTargets = new HashMap<>();
   private boolean hasSets;
 
   GroupingBinder(ExpressionBinder binder, SortBinder entries, List<Target> targets) {
@@ -55,6 +56,7 @@ final class GroupingBinder {
     if (groupBy.distinct()) {
       sets = distinct(sets);
     }
+    keysOfTargets.forEach(this::readKey);
     // Keys that are only grouped by are not part of the output.
     while (targets.size() > written) {
       targets.removeLast();
@@ -130,20 +132,28 @@ final class GroupingBinder {
     int target = entries.find(expression);
     Bound.Value value = binder.analysis.coercion.value(targets.get(target).value());
     binder.operators.requireEquality(value.type(), expression.position());
-    RexNode rex = value.rex();
-    if (hasSets && !keyTargets.contains(target)) {
-      while (keys.contains(rex) || (rex.equals(value.rex()) && isConstant(rex))) {
-        rex = apart(binder.analysis, rex);
-      }
-      var marked =
-          new Bound.Value(rex, value.type(), value.typmod(), value.position(), value.declared());
-      targets.set(target, targets.get(target).withValue(marked));
-      keyTargets.add(target);
+    RexNode key =
+        hasSets ? keysOfTargets.computeIfAbsent(target, _ -> ownKey(value.rex())) : value.rex();
+    if (!keys.contains(key)) {
+      keys.add(key);
     }
-    if (!keys.contains(rex)) {
-      keys.add(rex);
+    return List.of(keys.indexOf(key));
+  }
+
+  private RexNode ownKey(RexNode value) {
+    RexNode key = isConstant(value) ? apart(binder.analysis, value) : value;
+    while (keys.contains(key)) {
+      key = apart(binder.analysis, key);
     }
-    return List.of(keys.indexOf(rex));
+    return key;
+  }
+
+  /** Has a column read its key. This comes last: until then GROUP BY finds it by its value. */
+  private void readKey(int target, RexNode key) {
+    Bound.Value value = binder.analysis.coercion.value(targets.get(target).value());
+    var read =
+        new Bound.Value(key, value.type(), value.typmod(), value.position(), value.declared());
+    targets.set(target, targets.get(target).withValue(read));
   }
 
   /**
