@@ -135,7 +135,9 @@ public final class ViewCommands {
             .withHint(
                 "Use ALTER VIEW ... RENAME COLUMN ... to change name of view column instead.");
       }
-      if (before.type() != after.type() || before.typmod() != after.typmod()) {
+      // Views of former versions have modifiers that a cast without one should have taken away.
+      boolean isOtherModifier = before.typmod() != after.typmod() && after.typmod() >= 0;
+      if (before.type() != after.type() || isOtherModifier) {
         throw OrreryException.of(
             SqlState.INVALID_TABLE_DEFINITION,
             "cannot change data type of view column \"%s\" from %s to %s",
