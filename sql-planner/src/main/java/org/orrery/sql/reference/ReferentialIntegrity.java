@@ -24,6 +24,7 @@ import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -77,7 +78,7 @@ public final class ReferentialIntegrity implements KeyListener {
     if (isRunning) {
       queue.add(due);
     } else {
-      run(due);
+      run(due, false);
     }
   }
 
@@ -128,7 +129,7 @@ public final class ReferentialIntegrity implements KeyListener {
   private void check(Predicate<KeyChanges> isDue) {
     List<KeyChanges> due = deferred.take(isDue);
     if (!due.isEmpty()) {
-      run(merged(due));
+      run(merged(due), true);
     }
   }
 
@@ -172,22 +173,27 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  /** Does what changes ask for, and what that asks for. */
-  private void run(List<KeyChanges> changes) {
+  /**
+   * Does what changes ask for, and what that asks for.
+   *
+   * @param isLate whether rows may have changed since
+   */
+  private void run(List<KeyChanges> changes, boolean isLate) {
     isRunning = true;
     try {
-
+      boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
         for (KeyChanges each : next) {
           ForeignKeyEntry entry = session.catalog().foreignKey(each.watched().constraintOid());
           IndexEntry index = session.catalog().index(each.watched().constraintOid());
           RowStore after = each.after();
           if (entry != null) {
-            run(ForeignKey.of(entry, session.catalog()), each);
+            run(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
           } else if (index != null && index.exclusion() != null && after != null) {
             excluding.check(index, after);
           }
         }
+        mayBeGone = true;
       }
     } finally {
       isRunning = false;
@@ -195,12 +201,16 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  private void run(ForeignKey key, KeyChanges changes) {
+  private void run(ForeignKey key, KeyChanges changes, boolean mayBeGone) {
     RowStore before = changes.before();
     RowStore after = changes.after();
     if (before == null) {
       if (after != null) {
-        requirePresent(key, after, true);
+        // A trigger that has fired before the key may have changed the rows.
+        boolean hasEarly =
+            session.catalog().triggers(key.entry().tableOid()).stream()
+                .anyMatch(KeyTrigger::isBefore);
+        requirePresent(key, after, mayBeGone || hasEarly);
       }
       return;
     }
@@ -233,11 +243,7 @@ public final class ReferentialIntegrity implements KeyListener {
     }
   }
 
-  /**
-   * Throws {@code 23503} unless all keys that rows reference are there.
-   *
-   * @param mayBeGone whether a trigger or a later statement may have changed the rows
-   */
+  /** Throws {@code 23503} unless all keys that rows reference are there. */
   private void requirePresent(ForeignKey key, RowStore wanted, boolean mayBeGone) {
     int mixed = key.entry().isFull() ? firstMixed(wanted) : -1;
     KeySet keys = KeySet.complete(wanted);
