@@ -34,3 +34,10 @@ SELECT id FROM spans WHERE NOT EXISTS (SELECT FROM events WHERE at BETWEEN low A
 --> (id int4)
 --> 4
 --> 5
+CREATE SEQUENCE once;
+SELECT count(*) FROM spans JOIN (SELECT v FROM events_1 UNION ALL SELECT nextval('once')::int) u ON v BETWEEN low AND high;
+--> (count int8)
+--> 601
+SELECT currval('once');
+--> (currval int8)
+--> 6

@@ -192,8 +192,12 @@ final class LookupLoops {
     double rowsScanned = 0;
     for (PhysicalPlan part : union.inputs()) {
       PhysicalPlan bounded = lookedUp(part, conditions, true, 0);
-      pruning.add(bounded == null ? part : bounded);
-      if (bounded == null || lookedUp(part, conditions, isOnce, 0) == null) {
+      if (bounded == null) {
+        // Anything but a scan may cost much, or give other rows, each time that it is run.
+        return null;
+      }
+      pruning.add(bounded);
+      if (lookedUp(part, conditions, isOnce, 0) == null) {
         rowsScanned += context.estimates().rows(part);
       }
     }
