@@ -26,3 +26,11 @@ SELECT * FROM counts;
 SELECT count(*) FROM log WHERE at >= timestamptz '2026-10-25 08:00Z' AND at < timestamptz '2026-10-25 09:00Z';
 --> (count int8)
 --> 6
+
+-- A date after the last timestamp is compared, not cast.
+SELECT count(*) FROM log WHERE at < date '5000000-01-01';
+--> (count int8)
+--> 1204
+SELECT count(*) FROM log WHERE at = ANY ('{2026-03-28,5000000-01-01,NULL}'::date[]);
+--> (count int8)
+--> 1

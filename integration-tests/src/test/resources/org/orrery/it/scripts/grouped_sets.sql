@@ -239,3 +239,18 @@ SELECT 'x'::text, a FROM (VALUES (5)) t (a) GROUP BY GROUPING SETS ('x'::text, (
 --> (text text, a int4)
 --> x | 5
 --> x | NULL
+
+-- A column of an outer query is a key like any other, also as the argument of a function.
+CREATE FUNCTION totals(k int) RETURNS TABLE (key int, n bigint) LANGUAGE sql STABLE AS 'SELECT k, count(*) FROM t GROUP BY ROLLUP (k)';
+SELECT a, s.* FROM t, totals(a) s WHERE a > 1 ORDER BY 1, 2;
+--> (a int4, key int4, n int8)
+--> 2 | 2 | 4
+--> 2 | NULL | 4
+--> 3 | 3 | 4
+--> 3 | NULL | 4
+SELECT a, s.* FROM t, LATERAL (SELECT t.a AS key, count(*) FROM t u GROUP BY ROLLUP (t.a)) s WHERE a > 1 ORDER BY 1, 2;
+--> (a int4, key int4, count int8)
+--> 2 | 2 | 4
+--> 2 | NULL | 4
+--> 3 | 3 | 4
+--> 3 | NULL | 4

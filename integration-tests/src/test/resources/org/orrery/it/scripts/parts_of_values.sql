@@ -75,13 +75,13 @@ SELECT level, (grouping(level), count(*)) <= ANY (VALUES (0, 1), (1, NULL)) FROM
 SELECT array_agg(id ORDER BY id) @> ANY (SELECT ARRAY[id] FROM alarms) FROM alarms;
 --> (?column? bool)
 --> t
-SELECT id, (SELECT a.level FROM alarms GROUP BY ROLLUP (a.level) ORDER BY 1 NULLS FIRST LIMIT 1) FROM alarms a ORDER BY 1;
---> (id int4, level level)
---> 1 | high
---> 2 | low
---> 3 | middle
---> 4 | NULL
---> 5 | low
+SELECT id, (SELECT count(x) FROM (SELECT a.level AS x FROM alarms GROUP BY ROLLUP (a.level)) sets) FROM alarms a ORDER BY 1;
+--> (id int4, count int8)
+--> 1 | 1
+--> 2 | 1
+--> 3 | 1
+--> 4 | 0
+--> 5 | 1
 SELECT sum(id) OVER (ORDER BY id, id RANGE 1 PRECEDING) FROM alarms ORDER BY 1;
 --> (sum int8)
 --> 1

@@ -101,10 +101,10 @@ final class GroupRewriter extends RexShuttle {
     return key == null ? parameter : key;
   }
 
-  /** A column of an outer query keeps its value in the grouping sets that leave it out. */
   @Override
   public RexNode visitFieldAccess(RexFieldAccess access) {
-    return access;
+    RexNode key = key(access);
+    return key == null ? access : key;
   }
 
   @Override

@@ -306,21 +306,8 @@ final class ConditionBounds {
     if (ScanOrder.isSame(column, value.type())) {
       return value;
     }
-    if (!isConvertedToCompare(column, value.type())) {
-      return null;
-    }
-    CastDef cast = Objects.requireNonNull(context.catalog().functions().cast(value.type(), column));
-    return new Expr.Call(Objects.requireNonNull(cast.function()), List.of(value), column);
-  }
-
-  /**
-   * Whether comparing the two means converting the value to the column's type: a date is a midnight
-   * then, a time without zone one of the session's zone.
-   */
-  private static boolean isConvertedToCompare(SqlType column, SqlType value) {
-    return (value == BuiltinTypes.DATE && column == BuiltinTypes.TIMESTAMP)
-        || (column == BuiltinTypes.TIMESTAMPTZ
-            && (value == BuiltinTypes.DATE || value == BuiltinTypes.TIMESTAMP));
+    FunctionDef conversion = ComparedTimes.conversion(value.type(), column);
+    return conversion == null ? null : Expr.Call.of(conversion, value);
   }
 
   /** The comparison that holds when a built-in one is false; null for other functions. */

@@ -6,7 +6,10 @@ import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.ScalarKernel;
@@ -21,39 +24,47 @@ import org.orrery.sql.function.kernel.Zones;
 public final class ComparedTimes {
 
   private static final FunctionDef DATE_TO_TIMESTAMP =
-      function(
-          "timestamp",
-          DATE,
-          TIMESTAMP,
-          Volatility.IMMUTABLE,
-          Kernels.longs(date -> Timestamps.dateToMicrosClamped(date)));
+      function("timestamp", DATE, TIMESTAMP, Volatility.IMMUTABLE, Conversion.LOCAL_MIDNIGHT);
 
   private static final FunctionDef DATE_TO_TIMESTAMPTZ =
-      function(
-          "timestamptz",
-          DATE,
-          TIMESTAMPTZ,
-          Volatility.STABLE,
-          Kernels.toLong(
-              (context, arguments, row) ->
-                  Timestamps.dateToMicrosClamped(
-                      Kernels.longAt(arguments, 0, row), context.format().timeZone())));
+      function("timestamptz", DATE, TIMESTAMPTZ, Volatility.STABLE, Conversion.MIDNIGHT);
 
   private static final FunctionDef TIMESTAMP_TO_TIMESTAMPTZ =
-      function(
-          "timestamptz",
-          TIMESTAMP,
-          TIMESTAMPTZ,
-          Volatility.STABLE,
-          Kernels.toLong(
-              (context, arguments, row) ->
-                  Zones.toUtc(Kernels.longAt(arguments, 0, row), context.format().timeZone())));
+      function("timestamptz", TIMESTAMP, TIMESTAMPTZ, Volatility.STABLE, Conversion.INSTANT);
 
   /** Of an instant, a local time before which all local times compare as earlier. */
   public static final FunctionDef EARLIEST_LOCAL = local(false);
 
   /** Of an instant, a local time after which all local times compare as later. */
   public static final FunctionDef LATEST_LOCAL = local(true);
+
+  /** Constants, so that a scan whose bounds call them can be sent to other nodes. */
+  enum Conversion implements ScalarKernel {
+    LOCAL_MIDNIGHT,
+    MIDNIGHT,
+    INSTANT;
+
+    @Override
+    public void evaluate(
+        EvaluationContext context,
+        Vector[] arguments,
+        int @Nullable [] selection,
+        int count,
+        Vector result) {
+      long[] times = ((LongVector) arguments[0]).values();
+      long[] converted = ((LongVector) result).values();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        converted[row] =
+            switch (this) {
+              case LOCAL_MIDNIGHT -> Timestamps.dateToMicrosClamped(times[row]);
+              case MIDNIGHT ->
+                  Timestamps.dateToMicrosClamped(times[row], context.format().timeZone());
+              case INSTANT -> Zones.toUtc(times[row], context.format().timeZone());
+            };
+      }
+    }
+  }
 
   private ComparedTimes() {}
 
