@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Credits;
 import org.orrery.base.actor.Locks;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.StoredFile;
@@ -109,9 +110,7 @@ final class LogWriter implements Runnable {
     Locks.lockSoon(writing);
     try {
       int bytes = LogRecord.bytesOf(proposal.entry().remaining());
-      int end = offset + buffer.position() + bytes;
-      boolean hasRoom = end + LogRecord.HEADER_BYTES <= file.fileBytes();
-      if (failed != null || !hasRoom || bytes > buffer.capacity() || !intake.isIdle()) {
+      if (failed != null || !hasRoom(bytes) || bytes > buffer.capacity() || !intake.isIdle()) {
         return false;
       }
       try {
@@ -206,9 +205,10 @@ final class LogWriter implements Runnable {
     LogGroup group = proposal.group();
     ByteBuffer entry = proposal.entry();
     int bytes = LogRecord.bytesOf(entry.remaining());
-    // Room for the mark of a clean close is kept in every file.
-    if (offset + buffer.position() + bytes + LogRecord.HEADER_BYTES > file.fileBytes()) {
+    if (!hasRoom(bytes)) {
       goOn(bytes);
+      // Recovery reads no further than a file's header says.
+      Invariant.check(hasRoom(bytes), "a record does not fit the log's next file");
     }
     if (bytes > buffer.remaining()) {
       flush();
@@ -223,6 +223,11 @@ final class LogWriter implements Runnable {
       encode(own, group.id().value(), LogRecord.ENTRY, index, entry);
       write(own);
     }
+  }
+
+  /** Whether a record fits the file, before the mark of a clean close. */
+  private boolean hasRoom(int recordBytes) {
+    return offset + buffer.position() + recordBytes + LogRecord.HEADER_BYTES <= file.fileBytes();
   }
 
   private void encode(ByteBuffer target, int group, int type, long index, ByteBuffer payload) {

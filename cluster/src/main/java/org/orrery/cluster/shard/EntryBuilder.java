@@ -2,6 +2,7 @@ package org.orrery.cluster.shard;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.orrery.base.error.Invariant;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.data.ByteSink;
 import org.orrery.storage.api.ChunkInfo;
@@ -42,13 +43,22 @@ public final class EntryBuilder {
 
   private final ByteSink sink;
 
+  /** Where the last whole operation ends. */
+  private int wholeBytes = 1;
+
   /** An empty entry with room for {@code capacity} bytes before it grows. */
   public EntryBuilder(int capacity) {
     sink = new ByteSink(capacity);
     sink.writeByte(FORMAT);
   }
 
+  /** Half an operation, as an error may leave one, would keep the server from starting. */
+  private void requireWhole() {
+    Invariant.check(sink.length() == wholeBytes, "an operation of a log entry is unfinished");
+  }
+
   private int begin(EntryKind kind) {
+    requireWhole();
     sink.writeByte(kind.code());
     sink.writeInt(0);
     return sink.length();
@@ -56,6 +66,7 @@ public final class EntryBuilder {
 
   private EntryBuilder end(int start) {
     sink.putInt(start - 4, sink.length() - start);
+    wholeBytes = sink.length();
     return this;
   }
 
@@ -108,6 +119,7 @@ public final class EntryBuilder {
   /** Stages the deletion of {@code rowIds[from, to)}. */
   public EntryBuilder stageDelete(
       long chunkId, long transactionId, int sub, long[] rowIds, int from, int to) {
+    Invariant.check(from <= to, "a negative count of rows to delete");
     int start = begin(EntryKind.STAGE_DELETE);
     sink.writeLong(chunkId);
     sink.writeLong(transactionId);
@@ -172,6 +184,7 @@ public final class EntryBuilder {
 
   /** The entry; nothing may be added any more. */
   public ByteBuffer build() {
+    requireWhole();
     return ByteBuffer.wrap(sink.array(), 0, sink.length());
   }
 }
