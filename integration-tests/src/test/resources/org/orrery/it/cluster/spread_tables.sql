@@ -15,5 +15,5 @@ INSERT INTO readings
 CHECKPOINT;
 DELETE FROM readings WHERE id % 101 = 0;
 UPDATE readings SET value = value + 1 WHERE id % 997 = 0;
-ALTER TABLE readings ADD COLUMN added int DEFAULT 7;
+ALTER TABLE readings ADD COLUMN added int DEFAULT 7, ADD COLUMN since timestamp DEFAULT '2024-03-01';
 CREATE FUNCTION twice(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 2 * $1; END';

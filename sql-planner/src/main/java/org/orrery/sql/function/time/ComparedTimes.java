@@ -6,6 +6,7 @@ import static org.orrery.data.type.BuiltinTypes.TIMESTAMPTZ;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -13,7 +14,6 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.function.kernel.Zones;
 
@@ -33,16 +33,20 @@ public final class ComparedTimes {
       function("timestamptz", TIMESTAMP, TIMESTAMPTZ, Volatility.STABLE, Conversion.INSTANT);
 
   /** Of an instant, a local time before which all local times compare as earlier. */
-  public static final FunctionDef EARLIEST_LOCAL = local(false);
+  public static final FunctionDef EARLIEST_LOCAL =
+      function("timestamp", TIMESTAMPTZ, TIMESTAMP, Volatility.STABLE, Conversion.EARLIEST);
 
   /** Of an instant, a local time after which all local times compare as later. */
-  public static final FunctionDef LATEST_LOCAL = local(true);
+  public static final FunctionDef LATEST_LOCAL =
+      function("timestamp", TIMESTAMPTZ, TIMESTAMP, Volatility.STABLE, Conversion.LATEST);
 
   /** Constants, so that a scan whose bounds call them can be sent to other nodes. */
   enum Conversion implements ScalarKernel {
     LOCAL_MIDNIGHT,
     MIDNIGHT,
-    INSTANT;
+    INSTANT,
+    EARLIEST,
+    LATEST;
 
     @Override
     public void evaluate(
@@ -53,14 +57,15 @@ public final class ComparedTimes {
         Vector result) {
       long[] times = ((LongVector) arguments[0]).values();
       long[] converted = ((LongVector) result).values();
+      ZoneOffsets zone = context.format().timeZone();
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         converted[row] =
             switch (this) {
               case LOCAL_MIDNIGHT -> Timestamps.dateToMicrosClamped(times[row]);
-              case MIDNIGHT ->
-                  Timestamps.dateToMicrosClamped(times[row], context.format().timeZone());
-              case INSTANT -> Zones.toUtc(times[row], context.format().timeZone());
+              case MIDNIGHT -> Timestamps.dateToMicrosClamped(times[row], zone);
+              case INSTANT -> Zones.toUtc(times[row], zone);
+              case EARLIEST, LATEST -> local(times[row], zone, this == LATEST);
             };
       }
     }
@@ -69,25 +74,15 @@ public final class ComparedTimes {
   private ComparedTimes() {}
 
   /** Where clocks change, local times are not in the order of their instants. */
-  private static FunctionDef local(boolean isLatest) {
-    return function(
-        "timestamp",
-        TIMESTAMPTZ,
-        TIMESTAMP,
-        Volatility.STABLE,
-        Kernels.toLong(
-            (context, arguments, row) -> {
-              long instant = Kernels.longAt(arguments, 0, row);
-              if (!Timestamps.isFinite(instant)) {
-                return instant;
-              }
-              int offset = context.format().timeZone().extremeOffsetSeconds(instant, isLatest);
-              long shift = offset * Timestamps.SECOND;
-              if (shift > 0 && instant >= Timestamps.INFINITY - shift) {
-                return isLatest ? Timestamps.INFINITY : Timestamps.INFINITY - 1;
-              }
-              return instant + shift;
-            }));
+  private static long local(long instant, ZoneOffsets zone, boolean isLatest) {
+    if (!Timestamps.isFinite(instant)) {
+      return instant;
+    }
+    long shift = zone.extremeOffsetSeconds(instant, isLatest) * Timestamps.SECOND;
+    if (shift > 0 && instant >= Timestamps.INFINITY - shift) {
+      return isLatest ? Timestamps.INFINITY : Timestamps.INFINITY - 1;
+    }
+    return instant + shift;
   }
 
   private static FunctionDef function(
