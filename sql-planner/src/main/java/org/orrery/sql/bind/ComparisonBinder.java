@@ -367,7 +367,7 @@ final class ComparisonBinder {
               SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires operator to yield boolean")
           .at(quantified.position());
     }
-    if (analysis.storedNames != null && match.operator().isUsers()) {
+    if (analysis.storedNames != null && StoredNames.isDroppable(match.operator())) {
       analysis.storedNames.note(quantified, match.operator());
     }
     SqlType leftType = match.left();

@@ -21,6 +21,7 @@ import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
@@ -32,7 +33,6 @@ import org.orrery.sql.parser.ast.InsertStatement.ConflictTarget;
 import org.orrery.sql.parser.ast.InsertStatement.OnConflict;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SortItem;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.storage.api.schema.UniqueKey;
 

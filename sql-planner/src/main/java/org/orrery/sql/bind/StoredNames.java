@@ -149,6 +149,11 @@ public final class StoredNames implements NamesInQuery {
     operators.put(call, operator);
   }
 
+  /** Whether an operator is a user's or an extension's, so that the text must tell which it is. */
+  static boolean isDroppable(OperatorDef operator) {
+    return operator.isUsers() || AvailableExtension.ofBuiltIn(operator.oid()) != null;
+  }
+
   /** Users' operators are named by OID, extensions' operators with their schema. */
   OperatorName name(OperatorDef operator, OperatorName written) {
     if (operator.isUsers()) {

@@ -211,7 +211,8 @@ final class SubqueryBinder {
                   query.columns().getFirst().value().type(),
                   quantified.position())
               .operator();
-      if (operator.isUsers()) {
+      // An extension's equality stays IN: it comes with its type, which the text names.
+      if (operator.name().equals("=") ? operator.isUsers() : StoredNames.isDroppable(operator)) {
         analysis.storedNames.note(quantified, operator);
       }
     }

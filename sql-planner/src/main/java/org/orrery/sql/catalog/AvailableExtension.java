@@ -251,15 +251,6 @@ public enum AvailableExtension {
     return this == TIMESCALEDB ? SystemSchemas.TIMESCALEDB_INTERNAL : schemaOid;
   }
 
-  /** OIDs of its operator classes for types that are not its own. */
-  List<Integer> operatorClassOids() {
-    return switch (this) {
-      case PG_TRGM -> List.of(14_670, 14_671);
-      case INTARRAY -> List.of(11_760, 11_761, 11_762);
-      default -> List.of();
-    };
-  }
-
   /** Its domains, which are entries of the catalog while the extension is. */
   public List<TypeEntry> domains(int schemaOid) {
     return this == EARTHDISTANCE ? List.of(StandardDomains.earth(schemaOid)) : List.of();
@@ -283,6 +274,15 @@ public enum AvailableExtension {
         (oid >= CUBE.oidFirst && oid < MODDATETIME.oidFirst)
             || (oid >= BTREE_GIST.oidFirst && oid < BTREE_GIN.oidFirst);
     return !waits || isCreated(catalog, ofBuiltIn(operator.oid()));
+  }
+
+  /**
+   * Whether a built-in operator class can be used. Those of {@code btree_gist} and {@code
+   * btree_gin} wait for their extension, since they are for PostgreSQL's own types.
+   */
+  public static boolean isClassUsable(Catalog catalog, int classOid) {
+    AvailableExtension extension = ofBuiltIn(classOid);
+    return (extension != BTREE_GIST && extension != BTREE_GIN) || isCreated(catalog, extension);
   }
 
   /** OIDs of its types. */

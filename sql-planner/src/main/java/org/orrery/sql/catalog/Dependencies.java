@@ -72,7 +72,12 @@ public final class Dependencies {
     holders = before.holders;
     byDependent = before.byDependent;
     byReferenced = before.byReferenced;
-    List<CatalogObject.Key> changed = before.entries.differing(now);
+    Set<CatalogObject.Key> changed = new LinkedHashSet<>(before.entries.differing(now));
+    // The edges of an entry that stays the same may lead to an extension that has come or gone.
+    if (changed.stream()
+        .anyMatch(key -> isExtension(before.entries.get(key)) != isExtension(now.get(key)))) {
+      now.values().forEach(each -> changed.add(CatalogKeys.of(each.entry())));
+    }
     Set<Dependency> former = new HashSet<>();
     Set<Dependency> present = new HashSet<>();
     changed.forEach(key -> former.addAll(remove(key)));
@@ -98,7 +103,11 @@ public final class Dependencies {
     }
   }
 
-  /** The graph of another version of the catalog, which has the same extensions. */
+  private static boolean isExtension(CatalogValue.@Nullable Stored stored) {
+    return stored != null && stored.entry() instanceof ExtensionEntry;
+  }
+
+  /** The graph of another version of the catalog. */
   @SuppressWarnings("ReferenceEquality") // Versions share the map until an entry changes.
   Dependencies movedTo(Catalog catalog, PersistentMap<CatalogObject.Key, CatalogValue.Stored> now) {
     return entries == now ? this : new Dependencies(this, catalog, now);

@@ -138,7 +138,7 @@ public final class Edges {
           case SystemClasses.PG_PROC ->
               oid <= SystemSchemas.INFORMATION_SCHEMA && AvailableExtension.ofBuiltIn(oid) == null;
           case SystemClasses.PG_EXTENSION, SystemClasses.PG_LANGUAGE -> false;
-          case SystemClasses.PG_OPERATOR, SystemClasses.PG_OPCLASS ->
+          case SystemClasses.PG_OPERATOR, SystemClasses.PG_OPCLASS, SystemClasses.PG_OPFAMILY ->
               AvailableExtension.ofBuiltIn(oid) == null;
           default -> AvailableExtension.ofBuiltIn(oid) != AvailableExtension.UNACCENT;
         };

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.system.AclItem;
 import org.orrery.data.type.Oids;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Dependency.Kind;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -164,16 +165,16 @@ final class EntryEdges {
     index.keys().forEach(key -> texts.add(key.expressionSql()));
     texts.add(index.predicateSql());
     expressions(index.tableOid(), texts);
-    if (index.constraintOid() != 0) {
-      ObjectAddress constraint = ObjectAddress.constraint(index.constraintOid());
-      edges.on(constraint, Kind.INTERNAL).object(constraint);
-    }
     for (IndexEntry.Key key : index.keys()) {
-      edges.on(ObjectAddress.of(SystemClasses.PG_OPCLASS, key.classOid()), Kind.NORMAL);
+      operatorClass(index, key);
       List<String> collation = key.collationName();
       edges.on(
           TextObjects.COLLATIONS.address(collation == null ? 0 : StoredFunction.oid(collation)),
           Kind.NORMAL);
+    }
+    if (index.constraintOid() != 0) {
+      ObjectAddress constraint = ObjectAddress.constraint(index.constraintOid());
+      edges.on(constraint, Kind.INTERNAL).object(constraint);
     }
     var columns = new ArrayList<>(index.columns());
     columns.addAll(index.included());
@@ -181,6 +182,25 @@ final class EntryEdges {
     if (columns.stream().allMatch(number -> number == 0)) {
       edges.on(ObjectAddress.relation(index.tableOid()), Kind.AUTOMATIC);
     }
+  }
+
+  /** A key keeps no OID of a default class, which changes with the key's type. */
+  private void operatorClass(IndexEntry index, IndexEntry.Key key) {
+    int oid = key.classOid();
+    SqlType type =
+        catalog.relation(index.tableOid()) instanceof TableEntry table
+            ? IndexLookups.typeOf(table, key)
+            : null;
+    if (oid == 0 && type != null) {
+      oid = OperatorClasses.BUILT_IN.find(index.method(), key.operatorClass(), type);
+      AvailableExtension needed =
+          oid == 0 ? OperatorClasses.BUILT_IN.extending(index.method(), type) : null;
+      ExtensionEntry extension = needed == null ? null : catalog.extension(needed.sqlName());
+      if (extension != null) {
+        edges.on(ObjectAddress.of(extension), Kind.NORMAL);
+      }
+    }
+    edges.on(ObjectAddress.of(SystemClasses.PG_OPCLASS, oid), Kind.NORMAL);
   }
 
   private void inheritance(InheritanceEntry entry) {
@@ -383,9 +403,7 @@ final class EntryEdges {
     }
     if (available != null) {
       available.typeOids().forEach(oid -> members.add(ObjectAddress.type(oid)));
-      available
-          .operatorClassOids()
-          .forEach(oid -> members.add(ObjectAddress.of(SystemClasses.PG_OPCLASS, oid)));
+      members.addAll(OperatorClasses.BUILT_IN.membersOf(available));
       for (OperatorDef operator : catalog.functions().allOperators()) {
         if (AvailableExtension.ofBuiltIn(operator.oid()) == available) {
           members.add(ObjectAddress.of(SystemClasses.PG_OPERATOR, operator.oid()));

@@ -61,7 +61,7 @@ public final class IndexLookups {
         : TermKind.of(type, key.operatorClass());
   }
 
-  private static @Nullable SqlType typeOf(TableEntry table, IndexEntry.Key key) {
+  static @Nullable SqlType typeOf(TableEntry table, IndexEntry.Key key) {
     if (key.column() == 0) {
       return key.type();
     }

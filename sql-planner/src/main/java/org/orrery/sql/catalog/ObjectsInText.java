@@ -58,10 +58,14 @@ final class ObjectsInText {
   boolean function(Expression.FunctionCall call) {
     List<String> name = call.name();
     FunctionDef meant = catalog.functions().function(StoredFunction.oid(name));
-    // The text has only the name of a built-in function. All overloads belong to one extension.
+    // The text has only the name of a built-in function. The number of arguments tells
+    // those of two extensions apart.
     for (FunctionDef each : catalog.functions().functions(name.getLast())) {
       String schema = name.size() == 1 ? "pg_catalog" : name.get(name.size() - 2);
-      boolean isBetter = meant == null || meant.argumentTypes().size() != call.arguments().size();
+      int count = call.arguments().size();
+      boolean isBetter =
+          meant == null
+              || (meant.argumentTypes().size() != count && each.argumentTypes().size() == count);
       if (StoredFunction.oid(name) == 0 && each.schema().equals(schema) && isBetter) {
         meant = each;
       }
@@ -83,11 +87,10 @@ final class ObjectsInText {
     }
     int oid = StoredFunction.oid(List.of(name.schema().getLast(), name.symbol()));
     if (oid == 0 && !name.schema().getLast().equals("pg_catalog")) {
-      // The text has only the symbol of an extension's operator, so the symbol must tell the
-      // extension.
+      // Older text has the extension's schema for its name, so the symbol must tell the extension.
       List<OperatorDef> meant =
           catalog.functions().operators(name.symbol()).stream()
-              .filter(each -> isOfCreatedExtension(each.oid()))
+              .filter(each -> isOfExtension(each, name.schema().getLast()))
               .toList();
       boolean isClear =
           meant.stream().map(each -> AvailableExtension.ofBuiltIn(each.oid())).distinct().count()
@@ -97,8 +100,20 @@ final class ObjectsInText {
     found.add(ObjectAddress.of(SystemClasses.PG_OPERATOR, oid));
   }
 
-  private boolean isOfCreatedExtension(int oid) {
-    AvailableExtension extension = AvailableExtension.ofBuiltIn(oid);
-    return extension != null && catalog.extension(extension.sqlName()) != null;
+  /** Whether an operator is of a created extension that the qualifier of its name may mean. */
+  private boolean isOfExtension(OperatorDef operator, String qualifier) {
+    AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
+    return extension != null
+        && AvailableExtension.isCreated(catalog, extension)
+        && (!qualifier.startsWith(CatalogValue.STORED_TYPE_PREFIX)
+            || qualifier.equals(CatalogValue.STORED_TYPE_PREFIX + extension.sqlName()));
+  }
+
+  /** Notes the extension of a method of TABLESAMPLE, which has no function here. */
+  void sampleMethod(String name) {
+    ExtensionEntry extension = catalog.extension(AvailableExtension.TSM_SYSTEM_ROWS.sqlName());
+    if (extension != null && name.equals("system_rows")) {
+      found.add(ObjectAddress.of(extension));
+    }
   }
 }

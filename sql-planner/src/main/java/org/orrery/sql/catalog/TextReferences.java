@@ -352,6 +352,7 @@ public final class TextReferences {
     return switch (item) {
       case TableRef.Relation table -> {
         if (table.sample() != null) {
+          objects.sampleMethod(table.sample().method().name());
           table.sample().arguments().forEach(each -> visit(each, scope));
         }
         List<Column> columns = columns(table.name(), scope);

@@ -14,6 +14,7 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;

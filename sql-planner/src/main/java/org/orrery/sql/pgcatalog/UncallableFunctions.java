@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.catalog.Resources;
 
 /**
  * Functions that catalogs name and that SQL cannot call, such as the input and output functions of

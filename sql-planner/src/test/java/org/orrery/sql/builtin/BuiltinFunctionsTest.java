@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.Evaluation;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.function.ScalarKernel;
-import org.orrery.sql.pgcatalog.Resources;
 
 class BuiltinFunctionsTest {
 

@@ -9,7 +9,6 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.form.Typmods;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
@@ -17,6 +16,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
@@ -28,7 +28,6 @@ import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SortItem;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.pgcatalog.text.OperatorText;
 import org.orrery.sql.session.PlanningAccess;
@@ -142,8 +141,7 @@ final class IndexDefinition {
     QualifiedName named = element.operatorClass();
     int classOid = named == null ? 0 : usersClass(named, type);
     String operatorClass = classOid == 0 ? operatorClass(named, type) : null;
-    int builtIn = operatorClass == null ? 0 : CLASSES.find(method, operatorClass, type);
-    classOid = AvailableExtension.ofBuiltIn(builtIn) == null ? classOid : builtIn;
+
     List<String> options =
         named == null || element.operatorClassOptions().isEmpty()
             ? List.of()
@@ -151,6 +149,12 @@ final class IndexDefinition {
                 List.of(),
                 element.operatorClassOptions(),
                 StorageParameters.ofClass(method, named.name()));
+    int builtIn = operatorClass == null ? 0 : CLASSES.find(method, operatorClass, type);
+    if (options.isEmpty() && builtIn == CLASSES.find(method, null, type)) {
+      operatorClass = null; // The type's own class gives way to another when the type changes.
+    } else if (AvailableExtension.ofBuiltIn(builtIn) != null) {
+      classOid = builtIn;
+    }
     boolean isOrdered = method.equals(IndexEntry.BTREE);
     if (!isOrdered && element.direction() != SortItem.Direction.DEFAULT) {
       throw unsupported("ASC/DESC options");
@@ -269,8 +273,8 @@ final class IndexDefinition {
   static void requireClass(
       Catalog catalog, String method, @Nullable QualifiedName given, SqlType type) {
     if (given != null) {
-      requireClass(method, given, type);
-    } else if (CLASSES.find(method, null, type) == 0 && !isExtended(catalog, method, type)) {
+      requireNamed(catalog, method, given, type);
+    } else if (!hasDefault(catalog, method, type)) {
       throw noClass(method, type)
           .withHint(
               "You must specify an operator class for the index or define a default operator class"
@@ -279,8 +283,10 @@ final class IndexDefinition {
   }
 
   /** Refuses an operator class that is not there or not for a type. */
-  static void requireClass(String method, QualifiedName given, SqlType type) {
-    if (!CLASSES.exists(method, given.name())) {
+  private static void requireNamed(
+      Catalog catalog, String method, QualifiedName given, SqlType type) {
+    int oid = CLASSES.oid(method, given.name());
+    if (oid == 0 || !AvailableExtension.isClassUsable(catalog, oid)) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT,
           "operator class \"%s\" does not exist for access method \"%s\"",
@@ -300,13 +306,14 @@ final class IndexDefinition {
         method);
   }
 
-  /** Whether an extension lets the access method index what a B-tree does. */
-  private static boolean isExtended(Catalog catalog, String method, SqlType type) {
-    boolean isPlain = type != BuiltinTypes.JSONB && !type.isArray();
-    return isPlain
-        && (method.equals("gist") || method.equals("gin"))
-        && catalog.extension("btree_" + method) != null
-        && CLASSES.find(IndexEntry.BTREE, null, type) != 0;
+  /** Whether an access method can index a type without a class being named. */
+  private static boolean hasDefault(Catalog catalog, String method, SqlType type) {
+    int usual = CLASSES.find(method, null, type);
+    if (usual != 0) {
+      return AvailableExtension.isClassUsable(catalog, usual);
+    }
+    AvailableExtension extension = CLASSES.extending(method, type);
+    return extension != null && AvailableExtension.isCreated(catalog, extension);
   }
 
   /** Refuses an operator by which EXCLUDE cannot compare the values of a key. */

@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
@@ -32,7 +33,6 @@ import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.QualifiedName;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
 import org.orrery.sql.session.Constants;
 import org.orrery.sql.session.PlanningAccess;
@@ -135,7 +135,7 @@ final class PartitionBounds {
     }
     int usual = IndexDefinition.CLASSES.find(method, null, type);
     if (named != null) {
-      IndexDefinition.requireClass(method, named, type);
+      IndexDefinition.requireClass(session.catalog(), method, named, type);
     } else if (usual == 0) {
       throw IndexDefinition.noClass(method, type)
           .withHint(

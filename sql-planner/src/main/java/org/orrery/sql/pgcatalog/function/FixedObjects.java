@@ -3,7 +3,7 @@ package org.orrery.sql.pgcatalog.function;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.orrery.sql.pgcatalog.Resources;
+import org.orrery.sql.catalog.Resources;
 
 /** OIDs of objects that are the same in every database. */
 final class FixedObjects {

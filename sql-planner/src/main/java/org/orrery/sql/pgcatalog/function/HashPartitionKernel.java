@@ -11,6 +11,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -21,7 +22,6 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.NestedHashes;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.storage.kernel.PartitionHash;
 

@@ -1,12 +1,10 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Dependency;
-import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemClasses;
@@ -55,17 +53,6 @@ final class DependencyRows {
               ObjectAddress.of(each.key()),
               Dependency.Kind.INTERNAL));
     }
-    for (ExtensionEntry created : catalog.extensions()) {
-      AvailableExtension available = AvailableExtension.find(created.name());
-      if (available != null) {
-        StaticRows.members(
-            available, "opclass.tsv", oid -> member(rows, SystemClasses.PG_OPCLASS, oid, created));
-        StaticRows.members(
-            available,
-            "opfamily.tsv",
-            oid -> member(rows, SystemClasses.PG_OPFAMILY, oid, created));
-      }
-    }
   }
 
   /** The edges to roles, of this database's objects and of the databases. */
@@ -74,15 +61,6 @@ final class DependencyRows {
       boolean isOfAll = SystemClasses.isShared(edge.dependent().classOid());
       row(rows, edge).set("dbid", isOfAll ? 0 : catalog.database().oid());
     }
-  }
-
-  private static void member(RowWriter rows, int classOid, int oid, ExtensionEntry extension) {
-    row(
-        rows,
-        new Dependency(
-            ObjectAddress.of(classOid, oid),
-            ObjectAddress.of(extension),
-            Dependency.Kind.EXTENSION));
   }
 
   @CanIgnoreReturnValue

@@ -5,12 +5,12 @@ import java.util.stream.Collectors;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.pgcatalog.Fillers;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.RowWriter;
 
 /**

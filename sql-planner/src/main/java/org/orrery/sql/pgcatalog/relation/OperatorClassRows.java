@@ -1,11 +1,11 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry.Member;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorClass;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorFamily;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.RowWriter;
 
 /** The rows of the operator classes and families that users have made. */

@@ -5,12 +5,12 @@ import java.util.Map;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.pgcatalog.Fillers;
-import org.orrery.sql.pgcatalog.Resources;
 import org.orrery.sql.pgcatalog.RowWriter;
 
 /** {@code pg_operator} and {@code pg_cast}: what the registry has. */

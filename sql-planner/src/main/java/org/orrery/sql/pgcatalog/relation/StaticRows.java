@@ -1,13 +1,12 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import java.util.Map;
-import java.util.function.IntConsumer;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.pgcatalog.Fillers;
-import org.orrery.sql.pgcatalog.Resources;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.role.SecuredObject;
 
@@ -66,15 +65,6 @@ final class StaticRows {
 
   private static int oid(Map<String, String> row) {
     return Integer.parseInt(row.getOrDefault("oid", ""));
-  }
-
-  /** Says which rows of a file belong to an extension. */
-  static void members(AvailableExtension extension, String file, IntConsumer member) {
-    for (Map<String, String> row : Resources.named(file)) {
-      if (AvailableExtension.ofBuiltIn(oid(row)) == extension) {
-        member.accept(oid(row));
-      }
-    }
   }
 
   private static void tablespaces(Catalog catalog, RowWriter rows) {

@@ -10,7 +10,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.pgcatalog.Resources;
+import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.pgcatalog.text.IndexColumns;
 
 /**

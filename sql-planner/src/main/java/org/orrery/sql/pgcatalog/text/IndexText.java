@@ -10,6 +10,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
@@ -18,7 +19,6 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.parser.deparse.Deparser;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 
 /** Indexes as SQL text, spelled as PostgreSQL spells them. */
 public final class IndexText {

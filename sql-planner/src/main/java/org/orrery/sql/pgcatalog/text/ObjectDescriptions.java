@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.ObjectEntry;
 import org.orrery.sql.catalog.ObjectNaming;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowSecurityEntry;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -31,7 +32,6 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.KeyTrigger;
-import org.orrery.sql.pgcatalog.OperatorClasses;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.role.SecuredObject;
 
@@ -90,10 +90,10 @@ public final class ObjectDescriptions implements ObjectNaming {
           words(
               catalog.functions().operator(oid),
               operator -> "operator " + new OperatorText(catalog, path).signature(operator));
-      case SystemClasses.PG_OPCLASS ->
+      case SystemClasses.PG_OPCLASS, SystemClasses.PG_OPFAMILY ->
           holder instanceof ObjectEntry made
               ? made.describe(object, this)
-              : new OperatorClasses().describe(oid);
+              : new OperatorClasses().describe(object);
       case SearchDictionaryEntry.CLASS_OID ->
           words(TextObjects.DICTIONARIES.find(catalog, oid), entry -> entry.describe(object, this));
       default -> words(holder, entry -> held(object, entry));

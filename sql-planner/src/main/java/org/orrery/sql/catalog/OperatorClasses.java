@@ -1,4 +1,4 @@
-package org.orrery.sql.pgcatalog;
+package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,16 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.OperatorGroupEntry;
-import org.orrery.sql.catalog.SchemaEntry;
-import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.QualifiedName;
 
 /** Index access methods and the operator classes by which they index types. */
 public final class OperatorClasses {
+
+  /** The classes of PostgreSQL and of the extensions, whether or not those were created. */
+  static final OperatorClasses BUILT_IN = new OperatorClasses();
 
   private static final int ANYARRAY = 2277;
 
@@ -27,7 +25,13 @@ public final class OperatorClasses {
 
   /** An operator class: its OID, name, schema, type, and whether it is the type's own. */
   private record OperatorClass(
-      int oid, String name, int schema, int type, boolean isDefault, String family) {}
+      int oid,
+      String name,
+      int schema,
+      int type,
+      boolean isDefault,
+      int familyOid,
+      String family) {}
 
   private final Map<String, Integer> methods = new HashMap<>();
   private final Map<Integer, List<OperatorClass>> classes = new HashMap<>();
@@ -53,6 +57,7 @@ public final class OperatorClasses {
                   number(row, "opcnamespace"),
                   number(row, "opcintype"),
                   "t".equals(row.get("opcdefault")),
+                  number(row, "opcfamily"),
                   families.getOrDefault(number(row, "opcfamily"), "")));
     }
   }
@@ -104,6 +109,35 @@ public final class OperatorClasses {
       }
     }
     return found == null ? 0 : found.oid;
+  }
+
+  /**
+   * The extension that lets an access method index what a B-tree does, or null. It does so also for
+   * types that have no class in it, since storage needs none.
+   */
+  public @Nullable AvailableExtension extending(String method, SqlType type) {
+    if (type == BuiltinTypes.JSONB || type.isArray() || find(IndexEntry.BTREE, null, type) == 0) {
+      return null;
+    }
+    return switch (method) {
+      case "gist" -> AvailableExtension.BTREE_GIST;
+      case "gin" -> AvailableExtension.BTREE_GIN;
+      default -> null;
+    };
+  }
+
+  /** The classes and families that come with an extension. */
+  List<ObjectAddress> membersOf(AvailableExtension extension) {
+    var members = new ArrayList<ObjectAddress>();
+    for (List<OperatorClass> ofMethod : classes.values()) {
+      for (OperatorClass each : ofMethod) {
+        if (AvailableExtension.ofBuiltIn(each.oid) == extension) {
+          members.add(ObjectAddress.of(SystemClasses.PG_OPCLASS, each.oid));
+          members.add(ObjectAddress.of(SystemClasses.PG_OPFAMILY, each.familyOid));
+        }
+      }
+    }
+    return members;
   }
 
   /** OID of the type that a class takes; 0 when there is no such class. */
@@ -176,11 +210,15 @@ public final class OperatorClasses {
     return groups;
   }
 
-  /** A built-in class in words; null when there is no such class. */
-  public @Nullable String describe(int classOid) {
+  /** A built-in class or family in words; null when there is none. */
+  public @Nullable String describe(ObjectAddress object) {
+    boolean isFamily = object.classOid() == SystemClasses.PG_OPFAMILY;
     for (String method : methods.keySet()) {
-      if (of(method).stream().anyMatch(each -> each.oid == classOid)) {
-        return "operator class " + nameOf(classOid) + " for access method " + method;
+      for (OperatorClass each : of(method)) {
+        if (object.oid() == (isFamily ? each.familyOid : each.oid)) {
+          String name = isFamily ? "family " + each.family : "class " + each.name;
+          return "operator " + name + " for access method " + method;
+        }
       }
     }
     return null;

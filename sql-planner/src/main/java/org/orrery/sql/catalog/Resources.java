@@ -1,4 +1,4 @@
-package org.orrery.sql.pgcatalog;
+package org.orrery.sql.catalog;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,17 +10,19 @@ import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.Invariant;
 
-/** The package's resource files: tab-separated columns, {@code \N} for NULL. */
+/** The files with the system catalogs' fixed rows: tab-separated columns, {@code \N} for NULL. */
 public final class Resources {
 
   /** How a file writes NULL. */
   public static final String NULL = "\\N";
 
+  private static final String FOLDER = "/org/orrery/sql/pgcatalog/";
+
   private Resources() {}
 
   /** The rows of a file, each split into its columns. */
   public static List<String[]> rows(String file) {
-    try (InputStream in = Resources.class.getResourceAsStream(file)) {
+    try (InputStream in = Resources.class.getResourceAsStream(FOLDER + file)) {
       if (in == null) {
         throw Invariant.broken("missing resource " + file);
       }
