@@ -52,3 +52,10 @@ SELECT CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END, pg_walf
 SELECT pg_get_wal_replay_pause_state();
 --> ERROR | 55000 | recovery is not in progress
 --> hint: Recovery control functions can only be executed during recovery.
+SELECT o.*, pg_walfile_name_offset(l) FROM (VALUES ('1/2000000'::pg_lsn), ('1/2000001'), ('FFFFFFFF/FFFFFFFF')) v(l), pg_walfile_name_offset(l) o;
+--> (file_name text, file_offset int4, pg_walfile_name_offset record)
+--> 000000010000000100000001 | 0 | (000000010000000100000001,0)
+--> 000000010000000100000002 | 1 | (000000010000000100000002,1)
+--> 00000001FFFFFFFF000000FF | 16777215 | (00000001FFFFFFFF000000FF,16777215)
+SELECT * FROM pg_ls_archive_statusdir();
+--> (name text, size int8, modification timestamptz)

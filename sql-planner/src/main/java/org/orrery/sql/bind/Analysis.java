@@ -37,6 +37,7 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
@@ -84,6 +85,9 @@ final class Analysis {
 
   /** For columns of a written view that have subqueries: what these call the table's row. */
   final IdentityHashMap<RexNode, Set<CorrelationId>> rowVariables = new IdentityHashMap<>();
+
+  /** How the computed entries of select lists were written. */
+  final IdentityHashMap<Bound, Expression> writtenTargets = new IdentityHashMap<>(4);
 
   /** Shared results that stay shared however often they are referred to. */
   final Set<Integer> materialized = new HashSet<>();

@@ -33,14 +33,20 @@ final class ArrayBinder {
     this.analysis = binder.analysis;
   }
 
-  /** {@code ARRAY[…]}; {@code target} is the array type of a cast around it, or null. */
-  Bound.Value constructor(Expression.ArrayConstructor array, @Nullable SqlType target) {
+  /**
+   * {@code ARRAY[…]}.
+   *
+   * @param target the array type of a cast around it, or null
+   * @param targetTypmod that cast's modifier, or -1
+   */
+  Bound.Value constructor(
+      Expression.ArrayConstructor array, @Nullable SqlType target, int targetTypmod) {
     boolean isNested = false;
     var elements = new ArrayList<Bound>();
     for (Expression element : array.elements()) {
       Bound bound =
           element instanceof Expression.ArrayConstructor inner
-              ? constructor(inner, target)
+              ? constructor(inner, target, targetTypmod)
               : binder.bind(element);
       elements.add(bound);
       // A domain over an array is an element like any other, and so is an oidvector.
@@ -92,10 +98,7 @@ final class ArrayBinder {
       operands.add(
           target == null
               ? UnionTypes.convert(analysis.coercion, element, elementType, "ARRAY")
-              : analysis
-                  .coercion
-                  .convertOrFail(element, elementType, -1, Context.EXPLICIT, array.position())
-                  .rex());
+              : cast(element, elementType, targetTypmod, array.position()));
     }
     return new Bound.Value(
             analysis.form(new PgForm.ArrayOf(isNested), arrayType, operands),
@@ -103,6 +106,15 @@ final class ArrayBinder {
             typmod,
             array.position())
         .as(target == null ? ofDomain : null);
+  }
+
+  private RexNode cast(Bound element, SqlType type, int typmod, int position) {
+    // An interval's modifier says how to read a text; others are applied to the whole array.
+    int readTypmod = type == BuiltinTypes.INTERVAL ? typmod : -1;
+    return analysis
+        .coercion
+        .convertOrFail(element, type, readTypmod, Context.EXPLICIT, position)
+        .rex();
   }
 
   /** Whether a type is an array of which there are no arrays, only more dimensions. */

@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.function.collation.CollatedFunctions;
 import org.orrery.sql.function.collation.Collation;
@@ -161,7 +162,37 @@ final class Collations {
 
   /** An entry of a select list with its collation, which outlasts rewritings of its value. */
   Target noted(Target target) {
-    return known.isEmpty() ? target : target.withCollation(of(target.value()));
+    return known.isEmpty()
+        ? target
+        : target.withCollation(of(target.value())).withFields(collatedFields(target));
+  }
+
+  /** The fields of a row that a select list makes, with their collations. */
+  private List<OutputColumn> collatedFields(Target target) {
+    if (target.fields().isEmpty()) {
+      return target.fields();
+    }
+    List<@Nullable DerivedCollation> collations = new ArrayList<>();
+    switch (target.value()) {
+      case Bound.Row row -> row.fields().forEach(each -> collations.add(of(each)));
+      case Bound.Composite row -> row.fields().forEach(each -> collations.add(of(each)));
+      case Bound.Value row ->
+          RecordKeys.fields(analysis, row.rex()).forEach(each -> collations.add(of(each)));
+      default -> {}
+    }
+    var fields = new ArrayList<>(target.fields());
+    for (int i = 0; i < collations.size(); i++) {
+      OutputColumn field = fields.get(i);
+      fields.set(
+          i, new OutputColumn(field.name(), field.type(), DerivedCollation.oid(collations.get(i))));
+    }
+    return fields;
+  }
+
+  /** Says that an expression just made stands for a field of an anonymous record. */
+  RexNode field(RexNode value, OutputColumn field, int position) {
+    column(value, declared(field.collationOid()), position);
+    return value;
   }
 
   /** A function, aggregate or set-returning function for the collation of its arguments. */

@@ -137,7 +137,9 @@ final class Composites {
     List<OutputColumn> shape = outer == null ? shape(value.rex()) : outer.fields();
     for (int i = 0; i < shape.size(); i++) {
       SqlType type = shape.get(i).type();
-      RexNode rex = analysis.call(selector(i, type), type, List.of(value.rex()));
+      RexNode rex =
+          analysis.collations.field(
+              analysis.call(selector(i, type), type, List.of(value.rex())), shape.get(i), position);
       fields.add(Target.of(shape.get(i).name(), new Bound.Value(rex, type, -1, position)));
     }
     return fields;

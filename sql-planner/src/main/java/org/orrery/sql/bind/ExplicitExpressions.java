@@ -94,7 +94,7 @@ final class ExplicitExpressions {
           new Expression.Coalesce(all(arguments, type), at);
       case Expression.MinMax(boolean isGreatest, var arguments, int _) ->
           new Expression.MinMax(isGreatest, all(arguments, type), at);
-      case Expression.ArrayConstructor array when type != null -> array(array, type);
+      case Expression.ArrayConstructor array when type != null -> array(array, type, -1);
       case Expression.Row row ->
           new Expression.Row(row.fields().stream().map(this::untyped).toList(), row.explicit(), at);
       default -> comparisons.of(written);
@@ -155,8 +155,17 @@ final class ExplicitExpressions {
     }
     boolean isConstant = own == BuiltinTypes.UNKNOWN && !(operand instanceof Expression.Parameter);
     return isConstant && type.isConstrained()
-        ? converted(as(operand, type.base()), type.base(), type)
+        ? converted(as(operand, type.base(), type.baseTypmod()), type.base(), type)
         : converted(operand, own, type);
+  }
+
+  /** An operand where a type with a modifier is taken: an interval's says how to read a text. */
+  private Expression as(Expression operand, @Nullable SqlType type, int typmod) {
+    return as(
+        type == BuiltinTypes.INTERVAL && typmod >= 0
+            ? constants.fixed(operand, type, typmod)
+            : operand,
+        type);
   }
 
   /** An expression of one type with a cast to another. */
@@ -193,12 +202,12 @@ final class ExplicitExpressions {
     }
     var fields = new ArrayList<Expression>();
     for (SqlType.Attribute attribute : type.attributes()) {
-      fields.add(as(row.fields().get(fields.size()), attribute.type()));
+      fields.add(as(row.fields().get(fields.size()), attribute.type(), attribute.typmod()));
     }
     return done(new Expression.Row(fields, row.explicit(), row.position()));
   }
 
-  private Expression array(Expression.ArrayConstructor array, SqlType type) {
+  private Expression array(Expression.ArrayConstructor array, SqlType type, int typmod) {
     var elements = new ArrayList<Expression>();
     SqlType element = type.element();
     boolean isNested =
@@ -209,8 +218,8 @@ final class ExplicitExpressions {
     for (Expression each : array.elements()) {
       elements.add(
           each instanceof Expression.ArrayConstructor inner
-              ? array(inner, type)
-              : as(each, isNested ? type : element));
+              ? array(inner, type, typmod)
+              : as(each, isNested ? type : element, typmod));
     }
     Expression made = done(new Expression.ArrayConstructor(elements, array.position()));
     return elements.isEmpty() ? done(constants.cast(made, type)) : made;
@@ -231,7 +240,7 @@ final class ExplicitExpressions {
     if (operand instanceof Expression.ArrayConstructor array
         && type.isArray()
         && !type.isConstrained()) {
-      Expression typed = array(array, type);
+      Expression typed = array(array, type, target.typmod());
       return hasModifier ? new Expression.TypeCast(typed, name, cast.position()) : typed;
     }
     if (own == null) {

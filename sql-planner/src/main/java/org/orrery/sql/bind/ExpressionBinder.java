@@ -171,7 +171,7 @@ final class ExpressionBinder {
       case Expression.Exists exists -> subqueries.exists(exists);
       case Expression.ScalarSubquery subquery -> subqueries.scalar(subquery);
       case Expression.ArraySubquery subquery -> subqueries.array(subquery);
-      case Expression.ArrayConstructor array -> arrays.constructor(array, null);
+      case Expression.ArrayConstructor array -> arrays.constructor(array, null, -1);
       case Expression.Subscript subscript -> arrays.subscript(subscript);
       case Expression.FieldSelection selection -> fieldSelection(selection);
       case Expression.Row(var fields, boolean _, int position) ->
@@ -336,7 +336,10 @@ final class ExpressionBinder {
     Bound operand =
         cast.operand() instanceof Expression.ArrayConstructor array
                 && target.type().base().isArray()
-            ? arrays.constructor(array, target.type().base())
+            ? arrays.constructor(
+                array,
+                target.type().base(),
+                target.type().isConstrained() ? target.type().baseTypmod() : target.typmod())
             : bind(cast.operand());
     if (operand instanceof Bound.Literal && target.type() == BuiltinTypes.UNKNOWN) {
       return operand;

@@ -42,14 +42,15 @@ final class RecordKeys {
 
   /** The result of a subquery, with the fields of its records if their order depends on them. */
   static RexNode shaped(Analysis analysis, RexNode result, List<OutputColumn> fields) {
-    return hasEnums(fields)
+    return needKeys(fields)
         ? analysis.form(
             new PgForm.Shaped(fields), PgRelType.typeOf(result.getType()), List.of(result))
         : result;
   }
 
-  private static boolean hasEnums(List<OutputColumn> fields) {
-    return fields.stream().anyMatch(each -> placesOf(each.type()) != null);
+  private static boolean needKeys(List<OutputColumn> fields) {
+    return fields.stream()
+        .anyMatch(each -> each.collationOid() != 0 || placesOf(each.type()) != null);
   }
 
   private static RexNode of(
@@ -112,7 +113,12 @@ final class RecordKeys {
   /** What stands for the expression of a record of which only the fields' types are known. */
   static RexNode ofShape(Analysis analysis, List<OutputColumn> shape) {
     List<RexNode> fields =
-        shape.stream().map(each -> analysis.constant(each.type(), null)).toList();
+        shape.stream()
+            .map(
+                each ->
+                    analysis.collations.field(
+                        analysis.constant(each.type(), null), each, OrreryException.NO_POSITION))
+            .toList();
     return analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, fields);
   }
 
@@ -123,15 +129,18 @@ final class RecordKeys {
         .toList();
   }
 
-  /** The {@link #fields}, also of a record with enums that a subquery or a function has made. */
+  /**
+   * The {@link #fields}, also of a record that needs keys and that a subquery or a function has
+   * made.
+   */
   private static List<RexNode> comparedFields(Analysis analysis, RexNode record) {
     List<RexNode> fields = fields(analysis, record);
-    boolean hasEnums =
+    boolean needsKeys =
         fields.isEmpty()
             && record.getType() instanceof PgRelType type
             && type.type() == BuiltinTypes.RECORD
-            && hasEnums(Composites.shape(record));
-    return hasEnums ? selected(analysis, record) : fields;
+            && needKeys(Composites.shape(record));
+    return needsKeys ? selected(analysis, record) : fields;
   }
 
   private static List<RexNode> selected(Analysis analysis, RexNode record) {

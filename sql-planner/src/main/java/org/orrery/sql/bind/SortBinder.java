@@ -7,6 +7,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.SortItem;
+import org.orrery.sql.parser.deparse.Deparser;
 
 /** Finds what an entry of ORDER BY, GROUP BY or DISTINCT ON means: an output column or more. */
 final class SortBinder {
@@ -62,7 +63,9 @@ final class SortBinder {
       default -> {}
     }
     if (found < 0) {
-      found = byValue(analysis.coercion.value(binder.bind(expression)));
+      Bound.Value value = analysis.coercion.value(binder.bind(expression));
+      analysis.writtenTargets.put(value, expression);
+      found = byValue(value);
     }
     Target target = targets.get(found);
     if (target.value().isUnknown()) {
@@ -116,11 +119,25 @@ final class SortBinder {
     return false;
   }
 
-  private static boolean isSame(Bound a, Bound b) {
+  private boolean isSame(Bound a, Bound b) {
     if (a instanceof Bound.Value left && b instanceof Bound.Value right) {
-      return left.rex().equals(right.rex());
+      return left.rex().equals(right.rex()) || areWrittenAlike(left, right);
     }
     return a.equals(b);
+  }
+
+  /**
+   * Whether two entries are one subquery written twice. Their algebra can differ, because each
+   * binding numbers anew the rows that inner subqueries refer to and the results that WITH shares.
+   */
+  private boolean areWrittenAlike(Bound.Value a, Bound.Value b) {
+    Expression first = analysis.writtenTargets.get(a);
+    Expression second = analysis.writtenTargets.get(b);
+    return first != null
+        && second != null
+        && QueryBinder.hasSubquery(a.rex())
+        && QueryBinder.hasSubquery(b.rex())
+        && Deparser.expression(first).equals(Deparser.expression(second));
   }
 
   private int byValue(Bound.Value value) {
@@ -132,7 +149,7 @@ final class SortBinder {
         target = analysis.coercion.value(target);
       }
       if (target instanceof Bound.Value known
-          && known.rex().equals(value.rex())
+          && isSame(known, value)
           && DerivedCollation.oid(targets.get(i).collation())
               == DerivedCollation.oid(wanted.collation())) {
         return i;

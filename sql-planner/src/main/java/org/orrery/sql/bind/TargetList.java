@@ -35,7 +35,13 @@ final class TargetList {
         case Expression.FieldSelection(Expression operand, String field, int position)
             when field == null ->
             targets.addAll(Composites.expand(binder.analysis, binder.bind(operand), position));
-        default -> targets.add(Target.of(ColumnNames.of(item), binder.bind(item.expression())));
+        default -> {
+          Bound value = binder.bind(item.expression());
+          if (!(item.expression() instanceof Expression.ColumnRef)) {
+            binder.analysis.writtenTargets.put(value, item.expression());
+          }
+          targets.add(Target.of(ColumnNames.of(item), value));
+        }
       }
     }
     targets.replaceAll(binder.analysis.collations::noted);

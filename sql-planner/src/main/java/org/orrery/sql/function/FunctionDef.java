@@ -106,8 +106,17 @@ public record FunctionDef(
     }
   }
 
-  /** An OUT column. */
-  public record OutputColumn(String name, SqlType type) {}
+  /**
+   * An OUT column, or a field of an anonymous record.
+   *
+   * @param collationOid 0 for the default collation, and for types without any
+   */
+  public record OutputColumn(String name, SqlType type, int collationOid) {
+    /** A column without a collation of its own. */
+    public OutputColumn(String name, SqlType type) {
+      this(name, type, 0);
+    }
+  }
 
   /** What runs when the function is called. */
   public sealed interface Implementation {

@@ -75,27 +75,18 @@ public record SecuredObject(
 
   /** Built-in functions that not everybody may call, with a role that may; 0 for none. */
   private static final Map<String, Integer> PRIVATE_FUNCTIONS =
-      Map.of(
-          "lo_export",
-          0,
-          "lo_import",
-          0,
-          "pg_current_logfile",
-          0,
-          "pg_ls_tmpdir",
-          PredefinedRoles.MONITOR,
-          "pg_ls_waldir",
-          PredefinedRoles.MONITOR,
-          "pg_reload_conf",
-          0,
-          "pg_stat_reset",
-          0,
-          "pg_stat_reset_single_table_counters",
-          0,
-          "pg_stat_reset_single_function_counters",
-          0,
-          "pg_stat_statements_reset",
-          0);
+      Map.ofEntries(
+          Map.entry("lo_export", 0),
+          Map.entry("lo_import", 0),
+          Map.entry("pg_current_logfile", 0),
+          Map.entry("pg_ls_archive_statusdir", PredefinedRoles.MONITOR),
+          Map.entry("pg_ls_tmpdir", PredefinedRoles.MONITOR),
+          Map.entry("pg_ls_waldir", PredefinedRoles.MONITOR),
+          Map.entry("pg_reload_conf", 0),
+          Map.entry("pg_stat_reset", 0),
+          Map.entry("pg_stat_reset_single_table_counters", 0),
+          Map.entry("pg_stat_reset_single_function_counters", 0),
+          Map.entry("pg_stat_statements_reset", 0));
 
   /** A relation. */
   public static SecuredObject of(Catalog catalog, Relation relation) {

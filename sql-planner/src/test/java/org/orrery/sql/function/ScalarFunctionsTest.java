@@ -34,4 +34,16 @@ class ScalarFunctionsTest {
 
     assertThat(mismatches).isEmpty();
   }
+
+  /** PostgreSQL 15 leaves this to the processor, so it has no one answer to record. */
+  @ParameterizedTest
+  @ValueSource(strings = {"int2", "int4", "int8"})
+  void theSmallestMoneyDividedByMinusOneIsOutOfRange(String type) {
+    String division = "cash_div_" + type + "(money," + type + ")";
+
+    assertThat(Evaluation.call("UTC", division, List.of("-92233720368547758.08", "-1")))
+        .isEqualTo("!22003 money out of range");
+    assertThat(Evaluation.call("UTC", division, List.of("-92233720368547758.07", "-1")))
+        .isEqualTo("$92,233,720,368,547,758.07");
+  }
 }

@@ -26,6 +26,7 @@ SELECT pg_reload_conf();
 SELECT pg_current_logfile();
 SELECT pg_ls_tmpdir();
 SELECT pg_ls_waldir();
+SELECT pg_ls_archive_statusdir();
 SELECT pg_stat_reset();
 SELECT pg_stat_reset_single_function_counters(0);
 SELECT pg_stat_reset_single_table_counters('device'::regclass);

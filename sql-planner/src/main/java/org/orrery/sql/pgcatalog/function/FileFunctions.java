@@ -21,6 +21,8 @@ final class FileFunctions {
   static void addTo(Contributions to) {
     to.set("pg_ls_waldir()", (context, _, _) -> list(context, "log"));
     to.set("pg_ls_tmpdir()", (context, _, _) -> list(context, "tmp"));
+    // No file of the log waits for an archiver.
+    to.set("pg_ls_archive_statusdir()", (_, _, _) -> files(List.of()));
     // All tablespaces are in the data directory.
     to.set("pg_ls_tmpdir(oid)", (context, _, _) -> list(context, "tmp"));
   }
@@ -37,6 +39,10 @@ final class FileFunctions {
       throw OrreryException.of(SqlState.IO_ERROR, "could not open directory \"%s\"", path)
           .causedBy(e);
     }
+    return files(rows);
+  }
+
+  private static SetFunction.Rows files(List<List<@Nullable Object>> rows) {
     return RowFunctions.rows(
         rows, List.of(BuiltinTypes.TEXT, BuiltinTypes.INT8, BuiltinTypes.TIMESTAMPTZ));
   }

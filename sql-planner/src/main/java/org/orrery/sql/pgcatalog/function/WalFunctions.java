@@ -1,9 +1,12 @@
 package org.orrery.sql.pgcatalog.function;
 
 import java.util.List;
+import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.storage.api.TableAccess;
 
 /**
@@ -26,6 +29,14 @@ final class WalFunctions {
           (context, _, _) -> context.session(TableAccess.class).durableLsn());
     }
     to.text("pg_walfile_name(pg_lsn)", (_, a, row) -> fileName(Kernels.longAt(a, 0, row)));
+    to.set(
+        "pg_walfile_name_offset(pg_lsn)",
+        (_, a, _) -> {
+          long lsn = (Long) Objects.requireNonNull(a[0]);
+          return new RowsOf(List.of(BuiltinTypes.TEXT, BuiltinTypes.INT4))
+              .add(fileName(lsn), (int) Long.remainderUnsigned(lsn, SEGMENT_BYTES))
+              .rows();
+        });
     to.answer("pg_is_in_recovery()", (_, _, _) -> false);
     to.nothing(
         "pg_last_wal_receive_lsn()", "pg_last_wal_replay_lsn()", "pg_last_xact_replay_timestamp()");
