@@ -114,3 +114,15 @@ WITH felt AS (SELECT ROW(m)::feeling AS f FROM t) SELECT f, f < ANY (TABLE felt)
 SELECT ARRAY[1::positive], '{1}'::positive[], 1::positive;
 --> (array _positive, positive _positive, positive int4)
 --> {1} | {1} | 1
+
+-- A row that is NULL breaks no rule of its fields.
+CREATE DOMAIN needed AS int NOT NULL;
+CREATE TYPE order_line AS (amount needed, note text);
+SELECT line.*, pg_typeof(amount)::text FROM (VALUES ('{"amount": 1}'::jsonb), (NULL)) documents (doc), jsonb_populate_record(NULL::order_line, doc) line ORDER BY 1;
+--> (amount int4, note text, pg_typeof text)
+--> 1 | NULL | needed
+--> NULL | NULL | needed
+SELECT note FROM jsonb_populate_record(NULL::order_line, '{"note": "x"}');
+--> ERROR | 23502 | domain needed does not allow null values
+--> schema: users_types_in_expressions
+--> type: needed

@@ -36,12 +36,14 @@ final class FunctionTableBinder {
   /**
    * A column.
    *
-   * @param domainOid the domain whose rules its values are to keep, or 0
+   * @param domainOid the domain of its values, or 0
+   * @param isUnchecked whether the domain's rules are yet to be checked
    * @param isFitted whether its values are yet to be fitted to {@code typmod}
    */
-  private record Column(String name, SqlType type, int typmod, int domainOid, boolean isFitted) {
-    Column(String name, SqlType type, int typmod, int domainOid) {
-      this(name, type, typmod, domainOid, false);
+  private record Column(
+      String name, SqlType type, int typmod, int domainOid, boolean isUnchecked, boolean isFitted) {
+    Column(String name, SqlType type, int typmod) {
+      this(name, type, typmod, 0, false, false);
     }
   }
 
@@ -81,6 +83,7 @@ final class FunctionTableBinder {
       List<SqlType.Attribute> defined = defined(definitions);
       String name = ColumnNames.of(function.call());
       CallBinder.Resolved resolved = resolved(binder, function.call());
+      boolean isExpression = resolved == null;
       if (resolved == null) {
         Bound.Value value = analysis.coercion.value(binder.bind(function.call()));
         resolved = identity(value);
@@ -90,7 +93,7 @@ final class FunctionTableBinder {
             && !resolved.function().isComposite()) {
           isPlain = true;
           calls.add(value.rex());
-          columns.add(new Column(columnName(item, alias, name), value.type(), value.typmod(), 0));
+          columns.add(new Column(columnName(item, alias, name), value.type(), value.typmod()));
           continue;
         }
       }
@@ -110,15 +113,15 @@ final class FunctionTableBinder {
             resolved.outputs().isEmpty()
                 ? columnName(item, alias, name)
                 : resolved.outputs().getFirst().name();
-        columns.add(new Column(column, resolved.type().base(), -1, 0));
+        columns.add(new Column(column, resolved.type().base(), -1));
       } else {
         isComposite = true;
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();
-        columns.addAll(fields(resolved, defined));
+        columns.addAll(fields(resolved, defined, isExpression));
       }
     }
     if (item.withOrdinality()) {
-      columns.add(new Column("ordinality", BuiltinTypes.INT8, -1, 0));
+      columns.add(new Column("ordinality", BuiltinTypes.INT8, -1));
     }
     String name = alias == null ? ColumnNames.of(item.functions().getFirst().call()) : alias.name();
     boolean isAlone = item.functions().size() == 1 && !item.withOrdinality();
@@ -195,7 +198,7 @@ final class FunctionTableBinder {
     return switch (call) {
       case Expression.FunctionCall function -> {
         CallBinder.Resolved found = binder.calls().inFrom(function);
-        // A domain over the whole row is checked by the expression.
+        // The expression checks the row as a whole, so a NULL row breaks no rule of a field.
         yield found != null && isWholeChecked(found) ? null : found;
       }
       case Expression.XmlTable table -> new XmlBinder(binder).table(table);
@@ -206,8 +209,8 @@ final class FunctionTableBinder {
   private static boolean isWholeChecked(CallBinder.Resolved call) {
     return DomainRules.fillsRows(call.function())
         && !call.function().returnsSet()
-        && call.domain() != null
-        && call.domain().isConstrained();
+        && ((call.domain() != null && call.domain().isConstrained())
+            || call.type().attributes().stream().anyMatch(SqlType.Attribute::hasDomain));
   }
 
   private static void requireKnown(SqlType type, int position) {
@@ -221,19 +224,29 @@ final class FunctionTableBinder {
 
   /**
    * The columns of a call that gives rows; {@code defined} are the columns that the query lists.
+   *
+   * @param isExpression whether it only passes on a row, which keeps the rules of its domains
    */
-  private static List<Column> fields(CallBinder.Resolved call, List<SqlType.Attribute> defined) {
+  private static List<Column> fields(
+      CallBinder.Resolved call, List<SqlType.Attribute> defined, boolean isExpression) {
     List<SqlType.Attribute> known = defined.isEmpty() ? call.type().attributes() : defined;
     var columns = new ArrayList<Column>();
     for (OutputColumn output : call.outputs()) {
       SqlType.Attribute attribute = known.isEmpty() ? null : known.get(columns.size());
       int typmod = attribute == null ? -1 : attribute.typmod();
-      boolean isChecked = !defined.isEmpty() || DomainRules.fillsRows(call.function());
+      boolean isUnchecked = !defined.isEmpty() || DomainRules.fillsRows(call.function());
       int domain =
-          attribute != null && isChecked && attribute.hasDomain() ? attribute.declaredOid() : 0;
+          attribute != null && (isUnchecked || isExpression) && attribute.hasDomain()
+              ? attribute.declaredOid()
+              : 0;
       columns.add(
           new Column(
-              output.name(), output.type(), typmod, domain, !defined.isEmpty() && typmod >= 0));
+              output.name(),
+              output.type(),
+              typmod,
+              domain,
+              isUnchecked && domain != 0,
+              !defined.isEmpty() && typmod >= 0));
     }
     return columns;
   }
@@ -314,13 +327,13 @@ final class FunctionTableBinder {
 
   /** The rows with the lengths and the rules of domains that their definitions name. */
   private RelNode constrained(RelNode rel, List<Column> columns) {
-    if (columns.stream().allMatch(column -> column.domainOid() == 0 && !column.isFitted())) {
+    if (columns.stream().allMatch(column -> !column.isUnchecked() && !column.isFitted())) {
       return rel;
     }
     var values = new ArrayList<RexNode>();
     for (int i = 0; i < columns.size(); i++) {
       Column column = columns.get(i);
-      SqlType domain = column.domainOid() == 0 ? null : analysis.catalog.type(column.domainOid());
+      SqlType domain = column.isUnchecked() ? analysis.catalog.type(column.domainOid()) : null;
       var given =
           new Bound.Value(
               analysis.rex.makeInputRef(rel, i),
