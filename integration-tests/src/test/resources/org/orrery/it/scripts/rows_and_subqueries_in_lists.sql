@@ -15,6 +15,18 @@ select given(), * from shifts;
 --> (given shift, a shift, b _interval, c interval)
 --> (07:00:00,1.0) | (02:00:00,1.0) | {"3 days"} | 00:04:00
 
+-- A scalar subquery is named after its column, also when a star stands for that.
+create table one (z int);
+insert into one values (1);
+--> 1 row
+select (select * from one), (select o.* from one o(y))::text, (select (o).* from one o(x)), case when false then 0 else (select * from one o(w)) end, (table one), (select (select * from one o(v)));
+--> (z int4, y text, x int4, w int4, z int4, v int4)
+--> 1 | 1 | 1 | 1 | 1 | 1
+create view named as select (select * from one), (select z + 1 from (select (select * from one)) s) as next;
+select * from named;
+--> (z int4, next int4)
+--> 1 | 2
+
 -- A subquery that is written twice is one key, whatever it has inside.
 create table pair (a int, b int);
 insert into pair values (1, 2), (2, 2), (3, 4);

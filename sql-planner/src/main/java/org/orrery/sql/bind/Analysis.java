@@ -86,6 +86,9 @@ final class Analysis {
   /** For columns of a written view that have subqueries: what these call the table's row. */
   final IdentityHashMap<RexNode, Set<CorrelationId>> rowVariables = new IdentityHashMap<>();
 
+  /** What the column of each scalar subquery is called. */
+  final IdentityHashMap<Expression.ScalarSubquery, String> subqueryNames = new IdentityHashMap<>(4);
+
   /** How the computed entries of select lists were written. */
   final IdentityHashMap<Bound, Expression> writtenTargets = new IdentityHashMap<>(4);
 

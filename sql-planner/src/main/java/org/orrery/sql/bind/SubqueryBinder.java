@@ -99,6 +99,7 @@ final class SubqueryBinder {
 
   private Bound scalar(Expression.ScalarSubquery subquery, BoundQuery query) {
     Target column = onlyColumn(query, subquery.position());
+    analysis.subqueryNames.put(subquery, column.name());
     SqlType type = column.value().type();
     RexNode rex = RexSubQuery.scalar(query.rel()).clone(analysis.relType(type), ImmutableList.of());
     analysis.collations.column(rex, column.collation(), subquery.position());

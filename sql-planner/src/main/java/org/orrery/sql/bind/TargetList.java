@@ -40,7 +40,7 @@ final class TargetList {
           if (!(item.expression() instanceof Expression.ColumnRef)) {
             binder.analysis.writtenTargets.put(value, item.expression());
           }
-          targets.add(Target.of(ColumnNames.of(item), value));
+          targets.add(Target.of(ColumnNames.of(item, binder.analysis.subqueryNames::get), value));
         }
       }
     }

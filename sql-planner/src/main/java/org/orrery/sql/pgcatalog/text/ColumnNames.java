@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.text;
 
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
@@ -21,8 +22,18 @@ public final class ColumnNames {
 
   /** The name of an entry of a select list. */
   public static String of(TargetItem item) {
+    return of(item, _ -> null);
+  }
+
+  /**
+   * The name of an entry of a select list that has been bound.
+   *
+   * @param subqueries what their columns are called, which a star does not say
+   */
+  public static String of(
+      TargetItem item, Function<Expression.ScalarSubquery, @Nullable String> subqueries) {
     String alias = item.alias();
-    return alias == null ? of(item.expression()) : alias;
+    return alias == null ? name(choose(item.expression(), subqueries)) : alias;
   }
 
   /** The name that an expression kept in the catalog has as a column. */
@@ -31,32 +42,39 @@ public final class ColumnNames {
   }
 
   public static String of(Expression expression) {
-    Choice choice = choose(expression);
+    return name(choose(expression, _ -> null));
+  }
+
+  private static String name(@Nullable Choice choice) {
     return choice == null ? ANONYMOUS : choice.name();
   }
 
-  private static @Nullable Choice choose(Expression expression) {
+  private static @Nullable Choice choose(
+      Expression expression, Function<Expression.ScalarSubquery, @Nullable String> subqueries) {
     return switch (expression) {
       case Expression.ColumnRef reference -> strong(reference.names().getLast());
       case Expression.FunctionCall call -> strong(call.name().getLast());
       case Expression.TypeCast cast -> {
-        Choice inner = choose(cast.operand());
+        Choice inner = choose(cast.operand(), subqueries);
         yield inner == null || inner.isWeak() ? new Choice(cast.type().name(), true) : inner;
       }
-      case Expression.Collate collate -> choose(collate.operand());
-      case Expression.Subscript subscript -> choose(subscript.operand());
+      case Expression.Collate collate -> choose(collate.operand(), subqueries);
+      case Expression.Subscript subscript -> choose(subscript.operand(), subqueries);
       case Expression.FieldSelection selection -> {
         String field = selection.field();
-        yield field == null ? choose(selection.operand()) : strong(field);
+        yield field == null ? choose(selection.operand(), subqueries) : strong(field);
       }
       case Expression.AtTimeZone _ -> strong("timezone");
       case Expression.Grouping _ -> strong("grouping");
       case Expression.Exists _ -> strong("exists");
       case Expression.ArraySubquery _, Expression.ArrayConstructor _ -> strong("array");
-      case Expression.ScalarSubquery subquery -> ofQuery(subquery.query());
+      case Expression.ScalarSubquery subquery -> {
+        String bound = subqueries.apply(subquery);
+        yield bound == null ? ofQuery(subquery.query()) : strong(bound);
+      }
       case Expression.Case branches -> {
         Expression otherwise = branches.otherwise();
-        Choice inner = otherwise == null ? null : choose(otherwise);
+        Choice inner = otherwise == null ? null : choose(otherwise, subqueries);
         yield inner == null || inner.isWeak() ? new Choice("case", true) : inner;
       }
       case Expression.Row _ -> strong("row");
