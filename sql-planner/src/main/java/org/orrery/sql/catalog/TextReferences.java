@@ -21,6 +21,7 @@ import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.MergeStatement;
 import org.orrery.sql.parser.ast.Operands;
@@ -199,9 +200,16 @@ public final class TextReferences {
     int count = insert.source() == null ? 0 : statement(insert.source(), scope).size();
     var alias = insert.alias() == null ? null : new TableRef.Alias(insert.alias(), List.of(), 0);
     List<Column> own = from(new TableRef.Relation(insert.table(), false, alias, null, 0), scope);
-    fill(own, insert.columns(), count);
+    fill(own, insert.columns(), count, scope);
     InsertStatement.OnConflict conflict = insert.onConflict();
     if (conflict != null) {
+      if (conflict.target() != null) {
+        for (IndexElement element : conflict.target().elements()) {
+          use(element.column() == null ? List.of() : named(own, element.column()));
+          visit(element.expression(), scope);
+        }
+        visit(conflict.target().where(), scope);
+      }
       var inner = new Scope(scope);
       inner.items().add(new Item("excluded", own, null));
       assign(own, conflict.assignments(), inner);
@@ -220,21 +228,29 @@ public final class TextReferences {
         assign(own, update.assignments(), scope);
       } else if (when.action() instanceof MergeStatement.MergeAction.Insert insert
           && insert.values() != null) {
-        fill(own, insert.columns(), insert.values().size());
+        fill(own, insert.columns(), insert.values().size(), scope);
         insert.values().forEach(value -> visit(value, scope));
       }
     }
   }
 
   /** Notes the columns that get values: the listed ones, or else the first {@code count}. */
-  private void fill(List<Column> own, List<AssignmentTarget> listed, int count) {
-    listed.forEach(target -> use(named(own, target.column())));
+  private void fill(List<Column> own, List<AssignmentTarget> listed, int count, Scope scope) {
+    for (AssignmentTarget target : listed) {
+      use(named(own, target.column()));
+      for (AssignmentTarget.Indirection step : target.indirection()) {
+        if (step.index() != null) {
+          visit(step.index().lower(), scope);
+          visit(step.index().upper(), scope);
+        }
+      }
+    }
     use(own.subList(0, listed.isEmpty() ? Math.min(count, own.size()) : 0));
   }
 
   private void assign(List<Column> own, List<Assignment> assignments, Scope scope) {
     for (Assignment assignment : assignments) {
-      fill(own, assignment.targets(), 0);
+      fill(own, assignment.targets(), 0, scope);
       visit(assignment.value(), scope);
     }
   }
@@ -265,9 +281,14 @@ public final class TextReferences {
       case QueryBody.Values values -> {
         values.rows().forEach(row -> row.forEach(value -> visit(value, scope)));
         List<Expression> first = values.rows().getFirst();
-        yield IntStream.range(0, first.size())
-            .mapToObj(i -> new Column("column" + (i + 1), type(first.get(i), scope)))
-            .toList();
+        List<Column> result =
+            IntStream.range(0, first.size())
+                .mapToObj(i -> new Column("column" + (i + 1), type(first.get(i), scope)))
+                .toList();
+        var sorting = new Scope(scope);
+        sorting.items().add(new Item("", result, null));
+        orderBy.forEach(item -> visit(item.expression(), sorting));
+        yield result;
       }
     };
   }
@@ -354,6 +375,7 @@ public final class TextReferences {
         if (table.sample() != null) {
           objects.sampleMethod(table.sample().method().name());
           table.sample().arguments().forEach(each -> visit(each, scope));
+          visit(table.sample().repeatable(), scope);
         }
         List<Column> columns = columns(table.name(), scope);
         ObjectAddress first = columns.isEmpty() ? null : columns.getFirst().origin();
