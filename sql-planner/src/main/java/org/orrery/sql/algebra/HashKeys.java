@@ -29,7 +29,7 @@ public record HashKeys(Expr left, Expr right) {
   }
 
   /** Whether equal values of the two types are equal keys as they are. */
-  private static boolean isSame(SqlType a, SqlType b) {
+  public static boolean isSame(SqlType a, SqlType b) {
     return (a == b && !isGeometric(a))
         || (isIntegral(a) && isIntegral(b))
         || (isText(a) && isText(b))

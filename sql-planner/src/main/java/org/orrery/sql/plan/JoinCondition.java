@@ -2,6 +2,7 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
@@ -9,11 +10,14 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.function.set.DistinctElements;
 
 /**
  * A join's condition, taken apart: keys that a hash table finds partners by, and the rest.
@@ -22,8 +26,13 @@ import org.orrery.sql.exec.plan.Expr;
  *     condition has no keys
  * @param nullsMatch whether NULL equals NULL in the keys
  * @param residual what is left to be tested, over the left columns and then the right ones
+ * @param membership in a condition without keys, a conjunct whose array could give some; or null
  */
-record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> residual) {
+record JoinCondition(
+    List<Keys> alternatives,
+    boolean nullsMatch,
+    List<RexNode> residual,
+    @Nullable Membership membership) {
 
   /** More branches of an OR than these are tested row by row. */
   private static final int ALTERNATIVES_MAX = 8;
@@ -33,6 +42,27 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
     private Keys() {
       this(new ArrayList<>(), new ArrayList<>());
     }
+  }
+
+  /**
+   * {@code value = ANY (array)}, where the value is of one input and the array of the other.
+   *
+   * @param conjunct the comparison as it is among the residual ones
+   */
+  record Membership(RexNode conjunct, Expr value, Expr array, boolean isArrayLeft) {}
+
+  private JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> residual) {
+    this(alternatives, nullsMatch, residual, null);
+  }
+
+  /** The same condition once the array's input has a row for each of its different elements. */
+  JoinCondition withKey(Membership any, Expr element) {
+    List<Expr> elements = List.of(element);
+    List<Expr> values = List.of(any.value());
+    var rest = new ArrayList<>(residual);
+    rest.remove(any.conjunct());
+    Keys keys = any.isArrayLeft() ? new Keys(elements, values) : new Keys(values, elements);
+    return new JoinCondition(List.of(keys), false, rest);
   }
 
   /** The same condition for a hash join in which all rows have one key, of no columns. */
@@ -80,7 +110,45 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
         }
       }
       residual.removeIf(conjunct -> addKey(conjunct, true, keys));
-      return new JoinCondition(keys.left().isEmpty() ? List.of() : List.of(keys), true, residual);
+      return keys.left().isEmpty()
+          ? new JoinCondition(
+              List.of(),
+              true,
+              residual,
+              residual.stream()
+                  .map(this::membership)
+                  .filter(Objects::nonNull)
+                  .findFirst()
+                  .orElse(null))
+          : new JoinCondition(List.of(keys), true, residual);
+    }
+
+    private @Nullable Membership membership(RexNode conjunct) {
+      if (!(conjunct instanceof RexCall call) || !ofLeft.isEqualToAny(call)) {
+        return null;
+      }
+      RexNode a = call.getOperands().get(0);
+      RexNode b = call.getOperands().get(1);
+      boolean isArrayLeft = areLeftAndRight(b, a);
+      if (!isArrayLeft && !areLeftAndRight(a, b)) {
+        return null;
+      }
+      SqlType arrayType = PgRelType.typeOf(b.getType());
+      // A conversion could make one key of two elements.
+      if (!DistinctElements.areKnown(arrayType)
+          || !HashKeys.isSame(
+              PgRelType.typeOf(a.getType()), Objects.requireNonNull(arrayType.element()))) {
+        return null;
+      }
+      Expr value = isArrayLeft ? ofRight.lower(a, rightColumns) : ofLeft.lower(a, leftColumns);
+      Expr array = isArrayLeft ? ofLeft.lower(b, leftColumns) : ofRight.lower(b, rightColumns);
+      return Exprs.isRepeatable(value) && Exprs.isRepeatable(array)
+          ? new Membership(conjunct, value, array, isArrayLeft)
+          : null;
+    }
+
+    private boolean areLeftAndRight(RexNode left, RexNode right) {
+      return isOnSide(left, 0, leftWidth) && isOnSide(right, leftWidth, Integer.MAX_VALUE);
     }
 
     /** Keys for each branch of an OR; null when a branch has none. */
@@ -108,8 +176,8 @@ record JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> 
       }
       RexNode a = call.getOperands().get(0);
       RexNode b = call.getOperands().get(1);
-      boolean isInOrder = isOnSide(a, 0, leftWidth) && isOnSide(b, leftWidth, Integer.MAX_VALUE);
-      if (!isInOrder && !(isOnSide(b, 0, leftWidth) && isOnSide(a, leftWidth, Integer.MAX_VALUE))) {
+      boolean isInOrder = areLeftAndRight(a, b);
+      if (!isInOrder && !areLeftAndRight(b, a)) {
         return false;
       }
       if (!HashKeys.areComparable(PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))) {

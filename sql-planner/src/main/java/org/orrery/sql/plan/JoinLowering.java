@@ -19,16 +19,17 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.function.set.DistinctElements;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */
 final class JoinLowering {
 
   /** With fewer rows on one side, or fewer pairs, all pairs are compared soon enough. */
-  private static final double BAND_ROWS_MIN = 10;
+  private static final double ROWS_MIN = 10;
 
-  private static final double BAND_PAIRS_MIN = 100_000;
+  private static final double PAIRS_MIN = 100_000;
 
-  /** How many rows pass through a band in the time of one look-up by an index. */
+  /** How many rows pass through a band or a hash table in the time of one look-up by an index. */
   private static final double ROWS_A_LOOKUP = 300;
 
   private final PlanContext context;
@@ -67,9 +68,56 @@ final class JoinLowering {
 
   /** Joins two inputs; the smaller one is kept in memory, so that its keys narrow the other. */
   Lowered join(JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
+    Lowered byElements = byElements(kind, left, right, condition);
+    if (byElements != null) {
+      return byElements;
+    }
     boolean isSwapped =
         condition.hasKeys()
             && context.estimates().rows(left.plan()) < context.estimates().rows(right.plan());
+    return join(kind, left, right, condition, isSwapped);
+  }
+
+  /**
+   * A hash join by the elements of an array; null when it is wrong or a loop costs less. The
+   * elements are never the side that is kept, where each would have a copy of its array.
+   */
+  private @Nullable Lowered byElements(
+      JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
+    JoinCondition.Membership any = condition.membership();
+    if (any == null) {
+      return null;
+    }
+    Lowered arrays = any.isArrayLeft() ? left : right;
+    double arrayRows = context.estimates().rows(arrays.plan());
+    double valueRows = context.estimates().rows((any.isArrayLeft() ? right : left).plan());
+    // An array's row is there once for each element, so it may only come out with a partner.
+    boolean givesArraysAlone =
+        switch (any.isArrayLeft() ? kind : swapped(kind)) {
+          case LEFT, FULL, SEMI, ANTI -> true;
+          case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> false;
+        };
+    if (givesArraysAlone
+        || !areMany(arrayRows, valueRows)
+        || arrayRows * ROWS_A_LOOKUP < valueRows) {
+      return null;
+    }
+    Expr.Call elements = Expr.Call.of(DistinctElements.function(any.array().type()), any.array());
+    Lowered expanded = arrays.over(new PhysicalPlan.ProjectSet(arrays.plan(), List.of(elements)));
+
+    JoinCondition keyed =
+        condition.withKey(any, new Expr.Input(arrays.plan().types().size(), elements.type()));
+    return any.isArrayLeft()
+        ? join(kind, expanded, right, keyed, false)
+        : join(kind, left, expanded, keyed, true);
+  }
+
+  private static boolean areMany(double rows, double others) {
+    return Math.min(rows, others) >= ROWS_MIN && rows * others >= PAIRS_MIN;
+  }
+
+  private Lowered join(
+      JoinKind kind, Lowered left, Lowered right, JoinCondition condition, boolean isSwapped) {
     PhysicalPlan leftPlan = left.plan();
     PhysicalPlan rightPlan = right.plan();
     var alternatives = new Keys[condition.alternatives().size()];
@@ -122,9 +170,7 @@ final class JoinLowering {
     double fewer = Math.min(context.estimates().rows(left), context.estimates().rows(right));
     double more = Math.max(context.estimates().rows(left), context.estimates().rows(right));
     boolean looksUp = !(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0);
-    return fewer >= BAND_ROWS_MIN
-        && fewer * more >= BAND_PAIRS_MIN
-        && (!looksUp || fewer * ROWS_A_LOOKUP >= more);
+    return areMany(fewer, more) && (!looksUp || fewer * ROWS_A_LOOKUP >= more);
   }
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */

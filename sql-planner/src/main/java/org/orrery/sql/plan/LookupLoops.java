@@ -175,7 +175,9 @@ final class LookupLoops {
         PhysicalPlan looked = lookedUp(input, conditions, isOnce, rowsMin);
         yield looked == null ? null : new PhysicalPlan.Filter(looked, other);
       }
-      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
+      // A row that is looked up twice must have the same values both times.
+      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
+          when outputs.stream().noneMatch(Exprs::isVolatile) -> {
         List<Expr> below =
             conditions.stream().map(each -> below(each, outputs)).filter(Objects::nonNull).toList();
         PhysicalPlan looked = lookedUp(input, below, isOnce, rowsMin);

@@ -18,6 +18,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
@@ -90,6 +91,15 @@ final class RexLowering {
         index -> {
           throw Invariant.broken("expression reads column " + index);
         });
+  }
+
+  /** Whether a call is {@code x = ANY (array)}. */
+  boolean isEqualToAny(RexCall call) {
+    return call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Quantified(FunctionDef function, boolean isAll)
+        && !isAll
+        && Oids.isBuiltIn(function.oid())
+        && context.ordering(function) == Comparison.EQUAL;
   }
 
   /** The branches of an OR, or the comparisons that {@code x = ANY (ARRAY[a, b])} stands for. */

@@ -185,7 +185,7 @@ public final class Exprs {
   }
 
   /** Whether an expression gives the same value whenever it is computed for equal rows. */
-  static boolean isRepeatable(Expr expression) {
+  public static boolean isRepeatable(Expr expression) {
     return !isVolatile(expression) && !hasSubquery(expression);
   }
 }

@@ -55,7 +55,7 @@ final class ArraySets {
     return VectorRows.of(context, ranges.size(), values);
   }
 
-  private static ArrayValue array(@Nullable Object[] arguments) {
+  static ArrayValue array(@Nullable Object[] arguments) {
     byte[] bytes = (byte[]) Objects.requireNonNull(arguments[0]);
     var vector = new BytesVector(1);
     vector.setBytes(0, bytes, 0, bytes.length);

@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -197,7 +198,11 @@ public final class RowEstimates {
       case PhysicalPlan.Filter filter ->
           rows(filter.input()) * share(filter.input(), filter.condition());
       case PhysicalPlan.Project project -> rows(project.input());
-      case PhysicalPlan.ProjectSet set -> rows(set.input()) * FUNCTION_ROWS;
+      case PhysicalPlan.ProjectSet set ->
+          rows(set.input())
+              * (DistinctElements.is(set.calls().getFirst().function())
+                  ? Selectivity.ELEMENTS
+                  : FUNCTION_ROWS);
       case PhysicalPlan.HashAggregate aggregate ->
           aggregate.keys().isEmpty()
               ? 1

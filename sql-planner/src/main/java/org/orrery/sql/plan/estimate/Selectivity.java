@@ -27,7 +27,7 @@ final class Selectivity {
   private static final Set<String> MISMATCHES = Set.of("!~~", "!~~*", "!~", "!~*");
 
   /** How many elements an array is taken to have. */
-  private static final int ELEMENTS = 10;
+  static final int ELEMENTS = 10;
 
   private final RowEstimates estimates;
   private final FunctionRegistry functions;

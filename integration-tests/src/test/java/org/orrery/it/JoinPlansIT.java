@@ -1,0 +1,46 @@
+package org.orrery.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** How joins without an equality are run, where PostgreSQL's plans are no measure. */
+class JoinPlansIT extends HypertableSession {
+  @BeforeAll
+  void load() throws SQLException {
+    execute(
+        "CREATE TABLE events AS SELECT i AS id, ARRAY[i, i + 1] AS near FROM generate_series(1,"
+            + " 2000) i",
+        "CREATE INDEX ON events (id)",
+        "CREATE TABLE spans AS SELECT i AS low, i + 2 AS high FROM generate_series(1, 4) i");
+  }
+
+  @Test
+  void aLargeJoinByTheElementsOfArraysIsAHashJoin() throws SQLException {
+    assertThat(
+            rows("EXPLAIN SELECT * FROM events a JOIN events b ON b.id = ANY (a.near)").toString())
+        .contains("Hash Join", "ProjectSet");
+  }
+
+  @Test
+  void aBranchOfAUnionThatIsNoScanRunsOnce() throws SQLException {
+    assertThat(callsIn("SELECT id, 0 AS n FROM events UNION ALL SELECT 1, nextval('calls')"))
+        .isEqualTo("1");
+  }
+
+  @Test
+  void aVolatileColumnIsComputedOnceForEachRow() throws SQLException {
+    assertThat(callsIn("SELECT id, nextval('calls') AS n FROM events")).isEqualTo("2000");
+  }
+
+  /** How often a subquery advances a sequence when it is joined by a range. */
+  private String callsIn(String subquery) throws SQLException {
+    execute(
+        "DROP SEQUENCE IF EXISTS calls",
+        "CREATE SEQUENCE calls",
+        "SELECT sum(n) FROM spans JOIN (" + subquery + ") e ON id BETWEEN low AND high");
+    return String.valueOf(rows("SELECT currval('calls')").getFirst().getFirst());
+  }
+}
