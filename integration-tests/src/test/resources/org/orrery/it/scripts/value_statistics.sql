@@ -16,3 +16,12 @@ SELECT attname, most_common_vals::text, most_common_freqs, histogram_bounds::tex
 SELECT array_length(histogram_bounds, 1), (histogram_bounds::text::int[])[51] FROM pg_stats WHERE schemaname = current_schema AND attname = 'up';
 --> (array_length int4, histogram_bounds int4)
 --> 101 | 125
+-- Values that are equal but not alike count as one.
+CREATE TABLE unlike AS SELECT (ARRAY[1.0, 1.00, 2, NULL])[i % 4 + 1] AS n, (ARRAY['1 day', '24 hours']::interval[])[i % 2 + 1] AS span, NULL::int AS nothing FROM generate_series(1, 100) i;
+--> 100 rows
+ANALYZE unlike;
+SELECT attname, null_frac, n_distinct FROM pg_stats WHERE tablename = 'unlike' ORDER BY 1;
+--> (attname name, null_frac float4, n_distinct float4)
+--> n | 0.25 | 2
+--> nothing | 1 | 0
+--> span | 0 | 1

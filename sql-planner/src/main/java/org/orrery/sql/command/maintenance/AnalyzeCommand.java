@@ -2,12 +2,12 @@ package org.orrery.sql.command.maintenance;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableAnalysis;
@@ -94,9 +94,30 @@ final class AnalyzeCommand {
 
   private TableAnalysis.@Nullable Column column(
       String source, ColumnEntry column, String sample, long rows) {
-    String value = Deparser.identifier(column.name());
     String from = " FROM " + source + sample;
     boolean isComparable = isComparable(column.type());
+    ValueSpread spread =
+        isComparable && isOrdered(column.type()) ? new ValueSpread(column.type()) : null;
+    SampleCounts counts = spread == null ? null : readSorted(column, from, spread);
+    if (counts == null || !isEqualByType(column)) {
+      counts = countGroups(column, from, isComparable);
+    }
+    long seen = counts.seen();
+    if (seen == 0) {
+      return null;
+    }
+    double distinct =
+        isComparable ? distinct(seen - counts.nulls(), counts.different(), counts.once(), rows) : 0;
+    return new TableAnalysis.Column(
+        column.number(),
+        (float) counts.nulls() / seen,
+        counts.width(),
+        (float) (distinct > GROWING_SHARE * rows ? -distinct / rows : distinct),
+        spread == null ? null : spread.finish(seen, sample.isEmpty()));
+  }
+
+  private SampleCounts countGroups(ColumnEntry column, String from, boolean isComparable) {
+    String value = Deparser.identifier(column.name());
     String groups =
         isComparable
             ? "SELECT " + value + " AS v, count(*) AS n" + from + " GROUP BY 1"
@@ -108,43 +129,43 @@ final class AnalyzeCommand {
                 + " coalesce(avg(pg_column_size(v)), 0)::int8 FROM ("
                 + groups
                 + ") AS g");
-    long seen = (Long) found.get(0);
-    long nulls = (Long) found.get(1);
-    if (seen == 0) {
-      return null;
-    }
-    double distinct =
-        isComparable ? distinct(seen - nulls, (Long) found.get(2), (Long) found.get(3), rows) : 0;
-    return new TableAnalysis.Column(
-        column.number(),
-        (float) nulls / seen,
-        ((Long) found.get(4)).intValue(),
-        (float) (distinct > GROWING_SHARE * rows ? -distinct / rows : distinct),
-        isComparable && isOrdered(column.type())
-            ? spread(column, from, seen, sample.isEmpty())
-            : null);
+    return new SampleCounts(
+        (Long) found.get(0),
+        (Long) found.get(1),
+        (Long) found.get(2),
+        (Long) found.get(3),
+        ((Long) found.get(4)).intValue());
   }
 
-  private TableAnalysis.Spread spread(ColumnEntry column, String from, long seen, boolean isWhole) {
-    String value = Deparser.identifier(column.name());
+  /** Gives a column's values to {@code spread} in their order, and counts them on the way. */
+  private SampleCounts readSorted(ColumnEntry column, String from, ValueSpread spread) {
     PlannedStatement plan =
         new InternalStatements(session)
             .plan(
-                "SELECT %1$s, row_number() OVER () - 1%2$s WHERE %1$s IS NOT NULL ORDER BY 1, 2"
-                    .formatted(value, from));
-    var spread = new ValueSpread(column.type());
+                ("SELECT %1$s, count(%1$s) OVER (ROWS UNBOUNDED PRECEDING), pg_column_size(%1$s)"
+                        + "%2$s ORDER BY 1, 2")
+                    .formatted(Deparser.identifier(column.name()), from));
+    var counts = new SampleCounts.OfSorted(column.type());
     Executor.run(
         plan.plan(),
         session.execution(List.of(), session.snapshot()),
         batch -> {
           for (int i = 0; i < batch.size(); i++) {
             int row = batch.position(i);
-            spread.add(
-                Objects.requireNonNull(batch.column(0).get(row)),
-                ((LongVector) batch.column(1)).getLong(row));
+            counts.add(batch.column(0), (LongVector) batch.column(2), row);
+            Object value = batch.column(0).get(row);
+            if (value != null) {
+              spread.add(value, ((LongVector) batch.column(1)).getLong(row) - 1);
+            }
           }
         });
-    return spread.finish(seen, isWhole);
+    return counts.finish();
+  }
+
+  /** Whether a built-in type alone says which of a column's values are equal. */
+  private boolean isEqualByType(ColumnEntry column) {
+    return !column.type().isDefined()
+        && ColumnCollations.of(session.catalog(), column.collationOid()).isDeterministic();
   }
 
   /** Whether values can be sorted, and written without looking names up. */
