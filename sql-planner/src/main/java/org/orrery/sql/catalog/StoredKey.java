@@ -11,9 +11,9 @@ import org.orrery.sql.parser.deparse.Deparser;
 /**
  * A value that is computed from each row and kept in a hidden column behind the table's columns.
  * Chunk owners know no expressions; with this column they can enforce a key and find a row's chunk.
- * It serves a dimension with a function, an index on an expression or on {@code citext}, and a
- * unique index under a nondeterministic collation or with a condition. The key is NULL in rows
- * outside the index, which then conflict with no row.
+ * It serves a dimension with a function, and a unique index on an expression, on {@code citext},
+ * under a nondeterministic collation or with a condition. The key is NULL in rows outside the
+ * index, which then conflict with no row.
  *
  * @param number what storage calls the column; never one of the table's
  * @param name for messages

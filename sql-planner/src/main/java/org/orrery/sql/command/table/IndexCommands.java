@@ -265,7 +265,7 @@ public final class IndexCommands {
           key.isBySortKey()
               || i == conditional
               || (index.hasRowKeys() && !isTime(table, key))
-              || (isFolded(table, key) && (index.isEnforced() || isWholeTree(table, index)))
+              || (index.isEnforced() && isFolded(table, key))
               || (key.column() == 0 && (index.isUnique() || isForLookups(table, index, key)));
       if (isKept != (key.storedAs() != 0)) {
         keys.set(
@@ -324,14 +324,6 @@ public final class IndexCommands {
   private static boolean isFolded(TableEntry table, IndexEntry.Key key) {
     SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
     return type == BuiltinTypes.CITEXT;
-  }
-
-  /** Whether an index is a B-tree over all rows of a plain table. */
-  private static boolean isWholeTree(TableEntry table, IndexEntry index) {
-    return table.hypertable() == null
-        && index.method().equals(IndexEntry.BTREE)
-        && index.predicateSql() == null
-        && !index.isOfExclude();
   }
 
   /** Whether rows are to be found by an expression; a hypertable's chunks are scanned instead. */
