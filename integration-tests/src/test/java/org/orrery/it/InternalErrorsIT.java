@@ -46,6 +46,7 @@ class InternalErrorsIT {
           "could not open relation with OID ",
           "-element float8 array",
           "-element int8 array",
+          "-element interval array",
           "unrecognized object type abbreviation: ");
 
   private @Nullable Subject subject;
