@@ -1,6 +1,5 @@
 package org.orrery.sql.timeseries.bucket;
 
-
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
