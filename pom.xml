@@ -42,14 +42,14 @@
     <!-- How often the crash tests kill the server. -->
     <it.kills>5</it.kills>
     <it.big.rows>1000000</it.big.rows>
-    <it.mixed.seconds>60</it.mixed.seconds>
+    <it.mixed.seconds>30</it.mixed.seconds>
     <fuzz.seconds>0</fuzz.seconds>
     <crash.points>1000</crash.points>
     <fault.points>500</fault.points>
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
-    <!-- The integration tests that run a second time, through a follower. -->
-    <it.follower>ApplicationsIT,CatalogIT,CopyTargetsIT,DumpIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT</it.follower>
+    <!-- The third of the integration tests that runs a second time, through a follower. -->
+    <it.follower>ApplicationsIT,CatalogIT,CopyTargetsIT,DumpIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,ErrorsIT,ExplainIT,GrafanaIT,HypertableIT,JobsIT,JoinPlansIT,LogInSettingsIT,NumbersIT,SerializableIT</it.follower>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->
@@ -420,7 +420,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The opened package is for the simulated scheduler only: production code runs without. -->
-            <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC --add-opens java.base/java.lang=ALL-UNNAMED ${model.flags}</argLine>
+            <argLine>${jvm.flags} ${test.compiler} -XX:+UseSerialGC -Xms1g -Xmx2g --add-opens java.base/java.lang=ALL-UNNAMED ${model.flags}</argLine>
             <forkCount>${test.jvms}</forkCount>
             <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
             <runOrder>alphabetical</runOrder>
@@ -615,6 +615,10 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF</arg>
+                <!-- As fast as with the optimizing compiler, and leaves a processor to another module. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-Xms1g</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

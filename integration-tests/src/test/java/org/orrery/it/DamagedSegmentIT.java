@@ -1,5 +1,6 @@
 package org.orrery.it;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,8 +179,9 @@ class DamagedSegmentIT {
   @Test
   void aFileThatBecomesShorterFailsItsReadersAndNobodyElse() throws Exception {
     execute(
-        "CREATE TABLE wide (a float8, b text)",
-        "INSERT INTO wide SELECT random(), md5(g::text) FROM generate_series(1, 100000) g",
+        "CREATE TABLE wide (a float8, b text, c text)",
+        "INSERT INTO wide SELECT random(), md5(g::text), md5((-g)::text)"
+            + " FROM generate_series(1, 100000) g",
         "CHECKPOINT");
     Path file;
     try (Stream<Path> files = Files.walk(server.data().resolve("segments"))) {
@@ -186,6 +189,7 @@ class DamagedSegmentIT {
     }
     String sql = "SELECT sum(a) + max(length(b)) FROM wide";
     assertThat(ask(sql)).isNotNull();
+    var query = new AtomicReference<>(sql);
     var reader = Executors.newSingleThreadExecutor();
     try {
       Future<SQLException> failure =
@@ -193,7 +197,7 @@ class DamagedSegmentIT {
               () -> {
                 while (true) {
                   try {
-                    ask(sql);
+                    ask(requireNonNull(query.get()));
                   } catch (SQLException e) {
                     return e;
                   }
@@ -203,6 +207,8 @@ class DamagedSegmentIT {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         channel.truncate(HEADER_BYTES + 1000);
       }
+      // Pages that were read before may still answer from memory.
+      query.set("SELECT max(length(c)) FROM wide");
 
       assertThat(failure.get(1, TimeUnit.MINUTES).getSQLState()).isEqualTo("XX001");
     } finally {

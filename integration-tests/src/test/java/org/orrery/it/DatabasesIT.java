@@ -7,7 +7,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.orrery.it.harness.Meanwhile;
 import org.orrery.it.harness.Oracle;
 import org.orrery.it.harness.Outcome;
 
@@ -19,8 +21,8 @@ class DatabasesIT extends SideBySide {
       throws SQLException {
     var differences = new ArrayList<String>();
     for (String sql : statements) {
-      Outcome expected = Outcome.of(theirs, sql);
-      for (String difference : Outcome.of(ours, sql).differencesFrom(expected)) {
+      CompletableFuture<Outcome> expected = Meanwhile.ask(() -> Outcome.of(theirs, sql));
+      for (String difference : Outcome.of(ours, sql).differencesFrom(expected.join())) {
         differences.add(sql + "\n    " + difference);
       }
     }

@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.orrery.it.harness.KnownGaps;
+import org.orrery.it.harness.Meanwhile;
 import org.orrery.it.harness.Oracle;
 import org.orrery.it.harness.Scenario;
 import org.orrery.it.harness.ScenarioRunner;
@@ -67,12 +69,18 @@ class TransactionsIT {
   }
 
   private void check(Scenario scenario) throws SQLException {
-    Map<String, List<String>> expected =
-        ScenarioRunner.play(scenario, () -> DriverManager.getConnection(oracleUrl));
+    CompletableFuture<Map<String, List<String>>> expected =
+        Meanwhile.ask(
+            () -> ScenarioRunner.play(scenario, () -> DriverManager.getConnection(oracleUrl)));
+    // Both servers wait seconds for a deadlock side by side. Other scenarios have timeouts of
+    // milliseconds, and so run one after the other.
+    if (scenario.steps().stream().noneMatch(step -> step.sql().contains("deadlock_timeout"))) {
+      var _ = expected.join();
+    }
 
     Map<String, List<String>> actual =
         ScenarioRunner.play(scenario, () -> requireNonNull(subject).connect());
 
-    assertThat(actual).isEqualTo(expected);
+    assertThat(actual).isEqualTo(expected.join());
   }
 }

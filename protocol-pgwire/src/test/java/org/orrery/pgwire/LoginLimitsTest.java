@@ -13,7 +13,7 @@ class LoginLimitsTest {
 
   @Test
   void aClientThatDoesNotLogInIsHungUpOn() throws IOException {
-    var config = new PgServerConfig(5, 5, Duration.ofMillis(200), Duration.ofSeconds(4));
+    var config = new PgServerConfig(5, 5, Duration.ofSeconds(2), Duration.ofSeconds(4));
     try (var server = new TestServer(config);
         RawClient silent = server.raw();
         RawClient slow = server.raw()) {

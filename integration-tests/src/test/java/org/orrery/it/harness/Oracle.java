@@ -16,7 +16,7 @@ public final class Oracle {
   /** Started when first asked for; stopped by the JVM's shutdown. */
   private static final class Holder {
     static final Optional<PostgresServer> SERVER =
-        PostgresServer.start(List.of("fsync = off", "max_wal_size = '4GB'"));
+        PostgresServer.start(List.of("fsync = off", "jit = off", "max_wal_size = '4GB'"));
   }
 
   private static final AtomicInteger DATABASES = new AtomicInteger();

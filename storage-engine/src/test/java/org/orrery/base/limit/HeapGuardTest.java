@@ -44,8 +44,8 @@ class HeapGuardTest {
 
   @Test
   void garbageDoesNotCount() {
-    for (int i = 0; i < 100; i++) {
-      int bytes = (int) Math.min(HEAP / 8, 1 << 28);
+    int bytes = (int) Math.min(HEAP / 8, 1 << 28);
+    for (long taken = 0; taken < 3 * HEAP; taken += bytes) {
       assertThat(HeapGuard.<byte[]>allocate(bytes, () -> new byte[bytes])).hasSize(bytes);
     }
   }
