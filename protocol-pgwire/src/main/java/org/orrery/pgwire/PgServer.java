@@ -19,10 +19,13 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.pgwire.codec.WireLimits;
+import org.orrery.pgwire.relay.Handover;
 import org.orrery.pgwire.session.ByteGauge;
 import org.orrery.pgwire.session.CancelKeys;
 import org.orrery.pgwire.session.ClientConnection;
@@ -115,8 +118,13 @@ public final class PgServer implements AutoCloseable {
   }
 
   /** See {@link ConnectionCounts#release}. */
-  public void release(long nanosMax) {
-    counts.release(nanosMax);
+  public void release(long nanosMax, @Nullable Consumer<Handover> heir) {
+    counts.release(nanosMax, heir);
+  }
+
+  /** See {@link CancelKeys#expectArrivals}. */
+  public void expectArrivals() {
+    context.cancelKeys().expectArrivals();
   }
 
   /** Sessions now. */
@@ -201,7 +209,7 @@ public final class PgServer implements AutoCloseable {
   }
 
   /** Passes a socket's events on to its connection. */
-  private static final class ConnectionHandler extends ChannelInboundHandlerAdapter {
+  private final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     private final ClientConnection connection;
 
@@ -222,6 +230,12 @@ public final class PgServer implements AutoCloseable {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       connection.lost();
+    }
+
+    /** A socket that was handed over must outlast this server. */
+    @Override
+    public void channelUnregistered(ChannelHandlerContext context) {
+      channels.remove(context.channel());
     }
 
     @Override

@@ -169,7 +169,7 @@ final class Feed {
       return NodeStatus.State.UNREACHABLE;
     }
     return switch (outcome) {
-      case COPYING -> NodeStatus.State.COPYING;
+      case COPYING -> fitness.isStalled() ? NodeStatus.State.FULL : NodeStatus.State.COPYING;
       case FULL -> NodeStatus.State.FULL;
       case TAKEN, BEHIND ->
           fitness.isStalled()

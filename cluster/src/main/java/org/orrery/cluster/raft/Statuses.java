@@ -32,10 +32,10 @@ final class Statuses {
     Fitness fitness = seat.fitness();
     boolean isLeader = consensus.leadership() != null;
     State state = State.STREAMING;
-    if (!consensus.hasFiles()) {
-      state = State.COPYING;
-    } else if (fitness.isStalled()) {
+    if (fitness.isStalled()) {
       state = State.FULL;
+    } else if (!consensus.hasFiles()) {
+      state = State.COPYING;
     } else if (!isLeader && consensus.following() == null) {
       state = State.UNREACHABLE;
     } else if (fitness.isLacking()) {

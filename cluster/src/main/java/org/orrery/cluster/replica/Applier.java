@@ -36,6 +36,9 @@ final class Applier implements Runnable {
 
   private static final long RETRY_NANOS = 500_000_000L;
 
+  /** After a copy has met a full disk, the next counts as going on once it has got so much. */
+  private static final long GOING_BYTES_MIN = 32 << 20;
+
   private final RaftNode raft;
   private final Replica replica;
   private final FileSource source;
@@ -54,6 +57,10 @@ final class Applier implements Runnable {
   private @Nullable String complaint;
 
   private volatile long appliedIndex;
+
+  /** The latest attempt, until one succeeds. */
+  private volatile @Nullable FileCopy latestCopy;
+
   private volatile boolean isFull;
   private volatile boolean isDistrusted;
   private volatile boolean isBroken;
@@ -80,9 +87,10 @@ final class Applier implements Runnable {
     this.markedNanos = clock.nanos();
   }
 
-  /** Whether the next change cannot be made. */
+  /** Whether the next change cannot be made, or a copy waits for space. Any thread. */
   boolean isStalled() {
-    return isFull || isBroken;
+    FileCopy copy = latestCopy;
+    return copy == null ? isFull || isBroken : isFull && copy.sentBytes() < GOING_BYTES_MIN;
   }
 
   /** The files hold all changes up to this one; -1 while they are of no use. Any thread. */
@@ -127,7 +135,7 @@ final class Applier implements Runnable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    if (!isStalled() && replica.mark().use() == ReplicaMark.Use.REPLICA) {
+    if (!isFull && !isBroken && replica.mark().use() == ReplicaMark.Use.REPLICA) {
       boolean _ = apply(List.of(), true);
     }
   }
@@ -169,13 +177,17 @@ final class Applier implements Runnable {
       }
       return true;
     } catch (IOException | OrreryException e) {
-      isFull = e instanceof IOException disk && DiskErrors.isDiskFull(disk);
+      isFull = isDiskFull(e);
       isBroken |= !isFull;
       complain("cluster.change_not_made", e);
       return false;
     } finally {
       changing.unlock();
     }
+  }
+
+  private static boolean isDiskFull(Exception error) {
+    return error instanceof IOException disk && DiskErrors.isDiskFull(disk);
   }
 
   private void make(List<JournalEntry> entries) throws IOException {
@@ -200,6 +212,7 @@ final class Applier implements Runnable {
   private boolean copyFrom(Peer leader) {
     long begin = clock.nanos();
     try (FileCopy copy = copies.apply(leader)) {
+      latestCopy = copy;
       Listing listing = copy.list();
       if (listing.applied().id().index() < replica.mark().id().index()) {
         // The copy would remove later files, and other nodes may count on this node's.
@@ -209,7 +222,9 @@ final class Applier implements Runnable {
       nodes.setListed(listing.applied().members());
       CopyShortcuts shortcuts = keeping.beginCopy(leader.name(), listing.applied().id().index());
       beginCopy();
-      LOG.info("cluster.copying from={} files={}", leader.name(), listing.files().size());
+      if (!isFull) {
+        LOG.info("cluster.copying from={} files={}", leader.name(), listing.files().size());
+      }
       ReplicaMark copied = copy.copy(listing, shared, shortcuts::settle);
       if (!raft.install(copied.applied(), () -> replica.endCopy(copied))) {
         return false;
@@ -223,9 +238,11 @@ final class Applier implements Runnable {
           (clock.nanos() - begin) / 1_000);
       isBroken = false;
       isFull = false;
+      latestCopy = null;
       complaint = null;
       return true;
     } catch (IOException | OrreryException e) {
+      isFull = isDiskFull(e);
       complain("cluster.copy_failed", e);
       return false;
     }

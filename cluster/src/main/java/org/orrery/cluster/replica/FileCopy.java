@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
@@ -56,7 +57,7 @@ final class FileCopy implements AutoCloseable {
   private final Executor threads;
   private final NodeCalls.Line pieces;
   private long reachedIndex;
-  private long sentBytes;
+  private final AtomicLong sentBytes = new AtomicLong();
   private long askedNanos;
 
   /** The message of the last piece that was taken. */
@@ -79,8 +80,9 @@ final class FileCopy implements AutoCloseable {
     this.askedNanos = clock.nanos();
   }
 
+  /** Any thread. */
   long sentBytes() {
-    return sentBytes;
+    return sentBytes.get();
   }
 
   /** What the source has now. */
@@ -216,7 +218,7 @@ final class FileCopy implements AutoCloseable {
       }
       Piece piece = offset == 0 ? first : take(asked.removeFirst());
       if (piece.bytes().hasRemaining()) {
-        target.file().write(offset, piece.bytes());
+        target.file().writeUncached(offset, piece.bytes());
       }
       if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
         syncs.sync(target.file());
@@ -263,7 +265,7 @@ final class FileCopy implements AutoCloseable {
     taken = message;
     Piece piece = Piece.decode(message);
     reachedIndex = Math.max(reachedIndex, piece.reachedIndex());
-    sentBytes += piece.bytes().remaining();
+    sentBytes.addAndGet(piece.bytes().remaining());
     return piece;
   }
 

@@ -64,6 +64,15 @@ public final class SplicedSocket implements AutoCloseable {
     tls = new TlsSocket(socket, engine, lastPlain, greeting);
   }
 
+  /**
+   * Goes on with TLS that another reader of the socket has begun.
+   *
+   * @param received the beginning of a record, which that reader has taken from the socket
+   */
+  public void goOnEncrypted(SSLEngine established, byte[] received) {
+    tls = TlsSocket.established(socket, established, received);
+  }
+
   /** Whether the peer has ended its bytes. */
   public boolean isOver() {
     return isOver;

@@ -46,6 +46,14 @@ final class TlsSocket {
     unsent.put(lastPlain);
   }
 
+  /** The parameters are as for {@link SplicedSocket#goOnEncrypted}. */
+  static TlsSocket established(ByteChannel socket, SSLEngine engine, byte[] received) {
+    var tls = new TlsSocket(socket, engine, new byte[0], _ -> new byte[0]);
+    tls.received.put(received);
+    tls.isEstablished = true;
+    return tls;
+  }
+
   /**
    * Decrypts what has come. The greeting precedes the client's first bytes.
    *

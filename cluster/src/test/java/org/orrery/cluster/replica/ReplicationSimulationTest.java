@@ -14,9 +14,11 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
 import org.orrery.base.seam.sim.FaultPlan.Operation;
 import org.orrery.base.seam.sim.NegligentFileStore;
+import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.cluster.replica.SimCluster.Node;
 import org.orrery.cluster.replica.SimCluster.World;
+import org.orrery.storage.api.cluster.NodeStatus;
 
 /**
  * Whole members, with their threads and files, meet faults in simulated time. Nothing acknowledged
@@ -181,6 +183,31 @@ class ReplicationSimulationTest {
 
           assertThat(cluster.node("a").disk().list(ClusterDirectory.PATH.resolve("journal")))
               .hasSizeLessThan(16);
+          cluster.recover();
+        });
+  }
+
+  @Test
+  void aNodeWithoutRoomForItsCopyIsShownAsFull() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, _) -> {
+          cluster.await("many numbers", () -> cluster.acknowledged() > 20);
+          Node emptied = cluster.node("c");
+          emptied.empty();
+          SimFileStore disk = emptied.disk();
+          long volumeBytes = disk.volumeBytes();
+          disk.setVolumeBytes(volumeBytes - disk.freeBytes() + 1_000);
+          emptied.start();
+
+          cluster.await(
+              "a full node",
+              () ->
+                  cluster.node("a").raft().statuses().stream()
+                      .anyMatch(node -> node.state() == NodeStatus.State.FULL));
+          disk.setVolumeBytes(volumeBytes);
           cluster.recover();
         });
   }

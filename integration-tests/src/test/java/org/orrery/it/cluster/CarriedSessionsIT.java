@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.orrery.it.harness.OrreryCluster;
 import org.postgresql.PGConnection;
 
-/** A follower's clients go on with the next leader, or get an error that says what has happened. */
+/** Clients go on with the next leader, or get an error that says what has happened. */
 @Timeout(600)
 class CarriedSessionsIT {
   private static final String TLS = "sslmode=require&channelBinding=require";
@@ -93,12 +93,19 @@ class CarriedSessionsIT {
     String leader = cluster.leader();
     var isOver = new AtomicBoolean();
     List<Future<Integer>> writers = new ArrayList<>();
-    for (String follower : cluster.others(leader)) {
-      Connection session = connect(follower, "ann", writers.isEmpty() ? TLS : PLAIN);
-      session.setAutoCommit(writers.isEmpty());
-      writers.add(threads.submit(() -> write(session, isOver)));
+    for (String node : List.of(leader, cluster.others(leader).getLast())) {
+      for (String options : List.of(TLS, PLAIN)) {
+        Connection session = connect(node, "ann", options);
+        session.setAutoCommit(options.equals(TLS) == node.equals(leader));
+        writers.add(threads.submit(() -> write(session, isOver)));
+      }
     }
-    Connection admin = connect(cluster.others(leader).getFirst(), "postgres", PLAIN);
+    Connection idle = connect(leader, "ann", TLS);
+    var _ = ask(idle, "SET app.tenant = 'x'; SELECT nextval('numbers'); PREPARE p AS SELECT 7");
+    String state = ask(idle, STATE);
+    Connection listening = connect(leader, "ann", PLAIN);
+    var _ = ask(listening, "LISTEN a");
+    Connection admin = connect(leader, "postgres", PLAIN);
     eventually("writes", () -> !ask(admin, "SELECT count(*) FROM written").equals("0"));
 
     assertThat(ask(admin, "SELECT orrery.drain('" + leader + "')")).isEqualTo("t");
@@ -106,7 +113,13 @@ class CarriedSessionsIT {
     eventually("a new leader", () -> !ask(admin, leading).equals(leader));
 
     isOver.set(true);
-    int count = writers.getFirst().get() + writers.getLast().get();
+    assertThat(ask(idle, STATE)).isEqualTo(state);
+    assertThat(ask(idle, "EXECUTE p")).isEqualTo("7");
+    assertThat(outcome(listening, "SELECT 1")).isEqualTo("57P01");
+    int count = 0;
+    for (Future<Integer> writer : writers) {
+      count += writer.get();
+    }
     assertThat(ask(admin, "SELECT count(*) FROM written")).isEqualTo(String.valueOf(count));
     var _ = ask(admin, "TRUNCATE written");
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -69,6 +70,20 @@ public final class RelayedSession {
     this.packer = packer;
     this.encrypter = encrypter;
     this.leg = new Leg(new byte[0]);
+  }
+
+  /** A session that this node's own engine has let go. {@link #resume} comes next. */
+  public static RelayedSession of(Handover client, CopyPacker packer) {
+    var session =
+        new RelayedSession(
+            packer,
+            _ -> {
+              throw Invariant.broken("a resumed session gets no offer of TLS");
+            });
+    session.requests.add(ByteBuffer.wrap(client.unread()));
+    session.becomeReady(client.note());
+    session.leg.end = new SessionNote(SessionNote.Kind.LEFT, 0, "", Map.of());
+    return session;
   }
 
   /** What the client gets of the leader's next bytes, which may be changed in place. */

@@ -5,6 +5,8 @@ import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Rng;
 
@@ -30,18 +32,25 @@ public final class CancelKeys {
   /** Higher ids belong to sessions without a client: background jobs. */
   private static final int CLIENT_ID_MAX = (1 << LOCAL_ID_BITS) - 1_025;
 
+  /** The former leader's sessions arrive within this time after a leader has begun to serve. */
+  private static final long ARRIVALS_NANOS = 2 * SECOND_NANOS;
+
+  private static final long RETRY_NANOS = SECOND_NANOS / 100;
+
   /** A session's key. */
   record Key(int processId, byte[] secret) {}
 
   private static final class Entry {
     final byte[] secret;
     final Runnable cancel;
+    final BooleanSupplier isArriving;
     long windowStartNanos;
     int wrongGuesses;
 
-    Entry(byte[] secret, Runnable cancel, long nowNanos) {
+    Entry(byte[] secret, Runnable cancel, BooleanSupplier isArriving, long nowNanos) {
       this.secret = secret;
       this.cancel = cancel;
+      this.isArriving = isArriving;
       this.windowStartNanos = nowNanos;
     }
   }
@@ -56,9 +65,12 @@ public final class CancelKeys {
   @GuardedBy("lock")
   private int lastId;
 
+  private volatile long arrivalsEndNanos;
+
   public CancelKeys(Clock clock, Rng rng) {
     this.clock = clock;
     this.rng = rng;
+    this.arrivalsEndNanos = clock.nanos();
     // Sessions bring their ids from the last leader, which counted somewhere else.
     this.lastId = rng.nextInt(CLIENT_ID_MAX);
   }
@@ -72,18 +84,27 @@ public final class CancelKeys {
       do {
         lastId = lastId % CLIENT_ID_MAX + 1;
       } while (entries.containsKey(lastId));
-      entries.put(lastId, new Entry(secret, cancel, clock.nanos()));
+      entries.put(lastId, new Entry(secret, cancel, () -> false, clock.nanos()));
       return new Key(lastId, secret);
     } finally {
       lock.unlock();
     }
   }
 
-  /** Gives a resumed session the key that its client has; false when the id is taken. */
-  boolean register(Key key, Runnable cancel) {
+  /** A former leader's sessions are about to arrive, and their cancel requests may come first. */
+  public void expectArrivals() {
+    arrivalsEndNanos = clock.nanos() + ARRIVALS_NANOS;
+  }
+
+  /**
+   * Gives a resumed session the key that its client has; false when the id is taken.
+   *
+   * @param isArriving true until the session has answered a request here
+   */
+  boolean register(Key key, Runnable cancel, BooleanSupplier isArriving) {
     lock.lock();
     try {
-      var entry = new Entry(key.secret(), cancel, clock.nanos());
+      var entry = new Entry(key.secret(), cancel, isArriving, clock.nanos());
       return entries.putIfAbsent(key.processId(), entry) == null;
     } finally {
       lock.unlock();
@@ -101,41 +122,70 @@ public final class CancelKeys {
   }
 
   /**
-   * Cancels what the session with this id runs, if the secret is its own.
+   * Cancels what the session with this id runs, if the secret is its own. Waits for a session that
+   * may be on its way from a former leader, since its request has yet to begin here. The client
+   * waits too, so no later request is hit.
    *
    * @return false for a session's wrong secret
    */
   boolean cancel(int processId, byte[] secret) {
-    Runnable cancel;
+    Entry entry = find(processId);
+    while (entry == null && pause()) {
+      entry = find(processId);
+    }
+    if (entry == null) {
+      return true;
+    }
+    if (!isRight(entry, secret)) {
+      return false;
+    }
+    do {
+      entry.cancel.run();
+    } while (entry.isArriving.getAsBoolean() && pause() && entry.isArriving.getAsBoolean());
+    return true;
+  }
+
+  private @Nullable Entry find(int processId) {
     lock.lock();
     try {
-      Entry entry = entries.get(processId);
-      if (entry == null) {
-        return true;
-      }
-      cancel = isRight(entry, secret) ? entry.cancel : null;
+      return entries.get(processId);
     } finally {
       lock.unlock();
     }
-    if (cancel != null) {
-      cancel.run();
+  }
+
+  /** Waits a moment; false when no more sessions are expected. */
+  private boolean pause() {
+    if (clock.nanos() - arrivalsEndNanos >= 0) {
+      return false;
     }
-    return cancel != null;
+    try {
+      clock.sleepUntil(clock.nanos() + RETRY_NANOS);
+      return true;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private boolean isRight(Entry entry, byte[] secret) {
-    long now = clock.nanos();
-    if (now - entry.windowStartNanos >= SECOND_NANOS) {
-      entry.windowStartNanos = now;
-      entry.wrongGuesses = 0;
-    }
-    if (entry.wrongGuesses >= WRONG_GUESSES_MAX) {
+    lock.lock();
+    try {
+      long now = clock.nanos();
+      if (now - entry.windowStartNanos >= SECOND_NANOS) {
+        entry.windowStartNanos = now;
+        entry.wrongGuesses = 0;
+      }
+      if (entry.wrongGuesses >= WRONG_GUESSES_MAX) {
+        return false;
+      }
+      if (MessageDigest.isEqual(entry.secret, secret)) {
+        return true;
+      }
+      entry.wrongGuesses++;
       return false;
+    } finally {
+      lock.unlock();
     }
-    if (MessageDigest.isEqual(entry.secret, secret)) {
-      return true;
-    }
-    entry.wrongGuesses++;
-    return false;
   }
 }

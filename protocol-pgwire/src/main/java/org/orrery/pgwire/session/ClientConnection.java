@@ -3,11 +3,14 @@ package org.orrery.pgwire.session;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrameReader;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.TlsOffer;
+import org.orrery.pgwire.relay.Handover;
+import org.orrery.pgwire.relay.SessionNote;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
@@ -54,6 +59,12 @@ public final class ClientConnection implements Runnable {
   private volatile boolean isLost;
   private @Nullable ClientText text;
 
+  /** The place in the client's bytes at the last ReadyForQuery. */
+  private long answeredBytes;
+
+  /** The state of a session that has left for its {@link #heir}. */
+  private @Nullable SessionNote parting;
+
   /** How the node that relays the client encrypts for it; null when that node does not. */
   private volatile @Nullable Encryption relayed;
 
@@ -63,6 +74,13 @@ public final class ClientConnection implements Runnable {
   /** Null unless the node that relays the client can bring its session to another leader. */
   private volatile @Nullable SessionNotes notes;
 
+  /** Null until the client has logged in here. */
+  private volatile @Nullable Login login;
+
+  /** Takes a client of this node's own port when its session is released. */
+  private volatile @Nullable Consumer<Handover> heir;
+
+  private volatile boolean hasAnswered;
   private volatile boolean isReleased;
   private volatile boolean isDismissed;
 
@@ -135,9 +153,16 @@ public final class ClientConnection implements Runnable {
     terminate(reason);
   }
 
-  /** Has the session leave between two transactions; false when it cannot move. Any thread. */
-  boolean release() {
-    if (notes == null) {
+  /**
+   * Has the session leave between two transactions; false when it cannot move. Any thread.
+   *
+   * @param relay takes the clients of this node's own port; null when the node stops
+   */
+  boolean release(@Nullable Consumer<Handover> relay) {
+    if (login != null && arrival.carrying() == Arrival.Carrying.NONE) {
+      heir = relay;
+    }
+    if (notes == null && heir == null) {
       return false;
     }
     isReleased = true;
@@ -145,9 +170,35 @@ public final class ClientConnection implements Runnable {
     return true;
   }
 
-  /** Whether the session is to leave between two transactions. */
-  boolean isReleased() {
-    return isReleased;
+  /** Whether the session is to leave now: it is released, and between two transactions. */
+  boolean mustLeave(BackendSession open) {
+    return isReleased
+        && frames.byteCount() == answeredBytes
+        && open.status() == BackendSession.TransactionStatus.IDLE;
+  }
+
+  /** Prepares to leave; returns what ends the session. */
+  OrreryException leave(BackendSession open) {
+    Login own = login;
+    if (heir != null && own != null) {
+      SessionNote note = new SessionNotes(this).whole(own, open);
+      parting = note.reason().isEmpty() ? note : null;
+      return shutdownReason().withDetail(parting == null ? note.reason() : null);
+    }
+    return shutdownReason();
+  }
+
+  /**
+   * Whether the session comes from a former leader, and has answered no request here. Any thread.
+   */
+  boolean isArriving() {
+    return !hasAnswered;
+  }
+
+  /** A request has ended. Sends ReadyForQuery. */
+  void answered(BackendSession open) {
+    hasAnswered = true;
+    ready(open);
   }
 
   /** Ends the session with {@code reason} after a time, unless the timer is cancelled. */
@@ -183,10 +234,12 @@ public final class ClientConnection implements Runnable {
       if (end != null && session == null) {
         handshake.refused(end);
       }
-      closeSession(processId, end);
-      leaveSocket();
+      closeSession(processId, parting == null ? end : null);
       // Last words first: once nobody is left, a closing server closes all sockets.
-      hangUp(end);
+      if (!handOver()) {
+        leaveSocket();
+        hangUp(end);
+      }
       server.counts().leave(this);
     }
   }
@@ -199,6 +252,48 @@ public final class ClientConnection implements Runnable {
       inbound.readAlone(opened);
       outbound.writeAlone(opened);
     }
+  }
+
+  /**
+   * Gives the socket to the heir, if the session has left for it and its client has all answers.
+   */
+  private boolean handOver() {
+    SessionNote note = parting;
+    Consumer<Handover> relay = heir;
+    if (note == null
+        || relay == null
+        || isDismissed
+        || !(channel.unsafe() instanceof AbstractNioChannel.NioUnsafe unsafe)
+        || !(unsafe.ch() instanceof SocketChannel bare)
+        || !outbound.awaitSent()) {
+      return false;
+    }
+    var _ = channel.deregister().awaitUninterruptibly();
+    Handover handover =
+        channel.eventLoop().submit(() -> detach(bare, note)).awaitUninterruptibly().getNow();
+    if (handover == null) {
+      return false;
+    }
+    if (socket != null) {
+      socket.close();
+    }
+    relay.accept(handover);
+    return true;
+  }
+
+  /** Takes back what was read; null when the client has gone. Event loop. */
+  private @Nullable Handover detach(SocketChannel bare, SessionNote note) {
+    if (!channel.isActive()) {
+      return null;
+    }
+    byte[] unread = inbound.giveBack();
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      // A decoder that is removed passes on the bytes that it has not decoded.
+      channel.pipeline().remove(tls);
+    }
+    return new Handover(
+        bare, arrival, tls == null ? null : tls.engine(), inbound.giveBack(), unread, note);
   }
 
   private void leaveSocket() {
@@ -274,11 +369,12 @@ public final class ClientConnection implements Runnable {
     return arrival.carrying() == Arrival.Carrying.RESUMED;
   }
 
-  /** Begins the notes of a new session, if a node asks for them and can read them. */
-  void beginNotes(Login login) {
+  /** The session is new. Begins its notes, if a node asks for them and can read them. */
+  void loggedIn(Login settled) {
+    login = settled;
     if (arrival.carrying() == Arrival.Carrying.OFFERED && !encryptsHere()) {
       var begun = new SessionNotes(this);
-      begun.begin(login);
+      begun.begin(settled);
       notes = begun;
     }
   }
@@ -303,6 +399,7 @@ public final class ClientConnection implements Runnable {
 
   /** Sends ReadyForQuery. */
   void ready(BackendSession open) {
+    answeredBytes = frames.byteCount();
     SessionNotes told = notes;
     if (told != null) {
       told.ready(open);

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
+import org.orrery.pgwire.relay.Handover;
 
 /** Which connections there are, and the caps on them. Thread-safe. */
 public final class ConnectionCounts {
@@ -113,11 +116,13 @@ public final class ConnectionCounts {
   /**
    * Has the sessions that can move to another leader leave between two transactions, and waits for
    * that up to a time.
+   *
+   * @param heir takes the clients of this node's own port; null when they cannot move
    */
-  public void release(long nanosMax) {
+  public void release(long nanosMax, @Nullable Consumer<Handover> heir) {
     lock.lock();
     try {
-      List<ClientConnection> moving = sessions.stream().filter(ClientConnection::release).toList();
+      List<ClientConnection> moving = sessions.stream().filter(each -> each.release(heir)).toList();
       long left = nanosMax;
       while (left > 0 && !Collections.disjoint(sessions, moving)) {
         left = changed.awaitNanos(left);

@@ -2,7 +2,9 @@ package org.orrery.pgwire.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.ClosedSelectorException;
 import java.util.ArrayDeque;
@@ -293,6 +295,27 @@ final class InboundBytes implements ByteSource {
     try {
       limitBytes = bytes;
       resumeIfRoom();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Takes out what waits. Event loop, once it reads no more; the session's thread waits for it. */
+  byte[] giveBack() {
+    var bytes = new ByteArrayOutputStream();
+    OwnSocket socket = own;
+    if (socket != null) {
+      bytes.writeBytes(socket.takeAll());
+    }
+    lock.lock();
+    try {
+
+      for (ByteBuf chunk = chunks.poll(); chunk != null; chunk = chunks.poll()) {
+        bytes.writeBytes(ByteBufUtil.getBytes(chunk));
+        chunk.release();
+      }
+      hold(-heldBytes);
+      return bytes.toByteArray();
     } finally {
       lock.unlock();
     }

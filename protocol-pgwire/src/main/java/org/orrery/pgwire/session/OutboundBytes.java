@@ -162,6 +162,19 @@ final class OutboundBytes {
     }
   }
 
+  /** Waits until the socket has all bytes; false when some are left, or the connection ends. */
+  boolean awaitSent() {
+    lock.lock();
+    try {
+      while (underWayBytes > 0 && !isClosed && !isTerminating) {
+        changed.awaitUninterruptibly();
+      }
+      return underWayBytes == 0 && sink.length() == 0 && !isClosed;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void completed(int length) {
     lock.lock();
     try {

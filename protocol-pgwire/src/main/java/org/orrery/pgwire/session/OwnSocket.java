@@ -71,6 +71,13 @@ final class OwnSocket implements AutoCloseable {
     return count;
   }
 
+  /** Takes all received bytes. */
+  byte[] takeAll() {
+    var bytes = new byte[end - first];
+    int _ = take(bytes, 0, bytes.length);
+    return bytes;
+  }
+
   /** Does what {@link #receive} does if something comes very soon; else 0. */
   int poll() {
     return turns.poll(this::receive);

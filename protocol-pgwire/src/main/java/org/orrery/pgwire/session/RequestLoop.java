@@ -98,8 +98,8 @@ final class RequestLoop {
 
   /** False when the session was woken. */
   private boolean awaitInput() {
-    if (connection.isReleased() && session.status() == BackendSession.TransactionStatus.IDLE) {
-      throw ClientConnection.shutdownReason();
+    if (connection.mustLeave(session)) {
+      throw connection.leave(session);
     }
     return connection.inbound().awaitInput();
   }
@@ -235,7 +235,7 @@ final class RequestLoop {
 
   private void ready() {
     session.deliverNotifications();
-    connection.ready(session);
+    connection.answered(session);
   }
 
   /** Reports a failure; the error that ends the session, or null when it goes on. */

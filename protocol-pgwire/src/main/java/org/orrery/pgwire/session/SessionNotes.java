@@ -77,16 +77,28 @@ final class SessionNotes {
     return isNew;
   }
 
+  /** The one note of a session that has sent none. The next leader reports all settings again. */
+  SessionNote whole(Login login, BackendSession session) {
+    begin(login);
+    hasReported = true;
+    return new SessionNote(SessionNote.Kind.READY, 0, describe(session), changes);
+  }
+
   /** Appends ReadyForQuery behind its note. */
   void ready(BackendSession session) {
+    write(SessionNote.Kind.READY, describe(session));
+    connection.encoder().readyForQuery(session.status().code());
+    readyBytes = connection.outbound().sentBytes() + connection.outbound().sink().length();
+  }
+
+  /** Gathers the changes; returns why the session cannot move, or nothing. */
+  private String describe(BackendSession session) {
     String obstacle = session.carried().describe(changes::put);
     if (hasReported) {
       changes.put(REPORTED, Wire.encode(sink -> Login.writeTexts(reported, sink)));
       hasReported = false;
     }
-    write(SessionNote.Kind.READY, Objects.requireNonNullElse(obstacle, ""));
-    connection.encoder().readyForQuery(session.status().code());
-    readyBytes = connection.outbound().sentBytes() + connection.outbound().sink().length();
+    return Objects.requireNonNullElse(obstacle, "");
   }
 
   /** The server stops. An answer of which nothing has left yet is for the next leader to give. */

@@ -97,8 +97,7 @@ final class StartupHandshake {
     admit();
     CancelKeys.Key key = server.cancelKeys().register(connection::cancel);
     return open(
-        key,
-        _ -> connection.beginNotes(new Login(parameters, key, connection.encryption(), proof)));
+        key, _ -> connection.loggedIn(new Login(parameters, key, connection.encryption(), proof)));
   }
 
   private void admit() {
@@ -124,7 +123,7 @@ final class StartupHandshake {
     }
 
     admit();
-    if (!server.cancelKeys().register(login.key(), connection::cancel)) {
+    if (!server.cancelKeys().register(login.key(), connection::cancel, connection::isArriving)) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE, "process id %d is in use", login.key().processId());
     }

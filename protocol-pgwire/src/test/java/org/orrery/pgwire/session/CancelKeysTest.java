@@ -31,6 +31,23 @@ class CancelKeysTest {
   }
 
   @Test
+  void aCancelWaitsForASessionFromAFormerLeaderUntilItsRequestHasEnded() {
+    var key = new CancelKeys.Key(4711, new byte[] {1, 2, 3, 4});
+    keys.expectArrivals();
+    var canceller = Thread.ofPlatform().start(() -> keys.cancel(key.processId(), key.secret()));
+    while (!clock.advanceToNextDeadline()) {
+      Thread.onSpinWait();
+    }
+
+    assertThat(keys.register(key, cancels::incrementAndGet, () -> cancels.get() < 3)).isTrue();
+    while (canceller.isAlive()) {
+      boolean _ = clock.advanceToNextDeadline();
+    }
+
+    assertThat(cancels).hasValue(3);
+  }
+
+  @Test
   void tooManyWrongKeysCloseTheDoorForASecond() {
     CancelKeys.Key key = keys.register(cancels::incrementAndGet);
     for (int i = 0; i < CancelKeys.WRONG_GUESSES_MAX; i++) {

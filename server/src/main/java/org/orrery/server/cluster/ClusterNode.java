@@ -312,7 +312,8 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   /** Runs an engine whenever this node leads; at first the given one, if any. */
   void startLeading(@Nullable Engine adopted) {
     var thread =
-        new Leading(Objects.requireNonNull(member), engines, signal, setup.scheduler(), adopted);
+        new Leading(
+            Objects.requireNonNull(member), engines, relay, signal, setup.scheduler(), adopted);
     leading = thread;
     if (isClosing) {
       thread.stop();

@@ -1,9 +1,12 @@
 package org.orrery.server.cluster;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.keepers.PlacedTables;
 import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.relay.Handover;
 import org.orrery.storage.api.cluster.ClusterAccess;
 
 /** Storage, SQL and sessions over one view of the files. Safe for all threads. */
@@ -22,10 +25,15 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
   long activeSessions();
 
   /**
-   * Has relayed sessions leave between two transactions, for the next leader to resume them. Waits
-   * for them up to a time.
+   * Has sessions leave between two transactions, for the next leader to resume them. Waits for them
+   * up to a time.
+   *
+   * @param heir takes the clients of this node's own port; null when the node stops
    */
-  void release(long nanosMax);
+  void release(long nanosMax, @Nullable Consumer<Handover> heir);
+
+  /** The former leader's sessions are about to be resumed here. */
+  void expectArrivals();
 
   /** Ends as a crash would. */
   void abandon();

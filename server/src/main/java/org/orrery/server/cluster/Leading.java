@@ -34,7 +34,7 @@ final class Leading implements Runnable {
   /** The session that asked for a drain gets its answer in this time. */
   private static final long DRAIN_NANOS = SECOND / 5;
 
-  /** Relayed sessions may finish their transactions in this time, while the others wait. */
+  /** Sessions may finish their transactions in this time, while the others wait. */
   private static final long RELEASE_NANOS = SECOND / 2;
 
   private static final long HAND_OVER_NANOS = 3 * SECOND;
@@ -45,6 +45,7 @@ final class Leading implements Runnable {
   private final ClusterMember member;
   private final RaftNode raft;
   private final Function<FileStore, Engine> engines;
+  private final Relay relay;
   private final Signal signal;
   private final Scheduler scheduler;
 
@@ -64,12 +65,14 @@ final class Leading implements Runnable {
   Leading(
       ClusterMember member,
       Function<FileStore, Engine> engines,
+      Relay relay,
       Signal signal,
       Scheduler scheduler,
       @Nullable Engine adopted) {
     this.member = member;
     this.raft = member.raft();
     this.engines = engines;
+    this.relay = relay;
     this.signal = signal;
     this.scheduler = scheduler;
     this.adopted = adopted;
@@ -123,6 +126,7 @@ final class Leading implements Runnable {
     Scheduler.Task placing = member.place(term, engine.placedTables(), scheduler);
     // Waits for the predecessor's lease to end.
     if (raft.confirm(term)) {
+      engine.expectArrivals();
       serving = engine;
       raft.setServing(term, true);
       signal.raise();
@@ -143,7 +147,7 @@ final class Leading implements Runnable {
       raft.resign(term, "most nodes do not answer");
     }
     if (!isOver(term) && !engine.end().isDone()) {
-      engine.release(RELEASE_NANOS);
+      engine.release(RELEASE_NANOS, isClosing ? null : client -> relay.adopt(client, term));
     }
     // Sealing would only delay the next engine, which replays the log in about the same time.
     engine.abandon();

@@ -26,6 +26,7 @@ import org.orrery.cluster.rpc.Tunnel;
 import org.orrery.pgwire.codec.TlsOffer;
 import org.orrery.pgwire.port.ClientPort;
 import org.orrery.pgwire.port.Refusal;
+import org.orrery.pgwire.relay.Handover;
 import org.orrery.pgwire.relay.RelayedSession;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.Arrival.Carrying;
@@ -127,6 +128,31 @@ final class Relay implements ClientPort.Receiver {
     }
   }
 
+  /** Takes over a client of the own engine, whose term ends. Does not wait. */
+  void adopt(Handover client, long term) {
+    if (places.tryAcquire()) {
+      var _ = scheduler.spawn("relay", () -> run(client, term));
+    } else {
+      close(client.socket());
+    }
+  }
+
+  private void run(Handover handed, long term) {
+    try (var client = new SplicedSocket(handed.socket())) {
+      if (handed.tls() != null) {
+        client.goOnEncrypted(handed.tls(), handed.encrypted());
+      }
+      var session = RelayedSession.of(handed, packer);
+      Way way = session.resume() ? reopen(handed.arrival(), term + 1, clock.nanos()) : null;
+      follow(client, session, handed.arrival(), way);
+    } catch (IOException e) {
+      LOG.debug("relay.ended", e);
+    } finally {
+      places.release();
+      close(handed.socket());
+    }
+  }
+
   /** True when the own engine has the socket now. */
   private boolean bring(SocketChannel socket, Arrival arrival) throws IOException {
     long deadline = clock.nanos() + WAIT_NANOS_MAX;
@@ -142,7 +168,7 @@ final class Relay implements ClientPort.Receiver {
       ServerTls tls = clientTls.get();
       Way way = view.isElected() ? null : open(view, arrival, tls, Carrying.OFFERED);
       if (way != null) {
-        follow(socket, arrival, tls, way);
+        begin(socket, arrival, tls, way);
         return false;
       }
       pause(view);
@@ -194,13 +220,28 @@ final class Relay implements ClientPort.Receiver {
     tunnel.close();
   }
 
+  private void begin(SocketChannel socket, Arrival arrival, @Nullable ServerTls tls, Way way)
+      throws IOException {
+    SplicedSocket client;
+    try {
+      client = new SplicedSocket(socket);
+    } catch (IOException e) {
+      close(way.tunnel);
+      throw e;
+    }
+    try (client) {
+      follow(
+          client, new RelayedSession(packer, offer -> encrypt(client, tls, offer)), arrival, way);
+    }
+  }
+
   /** Relays a client to one leader after the other, until its session ends. */
-  private void follow(SocketChannel socket, Arrival arrival, @Nullable ServerTls tls, Way first)
+  private void follow(
+      SplicedSocket client, RelayedSession session, Arrival arrival, @Nullable Way first)
       throws IOException {
     Way way = first;
-    try (var client = new SplicedSocket(socket)) {
-      var session = new RelayedSession(packer, offer -> encrypt(client, tls, offer));
-      long lostNanos = 0;
+    try {
+      long lostNanos = clock.nanos();
       while (way != null) {
         way.tunnel.carry(client, session::toSession, session::toClient);
         close(way.tunnel);

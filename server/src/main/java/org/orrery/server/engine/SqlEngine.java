@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -27,6 +28,7 @@ import org.orrery.cluster.NodeOptions;
 import org.orrery.cluster.keepers.PlacedTables;
 import org.orrery.pgwire.PgServer;
 import org.orrery.pgwire.PgServerConfig;
+import org.orrery.pgwire.relay.Handover;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.tls.ServerTls;
 import org.orrery.server.cluster.Engine;
@@ -329,8 +331,13 @@ public final class SqlEngine implements Engine {
   }
 
   @Override
-  public void release(long nanosMax) {
-    server.release(nanosMax);
+  public void release(long nanosMax, @Nullable Consumer<Handover> heir) {
+    server.release(nanosMax, heir);
+  }
+
+  @Override
+  public void expectArrivals() {
+    server.expectArrivals();
   }
 
   @Override

@@ -76,11 +76,7 @@ final class CarriedState implements CarriedSession {
     } else {
       longStatements.remove(name);
     }
-    changedStatements.put(
-        name,
-        prepared == null || isLong
-            ? null
-            : new CarriedStatement(prepared, session.access().dialect()));
+    changedStatements.put(name, prepared == null || isLong ? null : new CarriedStatement(prepared));
   }
 
   @Override

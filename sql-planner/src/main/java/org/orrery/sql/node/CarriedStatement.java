@@ -25,17 +25,15 @@ import org.orrery.sql.parser.ast.UtilityStatement;
  * text | has backslashes u8, has null tests u8 | is from SQL u8 | created i64
  * declared types' OIDs, 0 for none | parameters' OIDs | has columns u8, columns
  * </pre>
- *
- * @param dialect by which the text was read
  */
-record CarriedStatement(PreparedStatement prepared, Dialect dialect) {
+record CarriedStatement(PreparedStatement prepared) {
 
   byte[] encode() {
     return Wire.encode(
         sink -> {
           Wire.writeText(prepared.sql(), sink);
-          Wire.writeFlag(dialect.hasBackslashes(), sink);
-          Wire.writeFlag(dialect.hasNullTests(), sink);
+          Wire.writeFlag(prepared.dialect().hasBackslashes(), sink);
+          Wire.writeFlag(prepared.dialect().hasNullTests(), sink);
           Wire.writeFlag(prepared.isFromSql(), sink);
           sink.writeLong(prepared.createdMicros());
           sink.writeInt(prepared.declaredTypes().size());
@@ -85,6 +83,7 @@ record CarriedStatement(PreparedStatement prepared, Dialect dialect) {
     return new PreparedStatement(
         name,
         sql,
+        dialect,
         statement,
         declaredTypes,
         columns,

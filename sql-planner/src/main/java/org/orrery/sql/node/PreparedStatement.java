@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SessionStatement;
 import org.orrery.sql.session.PlannedStatement;
@@ -13,6 +14,7 @@ import org.orrery.sql.session.PlannedStatement;
  *
  * @param name its name; empty for the unnamed one
  * @param sql its text
+ * @param dialect by which the text was read
  * @param statement what it does; null for an empty text
  * @param declaredTypes types the client gave for $1, $2, …; null where inferred
  * @param columns the result's columns when it was prepared; null for no rows
@@ -24,6 +26,7 @@ import org.orrery.sql.session.PlannedStatement;
 record PreparedStatement(
     String name,
     String sql,
+    Dialect dialect,
     @Nullable Statement statement,
     List<@Nullable SqlType> declaredTypes,
     @Nullable List<ResultColumn> columns,

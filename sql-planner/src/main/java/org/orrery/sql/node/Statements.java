@@ -200,6 +200,7 @@ final class Statements {
         new PreparedStatement(
             name,
             sql,
+            session.access().dialect(),
             statement,
             types,
             columns,
@@ -211,9 +212,10 @@ final class Statements {
     watcher.accept(name, prepared);
   }
 
-  /** Tells a watcher from now on what each name stands for; null once it is closed. */
+  /** Tells a watcher now and from now on what each name stands for; null once it is closed. */
   void watch(BiConsumer<String, @Nullable PreparedStatement> changes) {
     watcher = changes;
+    byName.forEach(changes);
   }
 
   /** Takes over a statement that the session has prepared on another node. */

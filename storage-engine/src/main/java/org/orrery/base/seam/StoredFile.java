@@ -17,6 +17,14 @@ public interface StoredFile extends AutoCloseable {
   /** Writes all remaining bytes of {@code source} at {@code offset}, growing the file if needed. */
   void write(long offset, ByteBuffer source) throws IOException;
 
+  /**
+   * As {@link #write}, for long pieces that nobody will read soon. They may go past the operating
+   * system's cache. The file must keep its name meanwhile, and still needs a {@link #sync}.
+   */
+  default void writeUncached(long offset, ByteBuffer source) throws IOException {
+    write(offset, source);
+  }
+
   /** Makes content and length durable (fdatasync). After an error the file must not be used. */
   void sync() throws IOException;
 

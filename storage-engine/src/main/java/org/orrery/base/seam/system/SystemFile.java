@@ -13,6 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file behind a {@link FileChannel} that survives interrupts. The JDK closes a channel for
@@ -28,11 +30,19 @@ final class SystemFile implements StoredFile {
    */
   private static final int ZERO_BYTES = 32 << 10;
 
+  /** Writes past the cache begin and end at multiples of this, which suits any block size. */
+  private static final int UNCACHED_UNIT_BYTES = 64 << 10;
+
+  private static final Logger LOG = LoggerFactory.getLogger(SystemFile.class);
+
   private final Path path;
   private final boolean isWritable;
   private final ReentrantLock reopening = new ReentrantLock();
   private volatile FileChannel channel;
   private volatile boolean isClosed;
+
+  /** False once a write past the cache has failed. The writer's. */
+  private boolean mayPassCache = true;
 
   private SystemFile(Path path, boolean isWritable, FileChannel channel) {
     this.path = path;
@@ -124,6 +134,30 @@ final class SystemFile implements StoredFile {
         throw recognisable(e, source.remaining());
       }
     }
+  }
+
+  /** Finding and filling pages of the cache takes ten times the processor time of the write. */
+  @Override
+  public void writeUncached(long offset, ByteBuffer source) throws IOException {
+    boolean isAligned = (offset | source.remaining()) % UNCACHED_UNIT_BYTES == 0;
+    int start = source.position();
+    if (isAligned && mayPassCache && isWritable && !isClosed) {
+      try (FileChannel direct = FileChannel.open(path, StandardOpenOption.WRITE, directOption())) {
+        int _ = direct.write(source, offset);
+      } catch (IOException | UnsupportedOperationException | ReflectiveOperationException e) {
+        // Some file systems refuse. The ordinary write meets any other error again, or its sync.
+        LOG.debug("file.cache_not_passed", e);
+        mayPassCache = false;
+        source.position(start);
+      }
+    }
+    write(offset + source.position() - start, source);
+  }
+
+  /** By name, because the compiler's warning about this class cannot be suppressed. */
+  private static OpenOption directOption() throws ReflectiveOperationException {
+    return (OpenOption)
+        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
   }
 
   /** A full disk is told by its message, which the C library may have translated. */

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,26 @@ class FileStoreContractTest {
     }
     assertThat(store.list(DIRECTORY)).containsExactly(Path.of("file"));
     assertThat(store.freeBytes()).isPositive();
+  }
+
+  @ParameterizedTest
+  @MethodSource("stores")
+  void writesPastTheCacheMixWithOthers(FileStore store) throws IOException {
+    int piece = 1 << 16;
+    var content = new byte[2 * piece + 5];
+    new SplittableRandom(1).nextBytes(content);
+    try (StoredFile file = store.open(Path.of("file"), Mode.CREATE)) {
+      file.preallocate(piece + 9);
+      file.writeUncached(piece, ByteBuffer.wrap(content, piece, piece).asReadOnlyBuffer());
+      file.writeUncached(2L * piece, ByteBuffer.wrap(content, 2 * piece, 5));
+      Thread.currentThread().interrupt();
+      file.writeUncached(0, ByteBuffer.wrap(content, 0, piece));
+      assertThat(Thread.interrupted()).isTrue();
+
+      var read = new byte[content.length];
+      assertThat(file.read(0, ByteBuffer.wrap(read))).isEqualTo(content.length);
+      assertThat(read).isEqualTo(content);
+    }
   }
 
   @ParameterizedTest
