@@ -187,6 +187,16 @@ public final class ByteSink {
     return (tens | (twos - 10 * tens) << 8) + 0x3030_3030_3030_3030L;
   }
 
+  /** Writes three numbers from 0 to 99 in two digits each, with an ASCII character between them. */
+  public void writePairs(int first, int second, int third, char separator) {
+    ensure(Long.BYTES);
+    long pairs = first | (long) second << 24 | (long) third << 48;
+    long tens = ((pairs * 103) >>> 10) & 0x000F_0000_0F00_000FL;
+    long rest = 0x3030_0030_3000_3030L + separator * 0x0000_0100_0001_0000L;
+    EIGHT_BYTES.set(bytes, length, (tens | (pairs - 10 * tens) << 8) + rest);
+    length += Long.BYTES;
+  }
+
   /** Writes a number from 0 to 99 in two digits. */
   public void writePair(int value) {
     ensure(2);

@@ -1,5 +1,6 @@
 package org.orrery.data;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,16 +136,20 @@ public final class DoubleVector extends Vector {
     return sum;
   }
 
+  /** Only the first start behind a gap counts as cut, and the first end before one. */
   private Cut cutOf(int first, int count) {
     RowSelection rows = wanted;
     if (rows == null) {
       return Cut.NOWHERE;
     }
-    if (first > 0 && first == rows.positions()[0]) {
+    int[] positions = rows.positions();
+    int index = Arrays.binarySearch(positions, 0, rows.count(), first);
+    if (first != index && (index == 0 || positions[index - 1] == index - 1)) {
       return Cut.AT_START;
     }
     int end = first + count;
-    return end < capacity() && end - 1 == rows.positions()[rows.count() - 1]
+    boolean isBeforeGap = index + count == rows.count() || positions[index + count] != end;
+    return isBeforeGap && end < capacity() && first - positions[0] == index
         ? Cut.AT_END
         : Cut.NOWHERE;
   }

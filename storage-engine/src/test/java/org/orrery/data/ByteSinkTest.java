@@ -20,6 +20,17 @@ class ByteSinkTest {
     assertDigits(Long.MIN_VALUE);
   }
 
+  @Test
+  void everyPairHasItsDigitsInEachOfThreePlaces() {
+    for (int i = 0; i < 100; i++) {
+      var sink = new ByteSink(1);
+
+      sink.writePairs(i, 99 - i, i * 7 % 100, ':');
+
+      assertThat(sink.toString()).isEqualTo("%02d:%02d:%02d", i, 99 - i, i * 7 % 100);
+    }
+  }
+
   private static void assertDigits(long value) {
     var sink = new ByteSink(1);
     sink.writeDecimal(value);

@@ -26,6 +26,9 @@ public final class RowEncoder {
   /** Whether a column has integers or floating-point numbers in text format. */
   private final boolean[] isNumberText;
 
+  /** For each such column whose batch holds its doubles as whole numbers, without NULLs: those. */
+  private final int[] @Nullable [] wholes;
+
   private final @Nullable ClientText text;
 
   /** For each column where the sink has the last value that was formatted, with its length. */
@@ -49,6 +52,7 @@ public final class RowEncoder {
     this.codecs = new TypeCodec[columns.size()];
     this.isBinary = new boolean[columns.size()];
     this.isNumberText = new boolean[columns.size()];
+    this.wholes = new int[columns.size()][];
     this.fieldStarts = new int[columns.size()];
     this.fieldBytes = new int[columns.size()];
     for (int i = 0; i < codecs.length; i++) {
@@ -67,6 +71,9 @@ public final class RowEncoder {
    */
   public int encode(Batch batch, int from, FormatSettings settings, int bytesMax) {
     Vector[] columns = batch.columns();
+    for (int i = 0; i < wholes.length; i++) {
+      wholes[i] = isNumberText[i] && settings.extraFloatDigits() > 0 ? wholes(columns[i]) : null;
+    }
     int rowCount = batch.size();
     int index = from;
     int rowStart = sink.length();
@@ -90,6 +97,14 @@ public final class RowEncoder {
     return index;
   }
 
+  private static int @Nullable [] wholes(Vector numbers) {
+    if (numbers instanceof DoubleVector doubles && !doubles.mayHaveNulls()) {
+      int[] mantissas = doubles.mantissas();
+      return doubles.exponent() == 0 ? mantissas : null;
+    }
+    return null;
+  }
+
   /**
    * Writes a row. Times repeat in sorted results, and copying their text is quicker than making it.
    *
@@ -99,36 +114,44 @@ public final class RowEncoder {
     sink.writeByte('D');
     int start = sink.skipInt();
     sink.writeShort(codecs.length);
-    for (int i = 0; i < codecs.length; i++) {
-      Vector column = columns[i];
-      if (column.isNull(row)) {
-        sink.writeInt(-1);
-        continue;
+    for (int i = 0; i < codecs.length; ) {
+      int next = wholes[i] == null ? i : SmallNumberFields.write(wholes, i, row, sink);
+      if (next == i) {
+        encodeField(columns[i], i, row, before, settings);
+        next++;
       }
-      if (isNumberText[i] && writeSmall(column, row, settings)) {
-        continue;
-      }
-      if (before >= 0
-          && column instanceof LongVector longs
-          && longs.getLong(row) == longs.getLong(before)
-          && !longs.isNull(before)) {
-        sink.writeBytes(sink.array(), fieldStarts[i], fieldBytes[i]);
-        continue;
-      }
-      int lengthAt = sink.skipInt();
-      if (isBinary[i]) {
-        codecs[i].formatBinary(column, row, sink);
-      } else {
-        codecs[i].formatText(column, row, settings, sink);
-        if (text != null) {
-          text.toClient(sink, lengthAt + 4);
-        }
-      }
-      fieldStarts[i] = lengthAt;
-      fieldBytes[i] = sink.length() - lengthAt;
-      sink.putInt(lengthAt, fieldBytes[i] - 4);
+      i = next;
     }
     sink.putInt(start, sink.length() - start);
+  }
+
+  private void encodeField(Vector column, int i, int row, int before, FormatSettings settings) {
+    if (column.isNull(row)) {
+      sink.writeInt(-1);
+      return;
+    }
+    if (isNumberText[i] && writeSmall(column, row, settings)) {
+      return;
+    }
+    if (before >= 0
+        && column instanceof LongVector longs
+        && longs.getLong(row) == longs.getLong(before)
+        && !longs.isNull(before)) {
+      sink.writeBytes(sink.array(), fieldStarts[i], fieldBytes[i]);
+      return;
+    }
+    int lengthAt = sink.skipInt();
+    if (isBinary[i]) {
+      codecs[i].formatBinary(column, row, sink);
+    } else {
+      codecs[i].formatText(column, row, settings, sink);
+      if (text != null) {
+        text.toClient(sink, lengthAt + 4);
+      }
+    }
+    fieldStarts[i] = lengthAt;
+    fieldBytes[i] = sink.length() - lengthAt;
+    sink.putInt(lengthAt, fieldBytes[i] - 4);
   }
 
   private boolean writeSmall(Vector numbers, int row, FormatSettings settings) {

@@ -3,6 +3,7 @@ package org.orrery.pgwire.codec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 
 /**
@@ -44,7 +45,32 @@ final class SmallNumberFields {
     return true;
   }
 
-  /** The same for a floating-point number in its shortest form. Minus zero is not small. */
+  /**
+   * Writes a row's fields from one column on, as long as the columns are there and have small
+   * numbers. Returns the first column that is not written.
+   */
+  static int write(int[] @Nullable [] columns, int first, int row, ByteSink sink) {
+    sink.ensure(Long.BYTES * (columns.length - first));
+    byte[] target = sink.array();
+    int at = sink.length();
+    int column = first;
+    for (; column < columns.length; column++) {
+      int[] numbers = columns[column];
+      if (numbers == null || numbers[row] < 0 || numbers[row] >= COUNT) {
+        break;
+      }
+      long field = FIELDS[numbers[row]];
+      EIGHT_BYTES.set(target, at, field);
+      at += Integer.BYTES + (int) (field >>> Integer.SIZE);
+    }
+    sink.advance(at - sink.length());
+    return column;
+  }
+
+  /**
+   * The same as for a long, for a floating-point number in its shortest form. Minus zero is not
+   * small.
+   */
   static boolean write(double number, ByteSink sink) {
     int whole = (int) number;
     return Double.doubleToRawLongBits(whole) == Double.doubleToRawLongBits(number)

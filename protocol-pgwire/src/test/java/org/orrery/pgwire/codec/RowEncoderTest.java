@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,28 @@ class RowEncoderTest {
           .endsWith(expected.toByteArray())
           .hasSize(7 + expected.length());
     }
+  }
+
+  @Test
+  void decimalsAreWrittenAsTheirDoublesAre() {
+    var random = new SplittableRandom(1);
+    var vectors = new DoubleVector[6];
+    for (int i = 0; i < vectors.length; i++) {
+      vectors[i] = new DoubleVector(ROWS);
+      Arrays.setAll(vectors[i].startDecimals(i == 2 ? 1 : 0), _ -> random.nextInt(-999, 12_000));
+    }
+    vectors[3].setNull(5);
+    var rows = new Batch(vectors, ROWS);
+    var columns = Collections.nCopies(vectors.length, ResultColumn.of("x", BuiltinTypes.FLOAT8));
+    var growing = new ByteSink(1);
+
+    new RowEncoder(growing, columns).encode(rows, 0, FormatSettings.DEFAULT, 1 << 20);
+    for (DoubleVector vector : vectors) {
+      var _ = vector.values();
+    }
+    new RowEncoder(sink, columns).encode(rows, 0, FormatSettings.DEFAULT, 1 << 20);
+
+    assertThat(growing.toByteArray()).isEqualTo(sink.toByteArray());
   }
 
   @Test

@@ -26,11 +26,9 @@ final class DatetimeText {
     int day = Dates.day(civil);
     switch (settings.dateStyle()) {
       case ISO -> {
-        year(civil, sink);
-        sink.writeByte('-');
-        twoDigits(month, sink);
-        sink.writeByte('-');
-        twoDigits(day, sink);
+        int year = shownYear(civil);
+        centuries(year, sink);
+        sink.writePairs(year % 100, month, day, '-');
       }
       case SQL -> monthDayYear(civil, isDayFirst, '/', sink);
       case POSTGRES -> monthDayYear(civil, isDayFirst, postgresSeparator, sink);
@@ -47,13 +45,23 @@ final class DatetimeText {
   }
 
   private static void year(long civil, ByteSink sink) {
+    int year = shownYear(civil);
+    centuries(year, sink);
+    twoDigits(year % 100, sink);
+  }
+
+  /** The year within its era. */
+  private static int shownYear(long civil) {
     int year = Dates.year(civil);
-    int shown = year > 0 ? year : 1 - year;
-    if (shown < 10_000) {
-      twoDigits(shown / 100, sink);
-      twoDigits(shown % 100, sink);
+    return year > 0 ? year : 1 - year;
+  }
+
+  /** Writes all but the last two digits of a year, which has at least four. */
+  private static void centuries(int year, ByteSink sink) {
+    if (year < 10_000) {
+      twoDigits(year / 100, sink);
     } else {
-      sink.writeDecimal(shown);
+      sink.writeDecimal(year / 100);
     }
   }
 
@@ -70,11 +78,7 @@ final class DatetimeText {
   /** Writes HH:MM:SS and decimals without trailing zeros. */
   static void time(long micros, ByteSink sink) {
     int seconds = (int) (micros / Dates.MICROS_PER_SECOND);
-    twoDigits(seconds / 3600, sink);
-    sink.writeByte(':');
-    twoDigits(seconds / 60 % 60, sink);
-    sink.writeByte(':');
-    twoDigits(seconds % 60, sink);
+    sink.writePairs(seconds / 3600, seconds / 60 % 60, seconds % 60, ':');
     fraction((int) (micros % Dates.MICROS_PER_SECOND), sink);
   }
 

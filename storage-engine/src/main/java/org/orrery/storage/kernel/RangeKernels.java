@@ -14,6 +14,24 @@ public final class RangeKernels {
 
   private RangeKernels() {}
 
+  /** How many selected rows from an index on follow each other without a gap; at least one. */
+  public static int adjoining(int[] selection, int index, int rowCount) {
+    int low = index + 1;
+    int high = rowCount;
+    if (selection[high - 1] - selection[index] == high - 1 - index) {
+      return high - index;
+    }
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (selection[middle] - selection[index] == middle - index) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low - index;
+  }
+
   /** The first index of {@code [from, to)} whose value is outside the range; else {@code to}. */
   public static int endOfInside(long[] values, int from, int to, long low, long high) {
     long span = high - low;

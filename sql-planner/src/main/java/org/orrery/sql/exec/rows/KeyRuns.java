@@ -11,6 +11,7 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.storage.kernel.RangeKernels;
 
 /**
  * Cuts the rows of a batch into runs of equal keys. Stored rows come sorted, so a batch has a few
@@ -89,7 +90,10 @@ final class KeyRuns {
       starts[count++] = index;
       int row = selection == null ? index : selection[index];
       int end =
-          row + (selection == null ? rowCount - index : adjoining(selection, index, rowCount));
+          row
+              + (selection == null
+                  ? rowCount - index
+                  : RangeKernels.adjoining(selection, index, rowCount));
       int limit = selection == null ? rowCount : selection[rowCount - 1] + 1;
       for (int i = 0; i < key.length; i++) {
         if (ends[i] <= row) {
@@ -100,21 +104,6 @@ final class KeyRuns {
       index += end - row;
     }
     return true;
-  }
-
-  /** How many selected rows from an index on follow each other without a gap; at least one. */
-  private static int adjoining(int[] selection, int index, int rowCount) {
-    int low = index + 1;
-    int high = rowCount;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (selection[middle] - selection[index] == middle - index) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low - index;
   }
 
   private static int endOfRun(Vector column, int row, int limit) {

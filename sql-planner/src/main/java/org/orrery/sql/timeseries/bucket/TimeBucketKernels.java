@@ -185,9 +185,10 @@ public final class TimeBucketKernels {
   private static void fixed(
       long width, long[] times, int @Nullable [] selection, int count, long[] target) {
     long phase = Math.floorMod(TimeBucket.DEFAULT_ORIGIN, width);
-    int first = selection == null ? 0 : selection[0];
-    boolean hasGaps = selection != null && selection[count - 1] - first != count - 1;
-    int done = hasGaps ? 0 : fixedRuns(width, phase, times, first, first + count, target) - first;
+    int done =
+        selection == null
+            ? fixedRuns(width, phase, times, 0, count, target)
+            : fixedStretches(width, phase, times, selection, count, target);
     long start = 0;
     long length = 0;
     for (int i = done; i < count; i++) {
@@ -204,6 +205,22 @@ public final class TimeBucketKernels {
         target[row] = time;
       }
     }
+  }
+
+  /** Does {@link #fixedRuns} between the gaps of a selection; returns how many rows are done. */
+  private static int fixedStretches(
+      long width, long phase, long[] times, int[] selection, int count, long[] target) {
+    int done = 0;
+    for (int gaps = 0; done < count && gaps <= 1 + done / RUN_ROWS_MIN; gaps++) {
+      int first = selection[done];
+      int end = first + RangeKernels.adjoining(selection, done, count);
+      int reached = fixedRuns(width, phase, times, first, end, target);
+      done += reached - first;
+      if (reached < end) {
+        break;
+      }
+    }
+    return done;
   }
 
   /** Fills whole runs of one bucket as long as they are long; returns the first row not done. */

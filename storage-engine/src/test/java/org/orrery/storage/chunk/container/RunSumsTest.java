@@ -37,6 +37,26 @@ class RunSumsTest {
   }
 
   @Test
+  void roomForMoreRunsOfOneBlockKeepsTheSumsOfItsNeighbours() {
+    var sums = new RunSums(40 * 1024, new OpenSegments(1, 1 << 20));
+    for (int block = 0; block < 40; block++) {
+      sums.keep(block, 1000, 24, Cut.NOWHERE, -block, block % 16);
+    }
+
+    for (int first = 0; first < 30; first++) {
+      sums.keep(7, first, 1, Cut.NOWHERE, first, 7);
+    }
+
+    for (int block = 0; block < 40; block++) {
+      assertThat(sums.sum(block, 1000, 24)).isEqualTo(-block);
+      assertThat(sums.exponent(block)).isEqualTo(block % 16);
+    }
+    for (int first = 0; first < 30; first++) {
+      assertThat(sums.sum(7, first, 1)).isEqualTo(first);
+    }
+  }
+
+  @Test
   void aBlockKeepsAFewRuns() {
     var sums = new RunSums(1024, new OpenSegments(1, 1 << 20));
     for (int first = 0; first < 1000; first++) {
@@ -76,14 +96,20 @@ class RunSumsTest {
     shard.seal(10);
 
     for (int edge = 1; edge < 300; edge += 37) {
-      int[] wanted = IntStream.range(edge, 600 + edge).toArray();
+      int gapEnd = 700 + edge;
+      int[] wanted =
+          IntStream.concat(IntStream.range(edge, 600 + edge / 4), IntStream.range(gapEnd, 1000))
+              .toArray();
       try (ScanCursor cursor = shard.chunk.cursor(Tables.request(NOW))) {
         assertThat(cursor.next()).isTrue();
         var values = (DoubleVector) cursor.lateColumn(2, new RowSelection(wanted, wanted.length));
 
         assertThat(values.sum(edge, 300 - edge)).isEqualTo(Arrays.stream(walk, edge, 300).sum());
         assertThat(values.sum(300, 300)).isEqualTo(Arrays.stream(walk, 300, 600).sum());
-        assertThat(values.sum(600, edge)).isEqualTo(Arrays.stream(walk, 600, 600 + edge).sum());
+        assertThat(values.sum(590, 10 + edge / 4))
+            .isEqualTo(Arrays.stream(walk, 590, 600 + edge / 4).sum());
+        assertThat(values.sum(gapEnd, 1000 - gapEnd))
+            .isEqualTo(Arrays.stream(walk, gapEnd, 1000).sum());
         for (int row : wanted) {
           assertThat(values.getDouble(row)).isEqualTo((double) walk[row]);
         }
