@@ -110,7 +110,7 @@ class LocalNodeCrashTest {
   /** Else nobody could look at what a seed has found. */
   @Test
   void aSeedRepeatsARunToTheLastCall() {
-    for (long seed = SEED; seed < SEED + 20; seed++) {
+    for (long seed = SEED; seed < SEED + 1 + POINTS / 200; seed++) {
       List<Operation> first = calls(seed);
       for (int again = 0; again < 2; again++) {
         assertThat(calls(seed)).as("orrery.seed=%d", seed).isEqualTo(first);
