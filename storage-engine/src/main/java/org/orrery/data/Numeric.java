@@ -33,9 +33,23 @@ public final class Numeric implements Comparable<Numeric> {
   private final Kind kind;
   private final @Nullable BigDecimal value;
 
+  /** The digits, which a {@link BigDecimal} gives only as a new object; 0 when not known. */
+  final long mantissa;
+
   private Numeric(Kind kind, @Nullable BigDecimal value) {
+    this(kind, value, 0);
+  }
+
+  private Numeric(Kind kind, @Nullable BigDecimal value, long mantissa) {
     this.kind = kind;
     this.value = value;
+    this.mantissa = mantissa;
+  }
+
+  /** The number {@code mantissa / 10^scale}. */
+  static Numeric of(long mantissa, int scale) {
+    BigDecimal value = BigDecimal.valueOf(mantissa, scale);
+    return scale < 0 ? of(value) : new Numeric(Kind.FINITE, value, mantissa);
   }
 
   /** A number; a negative scale becomes 0. */

@@ -1,6 +1,5 @@
 package org.orrery.data;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +59,15 @@ public final class NumericVector extends Vector {
         return value;
       }
     }
-    return Numeric.of(BigDecimal.valueOf(mantissas[row], scales[row]));
+    return Numeric.of(mantissas[row], scales[row]);
   }
 
   /** Sets a value; the row must not be NULL already. */
   public void setNumeric(int row, Numeric value) {
+    if (value.mantissa != 0) {
+      setSmall(row, value.mantissa, value.value().scale());
+      return;
+    }
     BigInteger mantissa = value.isFinite() ? value.value().unscaledValue() : null;
     if (mantissa != null && mantissa.bitLength() < Long.SIZE) {
       setSmall(row, mantissa.longValue(), value.value().scale());

@@ -195,8 +195,12 @@ final class ComparisonBinder {
   /** {@code a IN (…)}: one test for several constants, else a chain of comparisons. */
   Bound inList(Expression.InList in) {
     Bound operand = binder.bind(in.operand());
-    List<Bound> values = binder.bindAll(in.values());
     int position = ExpressionBinder.leftmost(in.position(), operand);
+    RexNode ofArray = inLiterals(operand, in);
+    if (ofArray != null) {
+      return ExpressionBinder.bool(in.negated() ? not(ofArray) : ofArray, position);
+    }
+    List<Bound> values = binder.bindAll(in.values());
     RexNode together =
         operand instanceof Bound.Row || values.size() < 2
             ? null
@@ -216,6 +220,20 @@ final class ComparisonBinder {
       tests.add(compare(in.negated() ? "<>" : "=", compared, value, in.position()));
     }
     return ExpressionBinder.bool(held.around(in.negated() ? all(tests) : any(tests)), position);
+  }
+
+  /** A long list of plain literals as {@code = ANY} of one constant; null for other lists. */
+  private @Nullable RexNode inLiterals(Bound operand, Expression.InList in) {
+    SqlType type = operand instanceof Bound.Value ? LiteralLists.typeBeside(operand.type()) : null;
+    RexNode array = type == null ? null : LiteralLists.array(analysis, type, in.values());
+    if (type == null || array == null) {
+      return null;
+    }
+    OperatorResolver.Match match = binder.operators.resolve(EQUAL, type, type, in.position());
+    return analysis.form(
+        new PgForm.Quantified(match.operator().function(), false),
+        BuiltinTypes.BOOL,
+        List.of(analysis.coercion.implicit(operand, type), array));
   }
 
   /** The test against constants of one type; null when they are not. */

@@ -28,8 +28,8 @@ import org.orrery.sql.parser.ast.WithClause.CommonTableExpression;
  * nothing else share a plan. Only literals are taken out that are compared with a column, or
  * assigned to one: there a parameter gets the column's type, and nothing else of the statement
  * depends on the value. Strings with a type before or behind them count too, and so does arithmetic
- * of such strings and integers in a row that is inserted. So do the integer arguments of a function
- * that a query without tables calls.
+ * of such strings and integers in a row that is inserted, also inside a call that makes a time or a
+ * range. So do the integer arguments of a function that a query without tables calls.
  */
 final class SharedStatement {
 
@@ -49,6 +49,19 @@ final class SharedStatement {
   /** Types whose strings mean the same in a cast and as a parameter of the type. */
   private static final Set<String> CAST_TYPES =
       Set.of("timestamptz", "timestamp", "date", "interval", "uuid", "jsonb", "float8", "numeric");
+
+  /** Functions that make a value of a row that is inserted; planning reads no argument of them. */
+  private static final Set<String> CONSTRUCTORS =
+      Set.of(
+          "to_timestamp",
+          "tstzrange",
+          "tsrange",
+          "daterange",
+          "int4range",
+          "int8range",
+          "make_interval",
+          "jsonb_build_object",
+          "point");
 
   /** Longer lists of IN are seldom as long again. */
   private static final int LISTED_MAX = 32;
@@ -274,8 +287,7 @@ final class SharedStatement {
       return given;
     }
     isOfCall = true;
-    return new Expression.Argument(
-        given.name(), term(given.value()), given.variadic(), given.position());
+    return termArgument(given);
   }
 
   private static boolean isOfOneTable(QueryBody.Select body) {
@@ -405,8 +417,15 @@ final class SharedStatement {
         yield new Expression.TypeCast(parameter, TypeName.system("int4", position), position);
       }
       case Expression.TypeCast _ -> value(expression);
+      case Expression.FunctionCall call when CONSTRUCTORS.contains(call.name().getLast()) ->
+          call.withArguments(call.arguments().stream().map(this::termArgument).toList());
       default -> expression;
     };
+  }
+
+  private Expression.Argument termArgument(Expression.Argument given) {
+    return new Expression.Argument(
+        given.name(), term(given.value()), given.variadic(), given.position());
   }
 
   private static boolean isPlain(TypeName type) {

@@ -295,8 +295,7 @@ final class ExcludingRows {
         || !Set.of(RowExclusion.EQUALITY, "&&").containsAll(constraint.exclusion.operators())) {
       return false;
     }
-    var sql =
-        new StringJoiner(" AND ", "SELECT 1 FROM " + constraint.ownRows() + " WHERE ", " LIMIT 2");
+    var sql = new StringJoiner(" AND ", "SELECT 1 FROM " + constraint.ownRows() + " WHERE ", "");
     for (int key = 0; key < index.keys().size(); key++) {
       int column = index.keys().get(key).column();
       sql.add(

@@ -93,11 +93,13 @@ final class SqlBody implements RoutineBody {
   }
 
   private static Row row(List<ResultColumn> columns, Batch batch, int index) {
-    return Row.of(
-        columns.stream().map(ResultColumn::name).toList(),
-        columns.stream().map(ResultColumn::type).toList(),
-        batch,
-        index);
+    var names = new ArrayList<String>(columns.size());
+    var types = new ArrayList<SqlType>(columns.size());
+    for (ResultColumn column : columns) {
+      names.add(column.name());
+      types.add(column.type());
+    }
+    return Row.of(names, types, batch, index);
   }
 
   private @Nullable Object value(RoutineCall.Result result, boolean isWhole, Row row) {

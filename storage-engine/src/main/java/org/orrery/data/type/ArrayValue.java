@@ -65,6 +65,16 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
     return boxed;
   }
 
+  /** The number of elements of an array as it is in memory. */
+  public static int count(byte[] array) {
+    int dimensions = Ascii.readInt(array, 0);
+    int count = dimensions == 0 ? 0 : 1;
+    for (int i = 0; i < dimensions; i++) {
+      count *= Ascii.readInt(array, HEADER_BYTES + 8 * i);
+    }
+    return count;
+  }
+
   /** Takes apart an array as it is in memory. */
   public static ArrayValue read(SqlType elementType, byte[] bytes, int offset, int length) {
     ArrayValue value = readSent(elementType.stored(), bytes, offset, length);

@@ -53,10 +53,18 @@ public final class GroupedCall implements AutoCloseable {
       throw Invariant.broken(call.function().name() + " is not an aggregate");
     }
     this.call = call;
-    List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
+    List<SqlType> types = new ArrayList<>(call.arguments().size());
+    for (int argument : call.arguments()) {
+      types.add(inputTypes.get(argument));
+    }
     this.accumulator = aggregate.accumulator(context, types, call.type());
     this.arguments = new Vector[types.size()];
     this.one = Vector.allocate(types.isEmpty() ? PhysicalKind.LONG : types.getFirst().kind(), 1);
+    if (!call.isDistinct() && call.order().isEmpty()) {
+      this.distinct = null;
+      this.buffered = null;
+      return;
+    }
     var rowTypes = new ArrayList<SqlType>();
     rowTypes.add(BuiltinTypes.INT8);
     rowTypes.addAll(types);

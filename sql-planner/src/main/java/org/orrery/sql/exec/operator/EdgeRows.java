@@ -64,9 +64,11 @@ final class EdgeRows implements Operator {
 
   /** The sorts whose first rows the aggregates need; none when they need other rows too. */
   static List<PhysicalPlan.Sort> sorts(PhysicalPlan.HashAggregate plan) {
-    return keys(plan).stream()
-        .map(key -> new PhysicalPlan.Sort(plan.input(), List.of(key)))
-        .toList();
+    var sorts = new ArrayList<PhysicalPlan.Sort>();
+    for (SortKey key : keys(plan)) {
+      sorts.add(new PhysicalPlan.Sort(plan.input(), List.of(key)));
+    }
+    return sorts;
   }
 
   /** Whether the search for a sort's first row can leave out blocks or partitions. */
@@ -134,8 +136,7 @@ final class EdgeRows implements Operator {
   private static @Nullable SortKey key(AggregateCall call, PhysicalPlan input) {
     FirstOfKeys.Edge edge = FirstOfKeys.edge(call);
     // Columns of these types are compared without a function.
-    return !edge.equals(FirstOfKeys.NO_EDGE)
-            && OrderedScanOperator.mayOrder(input.types().get(edge.column()))
+    return edge.column() >= 0 && OrderedScanOperator.mayOrder(input.types().get(edge.column()))
         ? new SortKey(edge.column(), call.function(), edge.isLast(), false)
         : null;
   }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -49,7 +51,9 @@ final class Selectivity {
       case Expr.IsNull test -> test.isNegated() ? 1 - NULLS : NULLS;
       case Expr.In in -> Math.min(1, in.values().size() * equal(in.operand()));
       case Expr.Quantified any when !any.isAll() && "=".equals(functions.symbol(any.operator())) ->
-          Math.min(UNKNOWN, ELEMENTS * equal(any.operand()));
+          any.array() instanceof Expr.Constant(byte[] array, SqlType _)
+              ? Math.min(1, ArrayValue.count(array) * equal(any.operand()))
+              : Math.min(UNKNOWN, ELEMENTS * equal(any.operand()));
       case Expr.Call call when call.arguments().size() == 2 -> comparison(call);
       default -> UNKNOWN;
     };

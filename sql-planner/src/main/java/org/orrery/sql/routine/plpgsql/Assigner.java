@@ -89,6 +89,12 @@ final class Assigner {
     if (value == null) {
       return;
     }
+    if (target.field() == null
+        && target.path().isEmpty()
+        && frame.variable(target.variable()).takesAsItIs(value.value(), value.type())) {
+      frame.put(target.variable(), value.value());
+      return;
+    }
     Object given = value.value();
     SqlType type = value.type();
     int literal = expression.literalPosition();
@@ -149,6 +155,7 @@ final class Assigner {
       frame.assign(target, value, type);
       return;
     }
+    frame.endStretch();
     int number = target.variable();
     String name = target.field();
     int field = name == null ? Frame.WHOLE : frame.field(number, name);

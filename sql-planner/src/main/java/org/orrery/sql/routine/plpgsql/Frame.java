@@ -26,7 +26,7 @@ final class Frame {
   static final int WHOLE = -1;
 
   /** Statements after which a run of integer work looks whether it is cancelled. */
-  private static final int STRETCH_STEPS_MAX = 256;
+  private static final int UNCHECKED_STEPS_MAX = 256;
 
   private final Program program;
   private final RoutineCall call;
@@ -36,7 +36,7 @@ final class Frame {
   /**
    * By number: a {@link Row} or {@link ExpandedRow} for rows, else what such a row has as a field.
    */
-  private final @Nullable Object[] values;
+  final @Nullable Object[] values;
 
   /** What fields a row variable without a value has; null where nobody knows. */
   private final @Nullable Row[] shapes;
@@ -46,10 +46,13 @@ final class Frame {
 
   private @Nullable Snapshot ofExpressions;
 
-  /** See {@link #stretch()}. */
-  private @Nullable Object stretch;
+  /**
+   * The same object while nothing runs that could change what plans rest on: no statement, no
+   * routine and no volatile function. Null after such work.
+   */
+  @Nullable Object stretch;
 
-  private int stretchSteps;
+  private int uncheckedSteps;
 
   /** The rows that RETURN NEXT and RETURN QUERY collect; null when the routine gives one value. */
   final @Nullable RowStore rows;
@@ -93,26 +96,23 @@ final class Frame {
     }
   }
 
-  /**
-   * The same object while only integers are computed, which takes no time and changes nothing that
-   * plans rest on; null after other work.
-   */
-  @Nullable Object stretch() {
-    return stretch;
-  }
-
-  /** Other work than with integers follows. */
+  /** Work follows that may change what plans rest on. */
   void endStretch() {
     stretch = null;
   }
 
   /** A statement begins; throws when the client's statement is cancelled. */
   void step() {
-    if (stretch == null || ++stretchSteps == STRETCH_STEPS_MAX) {
+    if (stretch == null || ++uncheckedSteps >= UNCHECKED_STEPS_MAX) {
       session().runner().evaluation().checkCancelled();
-      stretch = new Object();
-      stretchSteps = 0;
+      stretch = stretch == null ? new Object() : stretch;
+      uncheckedSteps = 0;
     }
+  }
+
+  /** Work follows that may take long, so the next statement looks whether it is cancelled. */
+  void checkSoon() {
+    uncheckedSteps = UNCHECKED_STEPS_MAX;
   }
 
   /** Says what fields a row variable has before it has a value. */
@@ -341,6 +341,10 @@ final class Frame {
 
   /** A value in a type, as assignments convert. */
   @Nullable Object convert(@Nullable Object value, SqlType from, SqlType to, int typmod) {
+    if (from != to || to.isConstrained()) {
+      // A user's cast or a domain's rules may run.
+      endStretch();
+    }
     return conversions.convert(value, from, to, typmod);
   }
 
@@ -377,6 +381,9 @@ final class Frame {
     if (shape != null && row.values().length != shape.values().length) {
       ExtraCheck.unevenAssignment(session());
     }
+    if (shape != null) {
+      endStretch();
+    }
     Row fitted = shape == null || shape.type() == row.type() ? row : conversions.fitted(row, shape);
     if (variable.type().isConstrained()) {
       Object _ = convert(fitted.toRecord(), fitted.type(), variable.type(), -1);
@@ -388,6 +395,7 @@ final class Frame {
   private void assignField(int number, String field, @Nullable Object value, SqlType type) {
     int index = field(number, field);
     Row shape = Objects.requireNonNull(shape(number));
+    endStretch();
     Object converted = conversions.field(shape, index, value, type);
     if (variable(number).type().isConstrained()) {
       // The variable stays as it is when its domain refuses the new row.

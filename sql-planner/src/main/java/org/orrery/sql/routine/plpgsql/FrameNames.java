@@ -2,9 +2,7 @@ package org.orrery.sql.routine.plpgsql;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -35,16 +33,18 @@ final class FrameNames implements Variables {
    * @param shape the fields that it had; null for none
    * @param isEmpty whether it had no value, if that matters
    */
-  private record Use(@Nullable Row shape, @Nullable Boolean isEmpty) {}
+  private record Use(int variable, @Nullable Row shape, @Nullable Boolean isEmpty) {}
+
+  /** The type of a variable that takes the type of its value. */
+  private record Held(int variable, SqlType type) {}
 
   private final Frame frame;
   private final VariableScope scope;
   private final List<Source> sources = new ArrayList<>();
-  private final Map<Integer, Use> rows = new HashMap<>();
+  private final List<Use> rows = new ArrayList<>();
   private final List<Relation> tables = new ArrayList<>();
 
-  /** Types of variables that take the type of their values, by number. */
-  private final Map<Integer, SqlType> held = new HashMap<>();
+  private final List<Held> held = new ArrayList<>();
 
   FrameNames(Frame frame, VariableScope scope) {
     this.frame = frame;
@@ -61,19 +61,22 @@ final class FrameNames implements Variables {
     if (!variable.isRow()) {
       SqlType type = frame.type(found.variable(), Frame.WHOLE);
       if (variable.type() == BuiltinTypes.UNKNOWN) {
-        held.put(found.variable(), type);
+        held.add(new Held(found.variable(), type));
       }
       return value(found.variable(), Frame.WHOLE, type, variable.typmod());
     }
     Row row = frame.shape(found.variable());
     if (found.rest().isEmpty()) {
       boolean isEmpty = frame.isEmpty(found.variable());
-      rows.put(found.variable(), new Use(row, isEmpty));
+      rows.removeIf(use -> use.variable == found.variable());
+      rows.add(new Use(found.variable(), row, isEmpty));
       return row == null || isEmpty || isChanged(row) || variable.type().isConstrained()
           ? value(found.variable(), Frame.WHOLE, frame.type(found.variable(), Frame.WHOLE), -1)
           : whole(found.variable(), row);
     }
-    rows.putIfAbsent(found.variable(), new Use(row, null));
+    if (rows.stream().noneMatch(use -> use.variable == found.variable())) {
+      rows.add(new Use(found.variable(), row, null));
+    }
     int field = row == null ? -1 : row.names().indexOf(found.rest().getFirst());
     return field < 0 || row == null
         ? null
@@ -155,28 +158,33 @@ final class FrameNames implements Variables {
     return rows;
   }
 
+  /** Whether the plan depends on more than the variables' declared types. */
+  boolean hasShapes() {
+    return !rows.isEmpty() || !tables.isEmpty() || !held.isEmpty();
+  }
+
   /** Whether the rows have the fields that the plan was made for. */
   boolean isCurrent(Frame now) {
-    if (rows.isEmpty() && tables.isEmpty() && held.isEmpty()) {
+    if (!hasShapes()) {
       return true;
     }
-    for (var each : held.entrySet()) {
-      if (now.type(each.getKey(), Frame.WHOLE) != each.getValue()) {
+    for (int i = 0; i < held.size(); i++) {
+      if (now.type(held.get(i).variable, Frame.WHOLE) != held.get(i).type) {
         return false;
       }
     }
-    for (var each : rows.entrySet()) {
-      Row before = each.getValue().shape();
-      Boolean wasEmpty = each.getValue().isEmpty();
-      Row row = now.shape(each.getKey());
+    for (int i = 0; i < rows.size(); i++) {
+      Use use = rows.get(i);
+      Row row = now.shape(use.variable);
       boolean isSame =
-          (before == null ? row == null : row != null && before.hasShapeOf(row))
-              && (wasEmpty == null || wasEmpty == now.isEmpty(each.getKey()));
+          (use.shape == null ? row == null : row != null && use.shape.hasShapeOf(row))
+              && (use.isEmpty == null || use.isEmpty == now.isEmpty(use.variable));
       if (!isSame) {
         return false;
       }
     }
-    for (Relation before : tables) {
+    for (int i = 0; i < tables.size(); i++) {
+      Relation before = tables.get(i);
       Relation table = now.transitionTable(before.name());
       if (table == null || !table.columns().equals(before.columns())) {
         return false;
@@ -227,10 +235,8 @@ final class FrameNames implements Variables {
 
   /** What reads a parameter of an integer or boolean type. */
   IntegerExpression integer(int parameter) {
-    int variable = sources.get(parameter).variable();
-    int field = sources.get(parameter).field();
-    return now ->
-        now.value(variable, field) instanceof Long value ? value : IntegerExpression.UNKNOWN;
+    Source source = sources.get(parameter);
+    return IntegerExpression.variable(source.variable(), source.field());
   }
 
   /** The array that is a parameter's value; null for NULL. */

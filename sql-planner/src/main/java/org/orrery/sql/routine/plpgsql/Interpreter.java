@@ -59,7 +59,7 @@ final class Interpreter {
   }
 
   private End runAll(List<PlpgsqlStatement> statements) {
-    for (int i = 0; i < statements.size(); i++) {
+    for (int i = 0, count = statements.size(); i < count; i++) {
       End end = run(statements.get(i));
       if (end != End.NEXT) {
         return end;
@@ -79,6 +79,8 @@ final class Interpreter {
     } else if (statement instanceof PlpgsqlStatement.If choice) {
       Branch taken = taken(choice.branches());
       end = runAll(taken == null ? choice.otherwise() : taken.body());
+    } else if (statement instanceof PlpgsqlStatement.Exit exit) {
+      end = exit(exit);
     } else {
       frame.endStretch();
       end = dispatch(statement);
@@ -86,6 +88,15 @@ final class Interpreter {
     }
     frame.current = around;
     return end;
+  }
+
+  private End exit(PlpgsqlStatement.Exit exit) {
+    SqlFragment condition = exit.condition();
+    if (condition != null && !queries.isTrue(condition)) {
+      return End.NEXT;
+    }
+    frame.goal = exit.name();
+    return exit.isContinue() ? End.CONTINUE : End.EXIT;
   }
 
   private End dispatch(PlpgsqlStatement statement) {
@@ -97,14 +108,7 @@ final class Interpreter {
       case ForInteger loop -> integers(loop);
       case ForRows loop -> rows(loop);
       case Foreach loop -> foreach(loop);
-      case PlpgsqlStatement.Exit exit -> {
-        SqlFragment condition = exit.condition();
-        if (condition != null && !queries.isTrue(condition)) {
-          yield End.NEXT;
-        }
-        frame.goal = exit.name();
-        yield exit.isContinue() ? End.CONTINUE : End.EXIT;
-      }
+
       case PlpgsqlStatement.Return result -> {
         results.set(result);
         yield End.RETURN;
@@ -243,7 +247,7 @@ final class Interpreter {
   }
 
   private @Nullable Branch taken(List<Branch> branches) {
-    for (int i = 0; i < branches.size(); i++) {
+    for (int i = 0, count = branches.size(); i < count; i++) {
       Branch branch = branches.get(i);
       if (queries.isTrue(branch.condition())) {
         return branch;
@@ -288,8 +292,10 @@ final class Interpreter {
   private End loop(PlpgsqlStatement.Loop loop) {
     End[] end = {End.NEXT};
     SqlFragment condition = loop.condition();
+    LoopStep[] body = LoopStep.of(loop.body());
     while (condition == null || queries.isTrue(condition)) {
-      if (!goesOn(loop.name(), runAll(loop.body()), end)) {
+      frame.step();
+      if (!goesOn(loop.name(), LoopStep.run(body, frame, this), end)) {
         break;
       }
     }
@@ -316,12 +322,15 @@ final class Interpreter {
     }
     End[] end = {End.NEXT};
     boolean isAny = false;
-    for (long i = first;
-        loop.isReverse() ? i >= last : i <= last;
-        i += loop.isReverse() ? -step : step) {
+    boolean isReverse = loop.isReverse();
+    int variable = loop.variable();
+    LoopStep[] body = LoopStep.of(loop.body());
+    for (long i = first; isReverse ? i >= last : i <= last; i += isReverse ? -step : step) {
       isAny = true;
-      frame.put(loop.variable(), i);
-      if (!goesOn(loop.name(), runAll(loop.body()), end)) {
+      frame.values[variable] = i;
+      frame.step();
+      End ofBody = LoopStep.run(body, frame, this);
+      if (ofBody != End.NEXT && !goesOn(loop.name(), ofBody, end)) {
         break;
       }
     }
@@ -397,6 +406,7 @@ final class Interpreter {
     boolean isAny = false;
     boolean goesOn = true;
     while (goesOn) {
+      frame.endStretch();
       StatementRunner.Result next = cursors.next(cursor);
       List<ResultColumn> columns = next.columns() == null ? List.of() : next.columns();
       List<String> names = Queries.names(columns);
@@ -427,6 +437,7 @@ final class Interpreter {
     List<String> names = result.names();
     List<SqlType> types = result.rows().types();
     RowStore.Reader reader = result.rows().reader();
+    frame.endStretch();
     boolean goesOn = true;
     for (Batch batch = reader.next(); goesOn && batch != null; batch = reader.next()) {
       for (int i = 0; goesOn && i < batch.size(); i++) {

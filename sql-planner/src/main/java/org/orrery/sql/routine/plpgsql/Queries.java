@@ -116,7 +116,7 @@ final class Queries {
    * @return null when the expression appends to the variable, which has its new value
    */
   @Nullable Value evaluate(SqlFragment fragment, @Nullable Target assigned) {
-    frame.endStretch();
+    frame.checkSoon();
     int variable = fragment.variable();
     if (variable >= 0) {
       return new Value(frame.value(variable), frame.type(variable, Frame.WHOLE));
@@ -124,6 +124,9 @@ final class Queries {
     SqlFragment.Planned planned = null;
     try {
       planned = fragment.plan(frame);
+      if (!planned.isPure()) {
+        frame.endStretch();
+      }
       IntegerExpression integer = planned.integer();
       long number = integer == null ? IntegerExpression.UNKNOWN : integer.evaluate(frame);
       if (number != IntegerExpression.UNKNOWN) {

@@ -66,11 +66,16 @@ final class SqlFragment {
   /** Whether the role that {@link #planned} was made for may run the plan. */
   private boolean isAllowed;
 
-  /** The type of {@link Planned#integer}. */
+  /** {@link Planned#integer}, and its type. */
+  private @Nullable IntegerExpression integer;
+
   private @Nullable SqlType integerType;
 
-  /** The {@link Frame#stretch()} in which {@link #planned} was last found ready. */
+  /** The {@link Frame#stretch} in which {@link #planned} was last found ready. */
   private @Nullable Object readyIn;
+
+  /** The names of {@link #planned}, if an assignment can outdate them. */
+  private @Nullable FrameNames shapes;
 
   private @Nullable CompiledExpression compiled;
   private @Nullable CompiledExpression appended;
@@ -243,6 +248,7 @@ final class SqlFragment {
     if (count != rowsMax) {
       rowsMax = count;
       planned = null;
+      readyIn = null;
     }
   }
 
@@ -256,35 +262,47 @@ final class SqlFragment {
    * The value of an expression of integers that has run before and has a type; {@link
    * IntegerExpression#UNKNOWN} in all other cases. An {@code integer} counts as a {@code bigint}.
    */
-  @SuppressWarnings("ReferenceEquality") // A stretch is nothing but an identity.
   long integer(Frame frame, SqlType type) {
-    Planned ready = planned;
-    IntegerExpression integer = ready == null ? null : ready.integer();
-    if (ready == null || integer == null) {
-      return IntegerExpression.UNKNOWN;
-    }
-    boolean isOfType =
-        integerType == type || (integerType == BuiltinTypes.INT4 && type == BuiltinTypes.INT8);
-    boolean isKnown =
-        readyIn != null && readyIn == frame.stretch() && ready.names().isCurrent(frame);
-    if (!isOfType || !(isKnown || isReady(ready, frame))) {
-      return IntegerExpression.UNKNOWN;
-    }
-    readyIn = frame.stretch();
-    return integer.evaluate(frame);
+    IntegerExpression ready = integer;
+    return ready != null && isInteger(type) && isReady(frame)
+        ? ready.evaluate(frame)
+        : IntegerExpression.UNKNOWN;
   }
 
-  /** Whether a plan may run as it is, and has nothing to lock. */
-  private boolean isReady(Planned known, Frame frame) {
-    return isAllowed && known.plan().dependencies().isEmpty() && known.hasSameBasis(frame);
+  /** What {@link #integer} computes until the frame's stretch ends; null if that may change. */
+  @Nullable IntegerExpression steadyInteger(Frame frame, SqlType type) {
+    return isInteger(type) && shapes == null && isReady(frame) ? integer : null;
+  }
+
+  private boolean isInteger(SqlType type) {
+    return integerType == type || (integerType == BuiltinTypes.INT4 && type == BuiltinTypes.INT8);
+  }
+
+  /** Whether its plan may run as it is, and has nothing to lock. */
+  @SuppressWarnings("ReferenceEquality") // A stretch is nothing but an identity.
+  private boolean isReady(Frame frame) {
+    Object stretch = frame.stretch;
+    if (stretch != null && readyIn == stretch) {
+      return shapes == null || shapes.isCurrent(frame);
+    }
+    Planned known = planned;
+    boolean isReady =
+        known != null
+            && isAllowed
+            && known.plan().dependencies().isEmpty()
+            && known.hasSameBasis(frame);
+    readyIn = isReady ? stretch : null;
+    return isReady;
   }
 
   /** Its plan for the variables as they are, with its relations locked. */
   Planned plan(Frame frame) {
     Planned ready = planned;
-    if (ready != null && isReady(ready, frame)) {
+    if (ready != null && isReady(frame)) {
       return ready;
     }
+    // Waiting for a lock may bring another catalog.
+    frame.endStretch();
     var made = new Planned[1];
     PlannedStatement _ =
         frame
@@ -298,7 +316,9 @@ final class SqlFragment {
                     planned = known;
                     isAllowed = false;
                     readyIn = null;
-                    integerType = known.integer() == null ? null : known.type();
+                    integer = known.integer();
+                    integerType = integer == null ? null : known.type();
+                    shapes = known.names().hasShapes() ? known.names() : null;
                     compiled = null;
                     appended = null;
                   }

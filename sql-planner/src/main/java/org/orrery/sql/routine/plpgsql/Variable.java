@@ -53,6 +53,11 @@ record Variable(
         number, name, type, typmod, collationOid, shape, true, isNotNull, initial, cursor, line);
   }
 
+  /** Whether a value needs neither a conversion nor a check to be assigned. */
+  boolean takesAsItIs(@Nullable Object value, SqlType from) {
+    return value != null && from == type && typmod < 0 && !isRow() && !type.isConstrained();
+  }
+
   /** Whether its value is a row. */
   boolean isRow() {
     return shape != null || type == BuiltinTypes.RECORD;
