@@ -52,3 +52,6 @@ SELECT readings.id, site FROM readings JOIN devices ON devices.id = device ORDER
 
 -- The bounds of a scan convert times of other types.
 SELECT sum(price) FROM readings WHERE since < now() - interval '1 day' AND since > date '2024-02-01';
+
+-- The text 'now' is the transaction's time on every node.
+SELECT count(*) FROM readings WHERE ('now' || left(id::text, 0))::timestamptz = now();

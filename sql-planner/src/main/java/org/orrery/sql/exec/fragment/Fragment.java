@@ -12,5 +12,10 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
  * @param plan an aggregation, a DISTINCT ON, a LIMIT or the scan alone, with parameters in place of
  *     what the session says, and work tables in place of the right inputs of joins
  * @param tables the types of the work tables, by number
+ * @param format loses the transaction's time, so that all runs of a plan have the same fragment
  */
-public record Fragment(PhysicalPlan plan, List<List<SqlType>> tables, FormatSettings format) {}
+public record Fragment(PhysicalPlan plan, List<List<SqlType>> tables, FormatSettings format) {
+  public Fragment {
+    format = format.at(0);
+  }
+}

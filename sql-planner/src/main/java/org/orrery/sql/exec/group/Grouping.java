@@ -320,7 +320,8 @@ public final class Grouping {
     }
   }
 
-  private int groupCount() {
+  /** The groups in memory. */
+  public int groupCount() {
     return table == null ? 1 : table.keys().rowCount();
   }
 

@@ -182,6 +182,11 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   @Override
+  public long valueCount(List<Grouping> result) {
+    return result.stream().mapToLong(Grouping::groupCount).sum() * plan.types().size();
+  }
+
+  @Override
   public void write(List<Grouping> result, PortableWriter target) {
     result.forEach(grouping -> grouping.write(target));
   }

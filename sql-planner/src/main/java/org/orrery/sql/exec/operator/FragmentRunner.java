@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.ByteSink;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
@@ -78,7 +79,8 @@ public final class FragmentRunner {
     var head = new PortableReader(request, builtins);
     Fragment fragment = fragments.read(head.read(byte[].class));
     FragmentRun run = head.read(FragmentRun.class);
-    var session = new FragmentSession(fragment.format(), run, builtins, clock, isAbandoned);
+    FormatSettings format = fragment.format().at(run.transactionMicros());
+    var session = new FragmentSession(format, run, builtins, clock, isAbandoned);
     QueryMemory held = memory.query(run.bytesMax(), 1, memory.files());
     try (var context =
         new ExecutionContext(

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class FragmentWriter {
   private final FunctionRegistry builtins;
   private final List<@Nullable Object> parameters = new ArrayList<>();
   private final byte[] head;
+  private final int planHash;
 
   /**
    * Writes what is the same for all nodes.
@@ -66,7 +68,9 @@ final class FragmentWriter {
                 context.format()));
     var sink = new ByteSink(2 * fragment.length());
     PortableWriter writer = writer(sink);
-    writer.write(fragment.toByteArray());
+    byte[] plan = fragment.toByteArray();
+    this.planHash = Arrays.hashCode(plan);
+    writer.write(plan);
     writer.write(
         new FragmentRun(
             parameters,
@@ -106,6 +110,11 @@ final class FragmentWriter {
       case INNER, LEFT, SEMI, ANTI -> true;
       case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
     };
+  }
+
+  /** The same for all runs of a plan. */
+  int planHash() {
+    return planHash;
   }
 
   /** The request for one node. */

@@ -22,7 +22,11 @@ final class NodeShares {
   /** A segment is large from this many stripes for each keeper on. */
   private static final int LARGE_STRIPES_MIN = 8;
 
+  /** The leader keeps this part of its share at least, for it would only wait meanwhile. */
+  private static final double OWN_PART_MIN = 0.25;
+
   private final String self;
+  private final double ownPart;
   private final Set<String> nodes;
   private final NodePaces paces;
   private final Map<List<String>, List<Piece>> smallByReaders = new LinkedHashMap<>();
@@ -71,12 +75,31 @@ final class NodeShares {
     }
   }
 
-  /** Nothing is dealt yet; {@code others} are the nodes that can read now. */
-  NodeShares(String self, Set<String> others, NodePaces paces) {
+  /**
+   * Nothing is dealt yet.
+   *
+   * @param others the nodes that can read now, one at least
+   * @param tail see {@link NodePaces#tailOf}; this node reads less, until all have like work
+   */
+  NodeShares(String self, Set<String> others, NodePaces paces, double tail) {
     this.paces = paces;
     this.self = self;
     this.nodes = new HashSet<>(others);
     nodes.add(self);
+    double own = paces.of(self);
+    double ofOthers = others.stream().mapToDouble(paces::of).sum();
+    // With this part of its pace, (own share + tail) / own pace = other shares / other paces.
+    this.ownPart = Math.max(OWN_PART_MIN, (1 - tail * ofOthers / own) / (1 + tail));
+  }
+
+  /** The time that this node's share should take, as a part of another node's time. */
+  double ownPart() {
+    return ownPart;
+  }
+
+  /** The rows of all shares. */
+  long rows() {
+    return shares.values().stream().mapToLong(Share::rows).sum();
   }
 
   /** Takes a chunk's pieces. This node gets those that no keeper can read now. */
@@ -129,7 +152,8 @@ final class NodeShares {
 
   /** A node's share, which may be empty. */
   Share of(String node) {
-    return shares.computeIfAbsent(node, _ -> new Share(paces.of(node)));
+    return shares.computeIfAbsent(
+        node, _ -> new Share(paces.of(node) * (node.equals(self) ? ownPart : 1)));
   }
 
   /** The other nodes that have something to read, by name. */

@@ -58,7 +58,7 @@ final class ParallelParts {
       return reader.merge(read(input::start, context, splits, reader::read));
     }
     try (var remote = new RemoteParts<>(input, reader, spread, nodes)) {
-      return reader.merge(remote.readAll());
+      return remote.readAll();
     }
   }
 

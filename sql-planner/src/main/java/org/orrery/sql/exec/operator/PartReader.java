@@ -31,6 +31,11 @@ interface PartReader<T> {
   /** Puts the results of parts together, at least one; they are not used afterwards. */
   T merge(List<T> parts);
 
+  /** How many values the leader makes of a merged result; 0 if they are few. */
+  default long valueCount(T result) {
+    return 0;
+  }
+
   /** Writes a result for the leader. */
   void write(T result, PortableWriter target);
 

@@ -36,11 +36,17 @@ import org.orrery.storage.api.cluster.ScanNodes;
  * read here at the same snapshot, so errors are always this node's own.
  */
 final class RemoteParts<T> implements AutoCloseable {
-  /** A node is late after this time, and as long again as this node took for its own share. */
+  /** A node is late after this time, and as long again as its share should take. */
   private static final long PATIENCE_NANOS = 50_000_000;
 
   /** Between two looks at a cancel and at the node, while an answer is awaited. */
   private static final long LOOK_NANOS = 20_000_000;
+
+  /** Merging, sorting and sending a value of a result costs about as much as scanning this many. */
+  private static final int RESULT_VALUE_COST = 128;
+
+  /** A share that is cut further is over too soon to show this node's speed. */
+  private static final double TIMED_PART_MIN = 0.75;
 
   private final SharedInput input;
   private final PartReader<T> reader;
@@ -54,7 +60,7 @@ final class RemoteParts<T> implements AutoCloseable {
 
   private final List<Sent> sent = new ArrayList<>();
   private long sentNanos;
-  private long ownShareRows;
+  private @Nullable Deal deal;
 
   /** Rows a nanosecond, by each node's own clock: a busy leader notices answers late. */
   private final Map<String, Double> speeds = new HashMap<>();
@@ -68,6 +74,9 @@ final class RemoteParts<T> implements AutoCloseable {
   private int awaited;
 
   private long lateNanos;
+
+  /** How the scan was shared. */
+  private record Deal(int planHash, NodeShares shares, int columnCount) {}
 
   private record Sent(String node, NodeShares.Share share, CompletableFuture<byte[]> answer) {}
 
@@ -108,8 +117,8 @@ final class RemoteParts<T> implements AutoCloseable {
     }
   }
 
-  /** What became of each part, at least one. */
-  List<T> readAll() {
+  /** Reads and merges all parts. */
+  T readAll() {
     watch(() -> true, true);
     var parts = new ArrayList<>(readHere());
     for (Sent each = awaitNext(); each != null; each = awaitNext()) {
@@ -118,7 +127,13 @@ final class RemoteParts<T> implements AutoCloseable {
     if (speeds.size() > 1) {
       nodes.paces().learn(speeds);
     }
-    return parts;
+    T result = reader.merge(parts);
+    if (deal != null && !sent.isEmpty()) {
+      double scanned = (double) deal.shares().rows() * deal.columnCount();
+      double tail = RESULT_VALUE_COST * reader.valueCount(result) / scanned;
+      nodes.paces().learnTail(deal.planHash(), tail);
+    }
+    return result;
   }
 
   private void noteSpeed(String node, long rows, long nanos) {
@@ -149,8 +164,11 @@ final class RemoteParts<T> implements AutoCloseable {
     }
     if (awaited == 0) {
       long now = context.clock().nanos();
-      lateNanos = now + (now - sentNanos) + PATIENCE_NANOS;
-      noteSpeed(nodes.self(), ownShareRows, now - sentNanos);
+      NodeShares shares = Objects.requireNonNull(deal).shares();
+      lateNanos = sentNanos + (long) (2 * (now - sentNanos) / shares.ownPart()) + PATIENCE_NANOS;
+      if (shares.ownPart() >= TIMED_PART_MIN) {
+        noteSpeed(nodes.self(), shares.of(nodes.self()).rows(), now - sentNanos);
+      }
       long rows = ownRowsOfChunks.values().stream().mapToLong(Long::longValue).sum();
       note(new NodeWork(nodes.self(), ownRowsOfChunks.size(), rows, now - startNanos, 0, null));
     }
@@ -174,7 +192,8 @@ final class RemoteParts<T> implements AutoCloseable {
       note(new NodeWork(null, 0, 0, 0, 0, e.getMessage()));
       return;
     }
-    var shares = new NodeShares(nodes.self(), others, nodes.paces());
+    double tail = nodes.paces().tailOf(fragment.planHash());
+    var shares = new NodeShares(nodes.self(), others, nodes.paces(), tail);
     var rests = new ArrayList<ScanSplits.Opener>();
     splits.handOver(
         context.access(),
@@ -184,7 +203,7 @@ final class RemoteParts<T> implements AutoCloseable {
           rests.add(new ScanSplits.Opener(chunkId, scan::openRest));
         });
     shares.finish();
-    ownShareRows = shares.of(nodes.self()).rows();
+    deal = new Deal(fragment.planHash(), shares, Math.max(1, request.columns().length));
     sentNanos = context.clock().nanos();
     for (String node : shares.others()) {
       NodeShares.Share share = shares.of(node);

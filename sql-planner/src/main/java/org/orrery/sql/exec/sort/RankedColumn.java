@@ -1,5 +1,8 @@
 package org.orrery.sql.exec.sort;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
@@ -29,6 +32,9 @@ final class RankedColumn {
   static final int STEP_BYTES = Long.BYTES - 1;
 
   private static final int NO_SCALE = -1;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final Vector[] pages;
   private final SortKey key;
@@ -160,8 +166,13 @@ final class RankedColumn {
     int length = strings.lengths()[at];
     int left = (isTrimmed ? CharacterTypes.trimmedLength(data, start, length) : length) - skipped;
     long rank = Math.min(left, STEP_BYTES + 1);
-    for (int i = 0; i < Math.min(left, STEP_BYTES); i++) {
-      rank |= (data[start + skipped + i] & 0xffL) << (Byte.SIZE * (STEP_BYTES - i));
+    int count = Math.min(left, STEP_BYTES);
+    if (start + skipped <= data.length - Long.BYTES) {
+      rank |= (long) WORDS.get(data, start + skipped) & ~(-1L >>> (Byte.SIZE * count));
+    } else {
+      for (int i = 0; i < count; i++) {
+        rank |= (data[start + skipped + i] & 0xffL) << (Byte.SIZE * (STEP_BYTES - i));
+      }
     }
     return rank ^ Long.MIN_VALUE;
   }

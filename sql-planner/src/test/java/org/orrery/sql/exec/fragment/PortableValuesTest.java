@@ -76,6 +76,18 @@ class PortableValuesTest {
   }
 
   @Test
+  void aFragmentIsDecodedOnceForAllTransactions() {
+    var known = new KnownFragments(BUILTINS);
+    var plan = new PhysicalPlan.WorkTable(0, List.of(BuiltinTypes.INT8));
+
+    Fragment first =
+        known.read(bytesOf(new Fragment(plan, List.of(), FormatSettings.DEFAULT.at(1))));
+
+    assertThat(known.read(bytesOf(new Fragment(plan, List.of(), FormatSettings.DEFAULT.at(2)))))
+        .isSameAs(first);
+  }
+
+  @Test
   void whatOnlyThisNodeHasIsRefused() {
     assertThatThrownBy(() -> bytesOf(List.of(new Object()))).isInstanceOf(NotPortable.class);
   }

@@ -18,6 +18,7 @@ import org.orrery.storage.api.cluster.NodePaces;
 /** Every stripe goes to one node that can read it, and the nodes get like shares. */
 class NodeSharesTest {
   private static final List<String> NODES = List.of("a", "b", "c", "d", "e");
+  private static final int PLAN = -7;
   private static final int STRIPE_ROWS = SealedPiece.STRIPE_BLOCKS * Batch.ROWS_MAX;
 
   private record Held(List<SealedPiece> pieces) implements HeldScan {
@@ -56,7 +57,7 @@ class NodeSharesTest {
   void keepersGetLikeSharesOfAllRows() {
     var random = new SplittableRandom(1);
     for (int stripesMax : new int[] {1, 5, 100}) {
-      var shares = new NodeShares("a", Set.of("b", "c", "d", "e"), new NodePaces());
+      var shares = new NodeShares("a", Set.of("b", "c", "d", "e"), new NodePaces(), 0);
       long all = 0;
       for (long chunkId = 0; chunkId < 200; chunkId++) {
         int rows = 1 + random.nextInt(stripesMax * STRIPE_ROWS);
@@ -75,7 +76,7 @@ class NodeSharesTest {
 
   @Test
   void leaderGetsWhatNoKeeperCanRead() {
-    var shares = new NodeShares("a", Set.of("e"), new NodePaces());
+    var shares = new NodeShares("a", Set.of("e"), new NodePaces(), 0);
     shares.add(Held.of(1, 10), keepers(1));
     shares.add(Held.of(2, 20), keepers(2));
     shares.finish();
@@ -85,7 +86,7 @@ class NodeSharesTest {
   }
 
   private static NodeShares ofTwelveSmallSegments(NodePaces paces) {
-    var shares = new NodeShares("a", Set.of("b", "c"), paces);
+    var shares = new NodeShares("a", Set.of("b", "c"), paces, paces.tailOf(PLAN));
     for (int chunkId = 0; chunkId < 12; chunkId++) {
       shares.add(Held.of(chunkId, 11 * STRIPE_ROWS), keepers(0));
     }
@@ -129,5 +130,27 @@ class NodeSharesTest {
     }
 
     assertThat(paces.of("b")).isGreaterThan(0.9);
+  }
+
+  @Test
+  void leaderReadsLessByTheWorkThatFollowsTheScan() {
+    var paces = new NodePaces();
+    paces.learnTail(PLAN, 0.25);
+
+    NodeShares shares = ofTwelveSmallSegments(paces);
+
+    // The tail is worth 33 of the 132 stripes.
+    assertThat(keepers(0))
+        .map(node -> rows(shares, node) / STRIPE_ROWS)
+        .containsExactly(22L, 55L, 55L);
+    assertThat(paces.tailOf(PLAN + 256)).isZero();
+  }
+
+  @Test
+  void leaderReadsSomethingHoweverMuchFollows() {
+    var paces = new NodePaces();
+    paces.learnTail(PLAN, 100);
+
+    assertThat(rows(ofTwelveSmallSegments(paces), "a") / STRIPE_ROWS).isEqualTo(15);
   }
 }

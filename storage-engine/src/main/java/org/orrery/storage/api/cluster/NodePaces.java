@@ -15,7 +15,12 @@ public final class NodePaces {
   /** A slow node still gets enough to show when it has become faster. */
   private static final double PACE_MIN = 0.125;
 
+  /** Plans whose hashes agree in their low bits take turns in a slot. */
+  private static final int TAIL_SLOTS = 256;
+
   private final Map<String, Double> paces = new HashMap<>();
+  private final int[] planHashes = new int[TAIL_SLOTS];
+  private final double[] tails = new double[TAIL_SLOTS];
 
   /** A node's pace; 1 for all at first. */
   public synchronized double of(String node) {
@@ -41,5 +46,21 @@ public final class NodePaces {
               speed == null ? 1 : Math.max(PACE_MIN, mean * speeds.size() * speed / allSpeeds);
           return pace + NEWEST_WEIGHT * (seen - pace);
         });
+  }
+
+  /**
+   * The work that the last run of a plan left to the leader after the scan, as a multiple of the
+   * whole scan's work; 0 when it is not known.
+   */
+  public synchronized double tailOf(int planHash) {
+    int slot = Math.floorMod(planHash, TAIL_SLOTS);
+    return planHashes[slot] == planHash ? tails[slot] : 0;
+  }
+
+  /** Remembers what {@link #tailOf} says. */
+  public synchronized void learnTail(int planHash, double tail) {
+    int slot = Math.floorMod(planHash, TAIL_SLOTS);
+    planHashes[slot] = planHash;
+    tails[slot] = tail;
   }
 }
