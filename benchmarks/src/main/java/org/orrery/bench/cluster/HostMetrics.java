@@ -73,14 +73,25 @@ final class HostMetrics implements AutoCloseable {
     copy(url, "tags", directory.resolve("tags"));
   }
 
+  /** Makes an empty table like cpu, as an application for TimescaleDB's multi-node version does. */
+  void createDistributed(String url, String table) throws SQLException {
+    Clients.execute(
+        url,
+        "DROP TABLE IF EXISTS " + table,
+        "CREATE TABLE " + table + " (LIKE cpu)",
+        "SELECT create_distributed_hypertable('"
+            + table
+            + "', 'time', 'tags_id', 3, chunk_time_interval => interval '4 hours')");
+  }
+
   /** Loads the measurements on three connections, which take turns among some addresses. */
-  void load(List<String> urls) throws InterruptedException {
+  void load(String table, List<String> urls) throws InterruptedException {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       var copies = new ArrayList<Callable<Long>>();
       for (int part = 0; part < NodeProcesses.NAMES.size(); part++) {
         String url = urls.get(part % urls.size());
         Path file = part(part);
-        copies.add(() -> copy(url, "cpu", file));
+        copies.add(() -> copy(url, table, file));
       }
       for (Future<Long> copy : threads.invokeAll(copies)) {
         var _ = copy.get();

@@ -94,6 +94,7 @@ final class Spreading {
             "%.3f ms");
       }
       withQuotas();
+      spacePartitions();
       if (setup == Setup.THREE) {
         new FourthNode(nodes, leader, table).add();
         planning();
@@ -156,16 +157,32 @@ final class Spreading {
           series(query).timings().medianMillis());
     }
 
-    /** A load lasts until its rows are in segments: else a node could leave work for later. */
+    /** The rate for each core counts the processor time of all nodes, until they rest. */
+    private void spacePartitions() throws SQLException, IOException, InterruptedException {
+      String name = "distributed";
+      Loads loads = loads(Duration.ZERO, name, () -> metrics.createDistributed(leader, name));
+      put(
+          "COPY into space partitions, for each core",
+          metrics.rowCount() / loads.processorSeconds(),
+          "%,.0f rows/s");
+      Clients.execute(leader, "DROP TABLE " + name);
+    }
+
     private Loads loads(Duration warming) throws SQLException, IOException, InterruptedException {
+      return loads(warming, "cpu", () -> metrics.create(leader));
+    }
+
+    /** A load lasts until its rows are in segments: else a node could leave work for later. */
+    private Loads loads(Duration warming, String target, Loads.Preparation creation)
+        throws SQLException, IOException, InterruptedException {
       return Loads.measure(
           warming,
           LOADS,
           nodes::processorTime,
-          () -> metrics.create(leader),
+          creation,
           () -> {
             long begin = System.nanoTime();
-            metrics.load(urls);
+            metrics.load(target, urls);
             Clients.execute(leader, "CHECKPOINT");
             return Duration.ofNanos(System.nanoTime() - begin);
           });
