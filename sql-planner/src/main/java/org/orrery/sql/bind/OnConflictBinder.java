@@ -221,9 +221,9 @@ final class OnConflictBinder {
    * An element of the conflict target.
    *
    * @param column its attribute number; 0 for an expression
-   * @param expressionSql the expression as the catalog would keep it; null for a column
+   * @param value the expression over a row of the table; null for a column
    */
-  private record Element(int column, @Nullable String expressionSql, IndexElement written) {}
+  private record Element(int column, @Nullable RexNode value, IndexElement written) {}
 
   /** The unique indexes of exactly the columns and expressions written, in any order. */
   private List<UniqueKey> inferred(ConflictTarget written) {
@@ -239,7 +239,7 @@ final class OnConflictBinder {
     for (IndexEntry index : analysis.catalog.indexes(target.table().oid())) {
       if (index.isUnique()
           && TableTree.isComplete(analysis.catalog, index)
-          && hasElements(index, elements)
+          && hasElements(index, elements, rows)
           && coversRows(index, rows, given)) {
         requireEnforced(index);
         keys.stream().filter(key -> key.indexOid() == index.oid()).forEach(found::add);
@@ -266,19 +266,11 @@ final class OnConflictBinder {
         && Scope.SYSTEM_COLUMNS.contains(reference.names().getLast())) {
       return new Element(-1, null, element);
     }
-    Bound bound = ExpressionBinder.plain(names, Clause.INDEX).bind(expression);
+    RexNode value = value(names, expression);
     if (!(expression instanceof Expression.ColumnRef)) {
-      TableEntry table = target.table();
-      boolean isRenamed = target.view() == null && !name.equals(table.name());
-      return new Element(
-          0,
-          StoredExpressions.text(
-              analysis,
-              isRenamed ? table.withPlace(table.schemaOid(), name, table.ownerOid()) : table,
-              expression),
-          element);
+      return new Element(0, value, element);
     }
-    if (analysis.coercion.value(bound).rex() instanceof RexInputRef column) {
+    if (value instanceof RexInputRef column) {
       return new Element(target.columns().get(column.getIndex()).number(), null, element);
     }
     throw OrreryException.notSupported(
@@ -286,18 +278,29 @@ final class OnConflictBinder {
   }
 
   /** Whether each key of an index is among the elements, and each element among its keys. */
-  private boolean hasElements(IndexEntry index, List<Element> elements) {
+  private boolean hasElements(IndexEntry index, List<Element> elements, Scope rows) {
     return index.keys().stream()
-            .allMatch(key -> elements.stream().anyMatch(each -> isOf(key, each)))
+            .allMatch(key -> elements.stream().anyMatch(each -> isOf(key, each, rows)))
         && elements.stream()
             .allMatch(
                 each ->
-                    index.keys().stream().anyMatch(key -> isOf(key, each) && isAlike(key, each)));
+                    index.keys().stream()
+                        .anyMatch(key -> isOf(key, each, rows) && isAlike(key, each)));
   }
 
-  private static boolean isOf(IndexEntry.Key key, Element element) {
+  private boolean isOf(IndexEntry.Key key, Element element, Scope rows) {
+    String sql = key.expressionSql();
     return key.column() == element.column
-        && Objects.equals(key.expressionSql(), element.expressionSql);
+        && (sql == null
+            || CatalogExpressions.ofCatalog(analysis, () -> value(rows, ExpressionSql.parse(sql)))
+                .equals(element.value));
+  }
+
+  private RexNode value(Scope rows, Expression expression) {
+    return analysis
+        .coercion
+        .value(ExpressionBinder.plain(rows, Clause.INDEX).bind(expression))
+        .rex();
   }
 
   /** Whether a key has the collation and the operator class that an element names. */

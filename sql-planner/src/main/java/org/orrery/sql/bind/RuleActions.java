@@ -97,18 +97,13 @@ final class RuleActions {
             && delete.using().isEmpty());
   }
 
-  /** Whether RETURNING * takes in the items of a statement's own FROM or USING. */
-  static boolean returnsOthers(Statement statement) {
-    List<TableRef> others =
-        statement instanceof UpdateStatement update
-            ? update.from()
-            : statement instanceof DeleteStatement delete ? delete.using() : List.of();
-    return others.stream().anyMatch(each -> each.position() != NOWHERE)
-        && returning(statement).stream()
-            .anyMatch(
-                each ->
-                    each.expression() instanceof Expression.ColumnRef column
-                        && column.names().isEmpty());
+  /** Whether RETURNING has a star for all items. */
+  static boolean returnsAll(Statement statement) {
+    return returning(statement).stream()
+        .anyMatch(
+            each ->
+                each.expression() instanceof Expression.ColumnRef column
+                    && column.names().isEmpty());
   }
 
   /** Which of OLD and NEW a statement names. */

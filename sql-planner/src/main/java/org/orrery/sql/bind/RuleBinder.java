@@ -33,6 +33,7 @@ import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.parser.ast.WithClause;
@@ -190,8 +191,8 @@ final class RuleBinder {
     boolean isReplaced = instead.stream().anyMatch(RuleEntry::isReplacing);
     check(query, relation, rules, isReplaced);
     // The statement's own mistakes count, even if it does not run.
-    WriteTarget target =
-        rules.isEmpty() ? null : analysis.accesses.quietly(() -> rows(query, relation)).target;
+    Taken taken =
+        rules.isEmpty() ? new Taken() : analysis.accesses.quietly(() -> rows(query, relation));
     Relation below = below(relation, event);
     if (!open.add(List.of(relation.oid(), event)) && (!rules.isEmpty() || below != null)) {
       throw OrreryException.of(
@@ -200,7 +201,7 @@ final class RuleBinder {
           relation.name());
     }
     var actions = new ArrayList<Outcome>();
-    rules.forEach(rule -> fire(query, relation, rule, actions));
+    rules.forEach(rule -> fire(query, relation, rule, Objects.requireNonNull(taken.rows), actions));
     Outcome own =
         isReplaced
             ? new Outcome(List.of(), null)
@@ -214,10 +215,7 @@ final class RuleBinder {
     boolean isReturnedByRule =
         !instead.isEmpty() && !RuleActions.returning(query.statement()).isEmpty();
     return new Outcome(
-        steps,
-        isReturnedByRule
-            ? returned(query, Objects.requireNonNull(target), relation, actions)
-            : own.returned());
+        steps, isReturnedByRule ? returned(query, taken, relation, actions) : own.returned());
   }
 
   private void check(Query query, Relation relation, List<RuleEntry> rules, boolean isReplaced) {
@@ -278,8 +276,8 @@ final class RuleBinder {
         "%s rules are not supported for data-modifying statements in WITH", sort);
   }
 
-  private void fire(Query cause, Relation relation, RuleEntry rule, List<Outcome> outcomes) {
-    boolean isReturning = !RuleActions.returning(cause.statement()).isEmpty();
+  private void fire(
+      Query cause, Relation relation, RuleEntry rule, RuleRows rows, List<Outcome> outcomes) {
     for (Statement action : rule.parsedActions(analysis.catalog)) {
       if (outer != null && RuleActions.event(action) == null) {
         throw notInWith(
@@ -294,12 +292,25 @@ final class RuleBinder {
           new Firing(cause, relation, rule, isJoined ? RuleActions.newRowsReference() : null);
       // Stored actions list the columns that they insert into.
       for (PreparableStatement each : RuleActions.joined(action, firing.rows(), List::of)) {
-        outcomes.add(
-            rewrite(
-                new Query(
-                    isReturning ? each : RuleActions.withReturning(each, List.of()), firing)));
+        var returning = new ArrayList<TargetItem>();
+        if (!RuleActions.returning(cause.statement()).isEmpty()) {
+          returning.addAll(RuleActions.returning(each));
+        }
+        if (!returning.isEmpty() && passesOn(rule)) {
+          returning.addAll(rows.passedOn());
+        }
+        outcomes.add(rewrite(new Query(RuleActions.withReturning(each, returning), firing)));
       }
     }
+  }
+
+  /**
+   * Whether a rule's RETURNING can see the rows that its action is joined with: not an INSERT's.
+   */
+  private boolean passesOn(RuleEntry rule) {
+    return rule.parsedActions(analysis.catalog).stream()
+        .anyMatch(
+            each -> !(each instanceof InsertStatement) && !RuleActions.returning(each).isEmpty());
   }
 
   private Outcome itself(Query query, RuleRows.@Nullable Filter filter) {
@@ -318,8 +329,7 @@ final class RuleBinder {
   }
 
   /** A statement's RETURNING, computed from the rows that an action returns in its place. */
-  private BoundQuery returned(
-      Query query, WriteTarget target, Relation relation, List<Outcome> actions) {
+  private BoundQuery returned(Query query, Taken taken, Relation relation, List<Outcome> actions) {
     List<BoundQuery> given =
         actions.stream().flatMap(each -> Stream.ofNullable(each.returned())).toList();
     if (given.isEmpty()) {
@@ -330,32 +340,32 @@ final class RuleBinder {
                   + event(query)
                   + " DO INSTEAD rule with a RETURNING clause.");
     }
-    if (RuleActions.returnsOthers(query.statement())) {
-      throw OrreryException.notSupported(
-          "RETURNING * with FROM or USING is not supported for a statement that a rule replaces");
-    }
     if (given.size() > 1) {
       throw OrreryException.notSupported("cannot have RETURNING lists in multiple rules");
     }
-    // Columns that the relation has got since the rule was made are NULL.
-    var values = new ArrayList<>(TargetList.expressions(analysis, given.getFirst().columns()));
-    relation.columns().stream()
-        .skip(values.size())
-        .forEach(column -> values.add(analysis.constant(column.type(), null)));
+    WriteTarget target = Objects.requireNonNull(taken.target);
+    RuleRows fired = Objects.requireNonNull(taken.rows);
+    boolean hasOthers = rules(relation, event(query)).stream().anyMatch(this::passesOn);
     RelNode rows =
-        Relations.project(
-            given.getFirst().rel(),
-            values,
-            relation.columns().stream().map(ColumnEntry::name).toList());
+        returnedRows(given.getFirst(), relation, hasOthers ? fired.passedOn().size() : 0);
     return inContext(
         query.firing(),
         () -> {
           TableRef.Alias alias =
               Objects.requireNonNull(RuleActions.target(query.statement())).alias();
           Scope scope = Scope.inside(analysis, query.firing() == null ? outer : null);
-          scope.setItems(
-              List.of(target.item(rows, alias == null ? target.name() : alias.name(), alias)),
-              rows.getRowType());
+          var items =
+              new ArrayList<>(
+                  List.of(target.item(rows, alias == null ? target.name() : alias.name(), alias)));
+          if (hasOthers) {
+            fired.others().forEach(each -> items.add(each.shifted(relation.columns().size())));
+          } else if (fired.others().stream().anyMatch(Namespace.Item::areColumnsVisible)
+              && RuleActions.returnsAll(query.statement())) {
+            throw OrreryException.notSupported(
+                "RETURNING * with FROM or USING is not supported for a statement that a rule"
+                    + " replaces by an INSERT");
+          }
+          scope.setItems(items, rows.getRowType());
           List<Target> columns =
               TargetList.bind(
                       ExpressionBinder.plain(scope, Clause.RETURNING),
@@ -369,6 +379,20 @@ final class RuleBinder {
                   rows, TargetList.expressions(analysis, columns), names, scope.takeCorrelations());
           return new BoundQuery(rel, Relations.references(analysis, rel, columns));
         });
+  }
+
+  /** What an action returns as rows of the relation, followed by the values that it passes on. */
+  private RelNode returnedRows(BoundQuery action, Relation relation, int passedCount) {
+    var values = new ArrayList<>(TargetList.expressions(analysis, action.columns()));
+    var names = new ArrayList<>(relation.columns().stream().map(ColumnEntry::name).toList());
+    // Columns that the relation has got since the rule was made are NULL.
+    for (int i = values.size() - passedCount; i < names.size(); i++) {
+      values.add(i, analysis.constant(relation.columns().get(i).type(), null));
+    }
+    while (names.size() < values.size()) {
+      names.add("$" + names.size());
+    }
+    return Relations.project(action.rel(), values, names);
   }
 
   /** Puts the steps among the statement's writes. The result is its RETURNING or its count. */

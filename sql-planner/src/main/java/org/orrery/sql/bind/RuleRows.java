@@ -3,11 +3,14 @@ package org.orrery.sql.bind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -15,14 +18,19 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.TargetItem;
 
 /**
  * The rows that a statement would write, which rules know as OLD and NEW.
  *
  * @param oldAt the place of the former row's first column; -1 for INSERT
  * @param newAt the place of the new row's first column; -1 for DELETE
+ * @param others the items of the statement's FROM or USING; their values come before the new row
  */
-record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
+record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, List<Item> others) {
+
+  /** What an action calls the values that it passes on for the items in {@link #others}. */
+  private static final String PASSED = "*FROM*";
 
   static final String OLD = "old";
   static final String NEW = "new";
@@ -35,6 +43,25 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
 
     /** Whether the rows are only taken for a rule; a row then counts as often as it is joined. */
     boolean isForAction();
+  }
+
+  RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
+    this(relation, rel, oldAt, newAt, List.of());
+  }
+
+  private RuleRows over(RelNode newRel) {
+    return new RuleRows(relation, newRel, oldAt, newAt, others);
+  }
+
+  /** What an action adds to its RETURNING, so that the statement's can name {@link #others}. */
+  List<TargetItem> passedOn() {
+    int width = others.isEmpty() ? 0 : newAt < 0 ? rel.getRowType().getFieldCount() : newAt;
+    int nowhere = OrreryException.NO_POSITION;
+    return IntStream.range(0, width)
+        .mapToObj(
+            i -> new Expression.ColumnRef(List.of(PASSED, Integer.toString(i)), false, nowhere))
+        .map(column -> new TargetItem(column, null, nowhere))
+        .toList();
   }
 
   /** No rows, to check a rule with. */
@@ -70,15 +97,12 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
         values.set(newAt + i, analysis.constant(columns.get(i).type(), null));
       }
     }
-    return new RuleRows(
-        relation,
+    return over(
         Relations.project(
             project.getInput(),
             values,
             rel.getRowType().getFieldNames(),
-            project.getVariablesSet()),
-        oldAt,
-        newAt);
+            project.getVariablesSet()));
   }
 
   /** These rows, with the generated columns of NEW computed. */
@@ -94,8 +118,7 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
         values.set(newAt + each.column(), RexUtil.shift(each.value(), newAt));
       }
     }
-    return new RuleRows(
-        relation, Relations.project(rel, values, rel.getRowType().getFieldNames()), oldAt, newAt);
+    return over(Relations.project(rel, values, rel.getRowType().getFieldNames()));
   }
 
   /** OLD and NEW as items of FROM; in actions their columns are found only by qualified names. */
@@ -118,6 +141,22 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
         items.add(new Item(name, null, relation, columns, true, areColumnsVisible));
       }
     }
+    if (!others.isEmpty()) {
+      List<Namespace.Column> passed =
+          IntStream.range(0, passedOn().size())
+              .mapToObj(i -> analysis.rex.makeInputRef(rel, i))
+              .map(
+                  value ->
+                      new Namespace.Column(
+                          Integer.toString(value.getIndex()),
+                          value,
+                          PgRelType.typeOf(value.getType()),
+                          -1,
+                          0,
+                          0))
+              .toList();
+      items.add(new Item(PASSED, null, null, passed, true, false));
+    }
     return new Source(rel, items);
   }
 
@@ -130,7 +169,6 @@ record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt) {
     }
     RexNode test = ExpressionBinder.plain(scope, Clause.WHERE).condition(condition, "WHERE");
     RexNode kept = holds ? test : analysis.rex.makeCall(SqlStdOperatorTable.IS_NOT_TRUE, test);
-    return new RuleRows(
-        relation, Relations.filter(rel, kept, scope.takeCorrelations()), oldAt, newAt);
+    return over(Relations.filter(rel, kept, scope.takeCorrelations()));
   }
 }

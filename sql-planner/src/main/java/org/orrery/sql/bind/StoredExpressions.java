@@ -14,7 +14,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.catalog.ColumnEntry;
-import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.CastDef;
@@ -243,27 +242,6 @@ public final class StoredExpressions {
       RexNode _ = analysis.coercion.required(bound, type, "DEFAULT");
     }
     return stored.text(written, type.base());
-  }
-
-  /** An expression over a table's columns as the catalog would keep it, to compare it by text. */
-  static String text(Analysis analysis, TableEntry table, Expression written) {
-    ExpressionBinder binder =
-        ExpressionBinder.plain(CatalogExpressions.over(analysis, table), Clause.INDEX);
-    var stored = new StoredExpressions(binder);
-    String text = stored.text(written, null);
-    // Former releases wrote some expressions otherwise.
-    for (IndexEntry index : analysis.catalog.indexes(table.oid())) {
-      for (IndexEntry.Key key : index.keys()) {
-        String kept = key.expressionSql();
-        if (kept != null
-            && (text.equals(kept)
-                || text.equals(
-                    stored.named(false, () -> stored.text(ExpressionSql.parse(kept), null))))) {
-          return kept;
-        }
-      }
-    }
-    return text;
   }
 
   private @Nullable String ofDefault(ColumnEntry column) {

@@ -46,7 +46,12 @@ final class UpdateBinder {
   }
 
   /** The rows to write and the names over them. */
-  private record Rows(WriteTarget target, RelNode rel, Scope scope) {}
+  private record Rows(WriteTarget target, RelNode rel, Scope scope) {
+    /** The items of FROM or USING. */
+    List<Namespace.Item> others() {
+      return scope.items().subList(1, scope.items().size());
+    }
+  }
 
   private Rows rows(
       TableRef.Relation table,
@@ -165,7 +170,9 @@ final class UpdateBinder {
             delete.table(), outer, delete.with(), delete.using(), delete.where(), Privilege.DELETE);
     RelNode rel = filtered(rows.rel(), delete.where(), rows.scope());
     if (rules != null) {
-      rel = rules.apply(rows.target(), new RuleRows(rows.target().relation(), rel, 0, -1));
+      rel =
+          rules.apply(
+              rows.target(), new RuleRows(rows.target().relation(), rel, 0, -1, rows.others()));
     }
     return write(
         rows,
@@ -198,7 +205,11 @@ final class UpdateBinder {
           rules.apply(
               rows.target(),
               new RuleRows(
-                  rows.target().relation(), withColumns(rel, row, correlations), 0, newAt));
+                  rows.target().relation(),
+                  withColumns(rel, row, correlations),
+                  0,
+                  newAt,
+                  rows.others()));
       row =
           IntStream.range(0, row.size())
               .<RexNode>mapToObj(i -> analysis.rex.makeInputRef(both, newAt + i))

@@ -411,7 +411,11 @@ final class RoutineParser {
     if (!cursor.is(')')) {
       do {
         switch (cursor.kind()) {
-          case TokenBuffer.STRING, TokenBuffer.NUMBER, TokenBuffer.INTEGER -> {
+          case TokenBuffer.INTEGER -> {
+            arguments.add(Long.toString(Long.parseLong(cursor.text())));
+            cursor.advance();
+          }
+          case TokenBuffer.STRING, TokenBuffer.NUMBER -> {
             arguments.add(cursor.text());
             cursor.advance();
           }

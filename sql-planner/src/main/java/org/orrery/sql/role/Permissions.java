@@ -131,9 +131,19 @@ public final class Permissions {
 
   /** What it may do with a column by privileges on the column alone. */
   public int ofColumn(int relationOid, int column) {
-    AclEntry lists = ChunkPrivileges.lists(catalog, SystemClasses.PG_CLASS, relationOid);
-    Acl list = lists == null ? null : lists.lists().get(column);
+    Acl list = columnList(relationOid, column);
     return list == null ? 0 : list.privileges(inherited());
+  }
+
+  /** What it may grant on a column by privileges on the column alone. */
+  public int optionsOfColumn(int relationOid, int column) {
+    Acl list = columnList(relationOid, column);
+    return list == null ? 0 : list.options(inherited());
+  }
+
+  private @Nullable Acl columnList(int relationOid, int column) {
+    AclEntry lists = ChunkPrivileges.lists(catalog, SystemClasses.PG_CLASS, relationOid);
+    return lists == null ? null : lists.lists().get(column);
   }
 
   /** Whether the information schema shows it an object: it owns it or may do something with it. */

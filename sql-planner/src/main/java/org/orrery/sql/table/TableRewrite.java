@@ -93,7 +93,9 @@ public final class TableRewrite {
     session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
     chunks.restore(session, moved);
     TableRows.insert(
-        session, TableRows.target(session, moved), withDefaults(before, moved, rows, changed));
+        session,
+        TableRows.target(session, moved, column -> !isThere(before, column)),
+        withDefaults(before, moved, rows, changed));
   }
 
   /** The rows with the defaults of new columns, computed for each. */

@@ -3,6 +3,7 @@ package org.orrery.sql.table;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.orrery.data.Batch;
@@ -72,10 +73,21 @@ public final class TableRows {
 
   /** A table for rows that need no checks, because they have been in a table already. */
   public static TableTarget target(SessionAccess session, TableEntry table) {
+    return target(session, table, _ -> true);
+  }
+
+  /** The same, where only the generated columns that a test picks are computed. */
+  static TableTarget target(
+      SessionAccess session, TableEntry table, Predicate<ColumnEntry> isComputed) {
     TableSchema schema = session.catalog().storageSchema(table);
     List<String> names = table.columns().stream().map(ColumnEntry::name).toList();
     List<TableTarget.Computed> computed =
-        session.planner().tableExpressions(table, session.planning()).computed();
+        session.planner().tableExpressions(table, session.planning()).computed().stream()
+            .filter(
+                each ->
+                    each.column() >= names.size()
+                        || isComputed.test(table.columns().get(each.column())))
+            .toList();
     session.authorizeCalls(computed.stream().map(TableTarget.Computed::value).toList());
     return new TableTarget(
         schema,

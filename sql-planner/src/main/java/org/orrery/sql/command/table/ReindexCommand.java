@@ -8,13 +8,21 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.cagg.AggregateChanges;
+import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
+import org.orrery.sql.catalog.ObjectAddress;
+import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SearchConfigurationEntry;
+import org.orrery.sql.catalog.SearchDictionaryEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
@@ -24,11 +32,14 @@ import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.UtilityStatement.Reindex;
 import org.orrery.sql.pgcatalog.text.SqlNames;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
+import org.orrery.sql.table.RowChecks;
+import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -162,6 +173,7 @@ public final class ReindexCommand {
     var tables = new ArrayList<TableEntry>();
     for (Relation relation : session.catalog().relations()) {
       if (relation instanceof TableEntry table
+          && !TableTree.isPartitioned(session.catalog(), table)
           && (schema == null || table.schemaOid() == schema.oid())) {
         tables.add(table);
       }
@@ -172,13 +184,56 @@ public final class ReindexCommand {
     }
   }
 
+  /**
+   * Rewrites a table whose rows are kept with keys that may be stale: a function or a text search
+   * configuration that computes them may have been redefined.
+   *
+   * @return whether the table was rewritten
+   */
+  public boolean recomputeKeys(TableEntry table, List<IndexEntry> indexes) {
+    List<IndexEntry> stale = indexes.stream().filter(this::mayBeStale).toList();
+    if (stale.isEmpty() || TableTree.isPartitioned(session.catalog(), table)) {
+      return false;
+    }
+    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+    TableEntry locked = TableTree.table(session.catalog(), table.oid());
+    PendingWork.requireNone(session, locked, "REINDEX INDEX");
+    session.maintain(
+        locked,
+        () -> {
+          for (IndexEntry index : stale) {
+            if (index.isUnique()) {
+              new RowChecks(session).unique(locked, index);
+            }
+          }
+          new TableRewrite(session).run(locked, locked, new CatalogChange(session.catalog()));
+        });
+    return true;
+  }
+
+  private boolean mayBeStale(IndexEntry index) {
+    return index.hasStoredKeys()
+        && session.catalog().dependencies().needs(ObjectAddress.of(index)).stream()
+            .map(Dependency::referenced)
+            .filter(each -> !Oids.isBuiltIn(each.oid()))
+            .map(session.catalog().dependencies()::holder)
+            .anyMatch(
+                each ->
+                    each instanceof RoutineEntry
+                        || each instanceof OperatorEntry
+                        || each instanceof SearchConfigurationEntry
+                        || each instanceof SearchDictionaryEntry);
+  }
+
   /** Rebuilds one index of a table or, for 0, all, unless the table has gone meanwhile. */
   private void rebuild(int tableOid, int indexOid) {
     if (!(session.catalog().relation(tableOid) instanceof TableEntry table)) {
       return;
     }
+    var rebuilt = new ArrayList<IndexEntry>();
     for (IndexEntry index : session.catalog().indexes(tableOid)) {
       if (indexOid == 0 || index.oid() == indexOid) {
+        rebuilt.add(index);
         for (List<Integer> columns : IndexLookups.of(table, index)) {
           session.tables().dropIndex(table.storageId(), columns);
         }
@@ -187,7 +242,9 @@ public final class ReindexCommand {
         }
       }
     }
-    session.tables().buildIndexes(session.catalog().storageSchema(table));
+    if (!recomputeKeys(table, rebuilt)) {
+      session.tables().buildIndexes(session.catalog().storageSchema(table));
+    }
     for (TableEntry partition :
         TableTree.isPartitioned(session.catalog(), table)
             ? TableTree.children(session.catalog(), table)

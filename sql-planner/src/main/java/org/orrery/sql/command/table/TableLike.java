@@ -156,7 +156,7 @@ final class TableLike {
         "ALTER TABLE "
             + Deparser.qualifiedName(table.parts())
             + " ADD "
-            + IndexText.constraint(session.catalog(), index, false);
+            + IndexText.wholeConstraint(session.catalog(), index);
     return PgParser.parse(named(sql)).getFirst().statement();
   }
 

@@ -53,7 +53,7 @@ final class ColumnPrivileges {
     }
     SecuredObject table = SecuredObject.of(catalog, relation);
     return Privileges.may(permissions, table, wanted)
-        || (permissions.ofColumn(table.oid(), column.number()) & wanted.held()) != 0;
+        || Privileges.mayOnColumn(permissions, table, column.number(), wanted);
   }
 
   private static @Nullable ColumnEntry column(Relation relation, Vector argument, int row) {

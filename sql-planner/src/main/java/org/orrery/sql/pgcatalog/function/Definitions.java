@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemSchemas;
@@ -38,6 +39,7 @@ import org.orrery.sql.pgcatalog.text.ExpressionText;
 import org.orrery.sql.pgcatalog.text.ForeignKeyText;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.RuleText;
+import org.orrery.sql.pgcatalog.text.ShownConstants;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.StatisticsObjects;
 import org.orrery.sql.pgcatalog.text.StoredText;
@@ -172,7 +174,9 @@ final class Definitions {
         chunk == null ? session.catalog() : new ChunkCatalog(session.catalog(), List.of(chunk));
     for (TriggerEntry trigger : catalog.triggers()) {
       if (trigger.oid() == oid) {
-        return TriggerText.statement(catalog, trigger, session.searchPath(), !isPretty);
+        return ShownConstants.in(
+            TriggerText.statement(catalog, trigger, session.searchPath(), !isPretty),
+            context.format());
       }
     }
     KeyTrigger ofKey = KeyTrigger.find(catalog, oid);
@@ -210,10 +214,15 @@ final class Definitions {
   private static @Nullable String expression(
       EvaluationContext context, Vector[] arguments, int row, boolean isPretty) {
     int table = (int) longAt(arguments, 1, row);
-    if (table != 0 && SessionInfo.of(context).catalog().relation(table) == null) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    if (table != 0 && catalog.relation(table) == null) {
       return null;
     }
     String sql = textAt(arguments, 0, row);
+    InheritanceEntry partition = catalog.inheritance(table);
+    if (partition != null && partition.bound() != null && partition.bound().sql().equals(sql)) {
+      return ShownConstants.bound(catalog, partition, context.format());
+    }
     String shown = StoredText.shown(context, ExpressionText.definition(sql, isPretty));
     // Without a table, only the condition of a domain has a column.
     return table == 0 && sql.contains("VALUE") ? StoredText.ofDomain(shown) : shown;

@@ -100,7 +100,14 @@ final class Privileges {
     return relation != null
         && relation.columns().stream()
             .map(ColumnEntry::number)
-            .anyMatch(column -> (permissions.ofColumn(object.oid(), column) & wanted.held()) != 0);
+            .anyMatch(column -> mayOnColumn(permissions, object, column, wanted));
+  }
+
+  /** Whether the privileges on a column alone have one of those wanted. */
+  static boolean mayOnColumn(
+      Permissions permissions, SecuredObject table, int column, Wanted wanted) {
+    return (permissions.ofColumn(table.oid(), column) & wanted.held()) != 0
+        || (permissions.optionsOfColumn(table.oid(), column) & wanted.grantable()) != 0;
   }
 
   /** The permissions of the role that is asked about; a number that no role has stands for one. */

@@ -45,7 +45,7 @@ final class RoutineTexts {
         parts.add(
             mode(routine, parameter)
                 + named(parameter)
-                + (value == null ? "" : " DEFAULT " + StoredText.shown(catalog, path, value)));
+                + (value == null ? "" : " DEFAULT " + StoredText.shown(context, value)));
       }
     }
     int direct = routine.aggregate() == null ? -1 : routine.aggregate().directCount();

@@ -10,7 +10,6 @@ import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
-import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -31,14 +30,14 @@ final class ConstraintViews {
 
   private final String database;
   private final Catalog catalog;
-  private final SearchPath path;
+  private final EvaluationContext context;
   private final Permissions permissions;
 
   private ConstraintViews(EvaluationContext context) {
     SessionInfo session = SessionInfo.of(context);
     this.database = session.databaseName();
     this.catalog = session.catalog();
-    this.path = session.searchPath();
+    this.context = context;
     this.permissions = session.permissions();
   }
 
@@ -140,7 +139,7 @@ final class ConstraintViews {
                 check.name(),
                 Kind.CHECK,
                 ExpressionText.columns(sql, table),
-                "(" + StoredText.shown(catalog, path, sql) + ")"));
+                "(" + StoredText.shown(context, sql) + ")"));
       }
       for (ColumnEntry column : table.columns()) {
         if (column.isNotNull()) {
@@ -203,7 +202,7 @@ final class ConstraintViews {
       if (type.definition() instanceof TypeEntry.Domain domain
           && permissions.hasPrivilegesOf(type.ownerOid())) {
         for (TableEntry.CheckEntry check : domain.checks()) {
-          String sql = StoredText.shown(catalog, path, check.conditionSql());
+          String sql = StoredText.shown(context, check.conditionSql());
           rows.row()
               .set("constraint_catalog", database)
               .set("constraint_schema", SqlNames.schema(catalog, type.schemaOid()))

@@ -54,6 +54,7 @@ final class PolicyRows {
                   "roles",
                   policy.roles().stream()
                       .map(role -> role == 0 ? "public" : SqlNames.role(catalog, role))
+                      .sorted()
                       .toList())
               .set("cmd", policy.command().name().toUpperCase(Locale.ROOT))
               .set("qual", condition(context, policy.usingQuery()))

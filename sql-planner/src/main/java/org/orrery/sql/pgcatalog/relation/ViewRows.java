@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import java.util.List;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ExtensionEntry;
@@ -16,6 +17,7 @@ import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.IndexText;
+import org.orrery.sql.pgcatalog.text.ShownConstants;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.pgcatalog.text.ViewText;
@@ -33,10 +35,17 @@ final class ViewRows {
     to.session(
         "pg_catalog.pg_indexes",
         (context, rows) ->
-            indexes(SessionInfo.of(context).catalog(), SessionInfo.of(context).searchPath(), rows));
+            indexes(
+                SessionInfo.of(context).catalog(),
+                SessionInfo.of(context).searchPath(),
+                context.format(),
+                rows));
     var usual = new SearchPath(List.of(SystemSchemas.PG_CATALOG, SystemSchemas.PUBLIC));
     to.describedChunks(
-        "pg_indexes", (chunks, rows) -> indexes(chunks, usual, rows), "tablename", "indexname");
+        "pg_indexes",
+        (chunks, rows) -> indexes(chunks, usual, FormatSettings.DEFAULT, rows),
+        "tablename",
+        "indexname");
     to.pg("pg_available_extensions", ViewRows::availableExtensions);
     to.pg("pg_available_extension_versions", ViewRows::extensionVersions);
   }
@@ -88,7 +97,8 @@ final class ViewRows {
     }
   }
 
-  private static void indexes(Catalog catalog, SearchPath path, RowWriter rows) {
+  private static void indexes(
+      Catalog catalog, SearchPath path, FormatSettings format, RowWriter rows) {
     for (IndexEntry index : catalog.indexes()) {
       Relation table = catalog.relation(index.tableOid());
       if (table != null
@@ -102,7 +112,10 @@ final class ViewRows {
             .set("tablespace", TablespaceEntry.nameOf(catalog, index.oid()))
             .set(
                 "indexdef",
-                StoredText.shown(catalog, path, IndexText.statement(catalog, index, path, false)));
+                ShownConstants.in(
+                    StoredText.shown(
+                        catalog, path, IndexText.statement(catalog, index, path, false)),
+                    format));
       }
     }
   }

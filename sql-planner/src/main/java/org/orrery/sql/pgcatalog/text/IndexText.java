@@ -65,6 +65,16 @@ public final class IndexText {
 
   /** The definition of the constraint that an index belongs to. */
   public static String constraint(Catalog catalog, IndexEntry index, boolean isPretty) {
+    return constraint(catalog, index, isPretty, "");
+  }
+
+  /** The constraint with the storage parameters of its index, which only EXCLUDE shows. */
+  public static String wholeConstraint(Catalog catalog, IndexEntry index) {
+    return constraint(catalog, index, false, parameters(" WITH (", index.parameters()));
+  }
+
+  private static String constraint(
+      Catalog catalog, IndexEntry index, boolean isPretty, String parametersOfKey) {
     RowExclusion exclusion = index.exclusion();
     String timing =
         exclusion == null || !exclusion.isDeferrable()
@@ -106,6 +116,7 @@ public final class IndexText {
             : index.nullsNotDistinct() ? "UNIQUE NULLS NOT DISTINCT " : "UNIQUE ")
         + columns(catalog, index)
         + included(catalog, index)
+        + parametersOfKey
         + timing;
   }
 

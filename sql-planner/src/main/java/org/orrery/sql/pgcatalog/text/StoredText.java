@@ -54,10 +54,10 @@ public final class StoredText {
 
   private StoredText() {}
 
-  /** A stored expression with names of relations as the session's search path needs them. */
+  /** A stored expression with names and constants as a session writes them. */
   public static String shown(EvaluationContext context, String sql) {
     SessionInfo session = SessionInfo.of(context);
-    return shown(session.catalog(), session.searchPath(), sql);
+    return ShownConstants.in(shown(session.catalog(), session.searchPath(), sql), context.format());
   }
 
   /** A stored expression with names of relations as a search path needs them. */

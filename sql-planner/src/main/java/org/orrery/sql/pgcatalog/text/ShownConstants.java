@@ -1,0 +1,116 @@
+package org.orrery.sql.pgcatalog.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.orrery.data.ByteSink;
+import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.Typmods;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.PartitionBound;
+import org.orrery.sql.catalog.PartitionKey;
+import org.orrery.sql.inheritance.TableTree;
+
+/**
+ * Shows stored constants as a session writes values. The catalog keeps times in UTC and in ISO's
+ * style; PostgreSQL shows them in the session's zone and styles.
+ */
+public final class ShownConstants {
+
+  private static final Map<String, SqlType> TYPES =
+      Map.of(
+          "timestamp with time zone", BuiltinTypes.TIMESTAMPTZ,
+          "timestamp without time zone", BuiltinTypes.TIMESTAMP,
+          "date", BuiltinTypes.DATE,
+          "interval", BuiltinTypes.INTERVAL,
+          "tstzrange", BuiltinTypes.TSTZRANGE,
+          "tsrange", BuiltinTypes.TSRANGE,
+          "daterange", BuiltinTypes.DATERANGE);
+
+  /** A quoted identifier, or a literal with its cast if that is to one of {@link #TYPES}. */
+  private static final Pattern CONSTANT =
+      Pattern.compile(
+          "\"[^\"]*+\"|'([^']*+)'(?:::(timestamp(?:\\(\\d\\))? with(?:out)? time zone"
+              + "|date|interval|(?:tstz|ts|date)range)(?![\\w$.])(\\[])?)?");
+
+  /** Former releases kept constants as they were written, such as {@code 'now'}. */
+  private static final Pattern ISO_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
+  private ShownConstants() {}
+
+  /** A stored expression, or a statement around one, with its constants in a session's formats. */
+  public static String in(String sql, FormatSettings format) {
+    return CONSTANT
+        .matcher(sql)
+        .replaceAll(
+            match -> {
+              String shown = match.group();
+              if (match.group(2) != null) {
+                SqlType named =
+                    Objects.requireNonNull(TYPES.get(match.group(2).replaceAll("\\(\\d\\)", "")));
+                SqlType type =
+                    match.group(3) == null ? named : Objects.requireNonNull(named.array());
+                shown =
+                    "'"
+                        + text(match.group(1), type, format)
+                        + shown.substring(match.end(1) - match.start());
+              }
+              return Matcher.quoteReplacement(shown);
+            });
+  }
+
+  /** The bound of a partition, whose values have no casts, in a session's formats. */
+  public static String bound(Catalog catalog, InheritanceEntry partition, FormatSettings format) {
+    int parent = partition.parents().getFirst();
+    List<PartitionKey.Part> key =
+        Objects.requireNonNull(catalog.partitionKey(parent))
+            .parts(TableTree.table(catalog, parent));
+    PartitionBound stored = Objects.requireNonNull(partition.bound());
+    PartitionBound shown =
+        switch (stored) {
+          case PartitionBound.In(List<String> values) ->
+              new PartitionBound.In(values(values, key, format));
+          case PartitionBound.Range(List<String> from, List<String> to) ->
+              new PartitionBound.Range(values(from, key, format), values(to, key, format));
+          case PartitionBound.Default _, PartitionBound.Hash _ -> stored;
+        };
+    return shown.sql();
+  }
+
+  /** A list's values all belong to the key's one part. */
+  private static List<String> values(
+      List<String> stored, List<PartitionKey.Part> key, FormatSettings format) {
+    var shown = new ArrayList<String>();
+    for (String value : stored) {
+      SqlType type = key.get(shown.size() % key.size()).type().base();
+      shown.add(
+          value.startsWith("'") && TYPES.containsValue(type)
+              ? "'" + text(value.substring(1, value.length() - 1), type, format) + "'"
+              : value);
+    }
+    return shown;
+  }
+
+  private static String text(String stored, SqlType type, FormatSettings format) {
+    boolean isInterval = type == BuiltinTypes.INTERVAL || type.element() == BuiltinTypes.INTERVAL;
+    if (isInterval
+        ? format.intervalStyle() == FormatSettings.DEFAULT.intervalStyle()
+        : !ISO_DATE.matcher(stored).find()) {
+      return stored;
+    }
+    Vector value = Vector.allocate(type.kind(), 1);
+    byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
+    type.codec().parseText(bytes, 0, bytes.length, Typmods.NONE, format, value, 0);
+    var sink = new ByteSink(32);
+    type.codec().formatText(value, 0, format, sink);
+    return sink.toString();
+  }
+}
