@@ -128,3 +128,7 @@ SET search_path = '';
 SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'public.people'::regclass AND attnum > 0 ORDER BY attnum;
 --> ERROR | 42P01 | relation "public.people" does not exist
 --> position: 76
+SELECT citext_larger('a', 'B'), citext_smaller('a', 'B'), citext_hash('a') = citext_hash('A');
+--> ERROR | 42883 | function citext_larger(unknown, unknown) does not exist
+--> position: 8
+--> hint: No function matches the given name and argument types. You might need to add explicit type casts.

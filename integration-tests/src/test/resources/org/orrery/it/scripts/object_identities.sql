@@ -97,3 +97,11 @@ SELECT * FROM pg_sequence_parameters('counter'::regclass);
 SELECT name, setting FROM pg_show_all_settings() WHERE name = 'block_size';
 --> (name text, setting text)
 --> block_size | 8192
+
+-- These functions give one record, also for NULL.
+SELECT * FROM pg_identify_object(NULL, NULL, NULL);
+--> (type text, schema text, name text, identity text)
+--> NULL | NULL | NULL | NULL
+SELECT CASE WHEN true THEN pg_walfile_name_offset('0/10') END, pg_sequence_parameters(NULL);
+--> (case record, pg_sequence_parameters record)
+--> (000000010000000000000000,16) | NULL

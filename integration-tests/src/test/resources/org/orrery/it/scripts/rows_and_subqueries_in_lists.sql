@@ -104,3 +104,6 @@ select r, count(*) from (select row(w) r from word) s group by r order by r;
 --> (B) | 1
 --> (c) | 1
 --> () | 1
+SELECT (generate_series(1, 2), 1) < ANY (SELECT 1, 1);
+--> ERROR | 42804 | row comparison operator must not return a set
+--> position: 35

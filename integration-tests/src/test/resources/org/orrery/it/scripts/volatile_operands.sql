@@ -38,3 +38,9 @@ select exists (select nextval('s'), 1 / 0);
 select currval('s');
 --> (currval int8)
 --> 15
+
+-- Aggregates share no call of a volatile function.
+CREATE SEQUENCE summed;
+SELECT sum(nextval('summed')), sum(nextval('summed')) FROM generate_series(1, 3);
+--> (sum numeric, sum numeric)
+--> 9 | 12

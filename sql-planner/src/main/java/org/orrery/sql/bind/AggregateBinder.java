@@ -31,11 +31,15 @@ final class AggregateBinder {
     this.binder = binder;
     this.analysis = binder.analysis;
     this.call = call;
+    this.filter = filterOf(binder, call);
+  }
+
+  /** Binds the condition of a call's FILTER; null without one. */
+  static @Nullable RexNode filterOf(ExpressionBinder binder, FunctionCall call) {
     Expression condition = call.filter();
-    this.filter =
-        condition == null
-            ? null
-            : ExpressionBinder.plain(binder.scope, Clause.FILTER).condition(condition, "FILTER");
+    return condition == null
+        ? null
+        : ExpressionBinder.plain(binder.scope, Clause.FILTER).condition(condition, "FILTER");
   }
 
   /** The condition of the call's FILTER; null without one. */
@@ -49,7 +53,8 @@ final class AggregateBinder {
     var read = new ArrayList<>(resolved.arguments());
     order.forEach(each -> read.add(each.rex()));
     Owner owner = owner(read);
-    checkArguments(resolved);
+    requireStar(call, resolved);
+    resolved.arguments().forEach(AggregateBinder::checkNested);
     var arguments = new ArrayList<>(resolved.arguments());
     for (int i = 0; i < call.arguments().size(); i++) {
       if (call.distinct()) {
@@ -75,10 +80,7 @@ final class AggregateBinder {
                     call.distinct(),
                     order));
     return new Bound.Value(
-            analysis.collations.result(value, resolved.arguments()),
-            resolved.type(),
-            -1,
-            call.position())
+            analysis.collations.result(value, resolved), resolved.type(), -1, call.position())
         .as(resolved.domain());
   }
 
@@ -185,7 +187,8 @@ final class AggregateBinder {
     }
   }
 
-  private void checkArguments(Resolved resolved) {
+  /** Refuses a call that has neither arguments nor a star. */
+  static void requireStar(FunctionCall call, Resolved resolved) {
     if (!call.star() && resolved.arguments().isEmpty()) {
       throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE,
@@ -193,7 +196,6 @@ final class AggregateBinder {
               CallBinder.name(call))
           .at(call.position());
     }
-    resolved.arguments().forEach(AggregateBinder::checkNested);
   }
 
   private static SqlType typeOf(Resolved resolved, int argument) {
@@ -286,10 +288,15 @@ final class AggregateBinder {
               "aggregate function calls cannot contain window function calls")
           .at(window.position());
     }
+    refuseSets(argument, "aggregate");
+  }
+
+  /** Refuses a set-returning call in an argument of an aggregate or window function. */
+  static void refuseSets(RexNode argument, String kind) {
     Placeholder set = Placeholder.findIn(argument, false);
     if (set != null) {
       throw OrreryException.notSupported(
-              "aggregate function calls cannot contain set-returning function calls")
+              "%s function calls cannot contain set-returning function calls", kind)
           .withHint(
               "You might be able to move the set-returning function into a LATERAL FROM item.")
           .at(set.position());

@@ -89,6 +89,9 @@ final class Analysis {
   /** What the column of each scalar subquery is called. */
   final IdentityHashMap<Expression.ScalarSubquery, String> subqueryNames = new IdentityHashMap<>(4);
 
+  /** What the fields are called in the rows that SEARCH and CYCLE add to a query. */
+  final IdentityHashMap<Expression.Row, List<String>> fieldNames = new IdentityHashMap<>(4);
+
   /** How the computed entries of select lists were written. */
   final IdentityHashMap<Bound, Expression> writtenTargets = new IdentityHashMap<>(4);
 

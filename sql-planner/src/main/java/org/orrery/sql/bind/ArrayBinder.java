@@ -169,7 +169,7 @@ final class ArrayBinder {
             element.base(),
             array.typmod(),
             array.position())
-        .as(array.declared().element());
+        .as(array.declared().underlying().element());
   }
 
   /** An index, or NULL for a limit that was left out. */
@@ -204,7 +204,7 @@ final class ArrayBinder {
             type,
             array.typmod(),
             array.position())
-        .as(array.declared().variety() == SqlType.Variety.DOMAIN ? null : array.declared());
+        .as(array.declared().underlying());
   }
 
   /**

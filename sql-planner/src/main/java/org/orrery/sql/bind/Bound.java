@@ -54,10 +54,23 @@ sealed interface Bound {
       return known == declared ? this : new Value(rex, type, typmod, position, known);
     }
 
-    /** The domain that all values have; null when they differ. */
+    /**
+     * The domain that all values have; null when they differ. An array of a domain is no domain
+     * itself, so a bare NULL beside it takes its type.
+     */
     static @Nullable SqlType sharedDomain(List<? extends Bound> values) {
-      SqlType first = values.isEmpty() ? null : values.getFirst().declared();
-      return values.stream().allMatch(each -> each.declared() == first) ? first : null;
+      SqlType shared = null;
+      boolean hasNull = false;
+      for (Bound value : values) {
+        if (value instanceof Literal literal && literal.text() == null) {
+          hasNull = true;
+        } else if (shared != null && shared != value.declared()) {
+          return null;
+        } else {
+          shared = value.declared();
+        }
+      }
+      return hasNull && shared != null && !shared.isArray() ? null : shared;
     }
   }
 

@@ -372,7 +372,7 @@ final class CallBinder {
       arguments.add(index == FunctionResolver.DEFAULT ? defaultOf(function, i) : given.get(index));
     }
     var actual = new ArrayList<SqlType>();
-    arguments.forEach(argument -> actual.add(argument.type()));
+    arguments.forEach(argument -> actual.add(Polymorphism.typeOf(argument)));
     List<SqlType> types =
         Polymorphism.resolve(
             analysis.coercion, actual, match.types(), function.returnType(), call.position());
@@ -455,8 +455,8 @@ final class CallBinder {
     }
     RexNode rex = analysis.call(resolved.function(), resolved.type(), resolved.arguments());
     boolean isVolatile = resolved.function().isVolatile();
-    RexNode column = collector.add(rex, isVolatile, call.position());
-    analysis.collations.result(column, resolved.arguments());
+    RexNode column =
+        analysis.collations.result(collector.add(rex, isVolatile, call.position()), resolved);
     SqlType domain = resolved.domain();
     return new Bound.Value(column, resolved.type().base(), -1, call.position())
         .as(domain != null && domain.isConstrained() ? domain : resolved.type());

@@ -1,6 +1,5 @@
 package org.orrery.sql.bind;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -16,6 +15,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
@@ -62,14 +62,16 @@ final class Collations {
     }
   }
 
-  /** Says that an expression stands for a call with these arguments. */
-  @CanIgnoreReturnValue
-  <T extends RexNode> T result(T value, List<RexNode> arguments) {
-    DerivedCollation collation = of(arguments);
+  /** What stands for the result of an aggregate, window function or set-returning function. */
+  RexNode result(RexNode value, CallBinder.Resolved call) {
+    DerivedCollation collation = of(call.arguments());
     if (collation != null && isCollatable(value)) {
       known.put(value, collation);
     }
-    return value;
+    return Composites.isAnonymous(call.type())
+        ? RecordKeys.shaped(
+            analysis, value, Composites.passedOn(call.function(), call.arguments(), this))
+        : value;
   }
 
   /** {@code operand COLLATE name}. */
@@ -169,30 +171,14 @@ final class Collations {
 
   /** The fields of a row that a select list makes, with their collations. */
   private List<OutputColumn> collatedFields(Target target) {
-    if (target.fields().isEmpty()) {
-      return target.fields();
-    }
-    List<@Nullable DerivedCollation> collations = new ArrayList<>();
-    switch (target.value()) {
-      case Bound.Row row -> row.fields().forEach(each -> collations.add(of(each)));
-      case Bound.Composite row -> row.fields().forEach(each -> collations.add(of(each)));
-      case Bound.Value row ->
-          RecordKeys.fields(analysis, row.rex()).forEach(each -> collations.add(of(each)));
-      default -> {}
-    }
-    var fields = new ArrayList<>(target.fields());
-    for (int i = 0; i < collations.size(); i++) {
-      OutputColumn field = fields.get(i);
-      fields.set(
-          i, new OutputColumn(field.name(), field.type(), DerivedCollation.oid(collations.get(i))));
-    }
-    return fields;
+    List<OutputColumn> fields = Composites.shape(target.value(), this);
+    return fields.isEmpty() ? target.fields() : fields;
   }
 
   /** Says that an expression just made stands for a field of an anonymous record. */
   RexNode field(RexNode value, OutputColumn field, int position) {
     column(value, declared(field.collationOid()), position);
-    return value;
+    return RecordKeys.shaped(analysis, value, field.fields());
   }
 
   /** A function, aggregate or set-returning function for the collation of its arguments. */
@@ -211,11 +197,14 @@ final class Collations {
   @Nullable RexNode call(FunctionDef function, SqlKind kind, SqlType type, List<RexNode> operands) {
     DerivedCollation derived = of(operands);
     if (derived == null) {
-      return kind.belongsTo(SqlKind.BINARY_COMPARISON) ? ofRecords(function, kind, operands) : null;
+      boolean isOrder = isBuckets(function);
+      List<RexNode> keys =
+          isOrder || kind.belongsTo(SqlKind.BINARY_COMPARISON)
+              ? ofRecords(function, isOrder ? SqlKind.LESS_THAN : kind, operands)
+              : null;
+      return keys == null ? null : analysis.call(function, kind, type, keys);
     }
-    if (function.name().equals("width_bucket")
-        && function.schema().equals("pg_catalog")
-        && needsKeys(derived, SqlKind.LESS_THAN, operands.getFirst())) {
+    if (isBuckets(function) && needsKeys(derived, SqlKind.LESS_THAN, operands.getFirst())) {
       return analysis.call(
           function,
           type,
@@ -229,31 +218,35 @@ final class Collations {
               : null;
       return analysis.constant(type, name == null ? null : name.getBytes(StandardCharsets.UTF_8));
     }
-    if (kind != SqlKind.OTHER_FUNCTION && needsKeys(derived, kind, operands.getFirst())) {
-      return analysis.call(ofKeys(kind), kind, type, keys(operands, derived));
+    // An operator's function may be called by its name.
+    boolean isByName =
+        kind == SqlKind.OTHER_FUNCTION && type == BuiltinTypes.BOOL && operands.size() == 2;
+    SqlKind comparison = isByName ? kindOf(function) : kind;
+    if (comparison != SqlKind.OTHER_FUNCTION
+        && needsKeys(derived, comparison, operands.getFirst())) {
+      return analysis.call(ofKeys(comparison), comparison, type, keys(operands, derived));
     }
     FunctionDef variant = variant(function, derived);
     return variant.name().equals(function.name()) ? null : analysis.call(variant, type, operands);
   }
 
-  /** A comparison of two rows of one type whose fields need keys; else null. */
-  private @Nullable RexNode ofRecords(FunctionDef function, SqlKind kind, List<RexNode> operands) {
-    RexNode left = operands.getFirst();
-    RexNode right = operands.getLast();
-    if (!function.name().startsWith("record_") || typeOf(right).oid() != typeOf(left).oid()) {
+  private static boolean isBuckets(FunctionDef function) {
+    return function.name().equals("width_bucket") && function.schema().equals("pg_catalog");
+  }
+
+  /** The keys of two compared rows of one type, or arrays of them; null if they need none. */
+  private @Nullable List<RexNode> ofRecords(
+      FunctionDef function, SqlKind kind, List<RexNode> operands) {
+    RexNode model =
+        Oids.isBuiltIn(function.oid())
+            ? RecordKeys.model(analysis, operands.getFirst(), operands.getLast())
+            : null;
+    if (model == null) {
       return null;
     }
-    // Anonymous rows may differ in their fields, which the plain comparison reports.
-    List<SqlType> fields = RecordKeys.types(analysis, left);
-    List<SqlType> others = RecordKeys.types(analysis, right);
-    if ((!fields.isEmpty() && !others.isEmpty() && !fields.equals(others))
-        || RecordKeys.haveOtherShapes(analysis, left, right)) {
-      return null;
-    }
-    RexNode written = fields.isEmpty() ? right : left;
     List<RexNode> keys =
-        operands.stream().map(each -> RecordKeys.of(analysis, each, written, kind)).toList();
-    return keys.equals(operands) ? null : analysis.call(function, kind, BuiltinTypes.BOOL, keys);
+        operands.stream().map(each -> RecordKeys.of(analysis, each, model, kind)).toList();
+    return keys.equals(operands) ? null : keys;
   }
 
   /** A value without its collation, for an order by bytes. */
@@ -275,6 +268,14 @@ final class Collations {
           case PgForm.Quantified quantified -> quantified.operator();
           default -> null;
         };
+    if (function != null
+        && operands.size() == 2
+        && RecordKeys.holdsRows(typeOf(operands.getFirst()))) {
+      SqlKind comparison = kindOf(function);
+      List<RexNode> keys =
+          comparison == SqlKind.OTHER_FUNCTION ? null : ofRecords(function, comparison, operands);
+      return keys == null ? null : analysis.form(form, BuiltinTypes.BOOL, keys);
+    }
     DerivedCollation derived = function == null ? null : of(operands);
     if (function == null || derived == null) {
       return null;
@@ -386,10 +387,7 @@ final class Collations {
     if (columns.stream()
         .map(targets::get)
         .allMatch(
-            target ->
-                target.collation() == null
-                    && !target.value().type().isRow()
-                    && target.fields().isEmpty())) {
+            target -> target.collation() == null && !RecordKeys.holdsRows(target.value().type()))) {
       return new Keyed(rel, columns);
     }
     var values = new ArrayList<RexNode>(analysis.rex.identityProjects(rel.getRowType()));
@@ -399,7 +397,7 @@ final class Collations {
       Target target = targets.get(column);
       RexNode written =
           target.value() instanceof Bound.Value value ? value.rex() : values.get(column);
-      if (Composites.shape(written).isEmpty() && !target.fields().isEmpty()) {
+      if (Composites.shape(written, this).isEmpty() && !target.fields().isEmpty()) {
         written = RecordKeys.ofShape(analysis, target.fields());
       }
       RexNode key = keyOfRows(values.get(column), written, target.collation(), comparison);
@@ -418,8 +416,37 @@ final class Collations {
     return new AggregateCalls.Call(first, typeOf(value), List.of(value), null, false, List.of());
   }
 
+  /**
+   * A call of {@code first} or {@code last} with the key of its second argument. For arrays of
+   * records that need keys, {@code min} and {@code max} become the first value in their order.
+   */
+  private AggregateCalls.Call chosenByKeys(AggregateCalls.Call call) {
+    List<RexNode> arguments = call.arguments();
+    String name = Oids.isBuiltIn(call.function().oid()) ? call.function().name() : "";
+    if (arguments.size() == 2 && (name.equals("first") || name.equals("last"))) {
+      List<RexNode> keyed = List.of(arguments.getFirst(), ordered(arguments.getLast()));
+      return new AggregateCalls.Call(
+          call.function(), call.type(), keyed, call.filter(), call.isDistinct(), call.order());
+    }
+    if ((!name.equals("min") && !name.equals("max")) || !RecordKeys.holdsRows(call.type())) {
+      return call;
+    }
+    RexNode value = arguments.getFirst();
+    var order = List.of(new AggregateCalls.Order(value, name.equals("max"), false));
+    return ordered(value).equals(value)
+        ? call
+        : new AggregateCalls.Call(
+            CollatedFunctions.first(call.function()),
+            call.type(),
+            arguments,
+            call.filter(),
+            false,
+            order);
+  }
+
   /** An aggregate call that compares, sorts and tells its arguments apart by their collations. */
-  AggregateCalls.Call aggregate(AggregateCalls.Call call) {
+  AggregateCalls.Call aggregate(AggregateCalls.Call written) {
+    AggregateCalls.Call call = chosenByKeys(written);
     List<RexNode> arguments =
         call.isDistinct()
             ? call.arguments().stream().map(this::grouped).toList()

@@ -378,7 +378,7 @@ final class ComparisonBinder {
         binder.operators.resolve(
             quantified.operator(),
             left.type(),
-            element == null ? BuiltinTypes.UNKNOWN : element,
+            element == null ? BuiltinTypes.UNKNOWN : element.base(),
             quantified.position());
     if (match.result() != BuiltinTypes.BOOL) {
       throw OrreryException.of(
@@ -395,7 +395,7 @@ final class ComparisonBinder {
         analysis.coercion.implicit(
             left, isOfRows ? left.type() : leftType == null ? match.right() : leftType);
     SqlType arrayType =
-        isOfRows || element == match.right()
+        isOfRows || (element != null && element.base() == match.right())
             ? array.type()
             : Polymorphism.arrayOf(match.right(), quantified.position());
     RexNode rex =

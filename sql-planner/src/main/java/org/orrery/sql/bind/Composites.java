@@ -2,7 +2,6 @@ package org.orrery.sql.bind;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -13,6 +12,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -28,9 +28,6 @@ import org.orrery.sql.function.kernel.Kernels;
 
 /** Fields of records whose shape is known. */
 final class Composites {
-
-  private static final Set<String> CONCATENATIONS =
-      Set.of("array_append", "array_prepend", "array_cat");
 
   private Composites() {}
 
@@ -134,7 +131,8 @@ final class Composites {
           TypeNames.format(record.type(), -1));
     }
     Analysis.OuterReference outer = analysis.outerReferences.get(value.rex());
-    List<OutputColumn> shape = outer == null ? shape(value.rex()) : outer.fields();
+    List<OutputColumn> shape =
+        outer == null ? shape(value.rex(), analysis.collations) : outer.fields();
     for (int i = 0; i < shape.size(); i++) {
       SqlType type = shape.get(i).type();
       RexNode rex =
@@ -147,21 +145,30 @@ final class Composites {
 
   /** The fields of a record, or of an array's records; empty when they are not known. */
   static List<OutputColumn> shape(Bound record) {
+    return shape(record, null);
+  }
+
+  /** As {@link #shape(Bound)}; the fields have their collations if {@code collations} is given. */
+  static List<OutputColumn> shape(Bound record, @Nullable Collations collations) {
     return switch (record) {
-      case Bound.Value value when isAnonymous(value.type()) -> shape(value.rex());
-      case Bound.Row row -> shape(List.of(), row.fields().stream().map(Bound::type).toList());
-      case Bound.Composite row ->
-          shape(row.names(), row.fields().stream().map(Bound.Value::type).toList());
+      case Bound.Value value when isAnonymous(value.type()) -> shape(value.rex(), collations);
+      case Bound.Row row -> shape(List.of(), row.fields(), collations);
+      case Bound.Composite row -> shape(row.names(), row.fields(), collations);
       default -> List.of();
     };
   }
 
   /** Fields without names are called {@code f1}, {@code f2} and so on. */
-  private static List<OutputColumn> shape(List<String> names, List<SqlType> types) {
+  private static List<OutputColumn> shape(
+      List<String> names, List<? extends Bound> values, @Nullable Collations collations) {
     var fields = new ArrayList<OutputColumn>();
-    for (int i = 0; i < types.size(); i++) {
-      SqlType type = types.get(i) == BuiltinTypes.UNKNOWN ? BuiltinTypes.TEXT : types.get(i);
-      fields.add(new OutputColumn(names.isEmpty() ? "f" + (i + 1) : names.get(i), type));
+    for (Bound value : values) {
+      fields.add(
+          new OutputColumn(
+              names.isEmpty() ? "f" + (fields.size() + 1) : names.get(fields.size()),
+              value.isUnknown() ? BuiltinTypes.TEXT : value.type(),
+              collations == null ? 0 : DerivedCollation.oid(collations.of(value)),
+              shape(value, collations)));
     }
     return fields;
   }
@@ -188,43 +195,51 @@ final class Composites {
     return type == BuiltinTypes.RECORD || type == BuiltinTypes.RECORD_ARRAY;
   }
 
-  static List<OutputColumn> shape(RexNode record) {
+  static List<OutputColumn> shape(RexNode record, @Nullable Collations collations) {
     return switch (record) {
       case RexCall call when call.getOperator() instanceof PgForm form ->
           switch (form.form()) {
             case PgForm.RowOf(List<String> names) ->
                 shape(
                     names,
-                    call.getOperands().stream()
-                        .map(field -> PgRelType.typeOf(field.getType()))
-                        .toList());
+                    call.getOperands().stream().map(GapFillBinder::value).toList(),
+                    collations);
             case PgForm.Shaped(List<OutputColumn> fields) -> fields;
-            case PgForm.Let _ -> shape(call.getOperands().getLast());
-            case PgForm.ArrayOf _, PgForm.Subscript _ -> ofOperands(call);
+            case PgForm.Let _ -> shape(call.getOperands().getLast(), collations);
+            case PgForm.ArrayOf _, PgForm.Subscript _ -> shared(call.getOperands(), collations);
             default -> List.of();
           };
       case RexCall call when call.isA(SqlKind.CASE) || call.isA(SqlKind.COALESCE) ->
-          ofOperands(call);
+          shared(call.getOperands(), collations);
       case Namespace.ColumnRef column -> column.column().fields();
       case Placeholder call -> call.fields();
-      case RexCall call
-          when call.getOperator() instanceof PgOperator operator
-              && operator.function().isComposite() ->
-          operator.function().outputs();
-      case RexCall call
-          when call.getOperator() instanceof PgOperator operator
-              && CONCATENATIONS.contains(operator.function().name()) ->
-          ofOperands(call);
+      case RexCall call when call.getOperator() instanceof PgOperator operator ->
+          operator.function().isComposite()
+              ? operator.function().outputs()
+              : passedOn(operator.function(), call.getOperands(), collations);
       default -> List.of();
     };
   }
 
-  /** The fields that all records among a call's operands have, apart from those that are NULL. */
-  private static List<OutputColumn> ofOperands(RexCall call) {
-    return call.getOperands().stream()
+  /**
+   * The fields of the records that a built-in polymorphic function takes from its arguments. They
+   * are known only where their order depends on them: PostgreSQL lets no query name them.
+   */
+  static List<OutputColumn> passedOn(
+      FunctionDef function, List<RexNode> arguments, @Nullable Collations collations) {
+    if (!Oids.isBuiltIn(function.oid()) || !Polymorphism.isPolymorphic(function.returnType())) {
+      return List.of();
+    }
+    List<OutputColumn> fields = shared(arguments, collations);
+    return RecordKeys.needKeys(fields) ? fields : List.of();
+  }
+
+  /** The fields that all records among some values have, apart from those that are NULL. */
+  private static List<OutputColumn> shared(List<RexNode> values, @Nullable Collations collations) {
+    return values.stream()
         .filter(each -> each.getType() instanceof PgRelType type && isAnonymous(type.type()))
         .filter(each -> !ComparisonBinder.isConstant(each) || Folding.value(each) != null)
-        .map(Composites::shape)
+        .map(each -> shape(each, collations))
         .reduce(Composites::common)
         .orElse(List.of());
   }

@@ -144,10 +144,11 @@ final class ConditionalBinder {
     RexNode last = operands.getLast();
     branches.add(last);
     return new Bound.Value(
-        held.around(operands.size() == 1 ? last : choose(type, branches)),
-        type,
-        common.typmod(),
-        minMax.position());
+            held.around(operands.size() == 1 ? last : choose(type, branches)),
+            type,
+            common.typmod(),
+            minMax.position())
+        .as(Bound.Value.sharedDomain(arguments));
   }
 
   /** Whether an operand is not NULL and beaten by no other. */

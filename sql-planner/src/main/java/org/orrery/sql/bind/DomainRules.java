@@ -95,7 +95,12 @@ final class DomainRules {
       }
       Bound argument = arguments.get(i);
       SqlType declared = argument == null ? BuiltinTypes.UNKNOWN : argument.declared();
-      SqlType own = form == PolymorphicTypes.Form.ARRAY ? declared.element() : declared;
+      SqlType own =
+          switch (form) {
+            case ELEMENT, NONARRAY -> declared;
+            case ARRAY -> declared.underlying().element();
+            case ENUM, RANGE, MULTIRANGE -> null;
+          };
       if (own == null
           || own.variety() != SqlType.Variety.DOMAIN
           || (shared != null && shared != own)) {

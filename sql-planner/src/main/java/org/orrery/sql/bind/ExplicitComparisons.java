@@ -1,6 +1,7 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -69,6 +70,10 @@ final class ExplicitComparisons {
   private Expression.OperatorCall call(
       OperatorName name, @Nullable Expression left, Expression right) {
     OperatorResolver.Match match = match(name, left, types.of(right));
+    if (match != null && left != null && keepsDomain(match, left, right)) {
+      return new Expression.OperatorCall(
+          names.name(match.operator(), name), left, right, right.position());
+    }
     return match == null
         ? new Expression.OperatorCall(name, left, right, right.position())
         : new Expression.OperatorCall(
@@ -76,6 +81,14 @@ final class ExplicitComparisons {
             left == null ? null : explicit.as(left, match.left()),
             explicit.as(right, match.right()),
             right.position());
+  }
+
+  /** Whether a polymorphic operator takes both operands as values or arrays of one domain. */
+  private boolean keepsDomain(OperatorResolver.Match match, Expression left, Expression right) {
+    List<SqlType> declared = OperatorResolver.types(match.operator());
+    return declared.stream().allMatch(Polymorphism::isPolymorphic)
+        && DomainRules.sharedDomain(declared, Arrays.asList(types.value(left), types.value(right)))
+            != null;
   }
 
   private Expression operator(OperatorName name, @Nullable Expression left, Expression right) {

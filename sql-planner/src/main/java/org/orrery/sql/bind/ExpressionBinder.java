@@ -174,8 +174,7 @@ final class ExpressionBinder {
       case Expression.ArrayConstructor array -> arrays.constructor(array, null, -1);
       case Expression.Subscript subscript -> arrays.subscript(subscript);
       case Expression.FieldSelection selection -> fieldSelection(selection);
-      case Expression.Row(var fields, boolean _, int position) ->
-          new Bound.Row(bindFields(fields), position);
+      case Expression.Row row -> row(row);
       case Expression.Case branches -> conditionals.branches(branches);
       case Expression.Coalesce coalesce -> conditionals.coalesce(coalesce);
       case Expression.Xml xml -> new XmlBinder(this).bind(xml);
@@ -196,6 +195,15 @@ final class ExpressionBinder {
       case Expression.CurrentOf current ->
           throw Invariant.broken("CURRENT OF " + current.cursor() + " beside a condition");
     };
+  }
+
+  private Bound row(Expression.Row row) {
+    List<Bound> fields = bindFields(row.fields());
+    List<String> names = analysis.fieldNames.get(row);
+    return names == null
+        ? new Bound.Row(fields, row.position())
+        : new Bound.Composite(
+            names, fields.stream().map(analysis.coercion::value).toList(), row.position());
   }
 
   SubqueryBinder subqueries() {
@@ -383,7 +391,8 @@ final class ExpressionBinder {
     }
     note(call, left, right);
     Bound.Value value = operators.call(name, left, right, call.position());
-    return new Bound.Value(value.rex(), value.type(), -1, leftmost(call.position(), left));
+    return new Bound.Value(
+        value.rex(), value.type(), -1, leftmost(call.position(), left), value.declared());
   }
 
   private void note(Expression.OperatorCall call, @Nullable Bound left, Bound right) {

@@ -39,11 +39,18 @@ final class FunctionTableBinder {
    * @param domainOid the domain of its values, or 0
    * @param isUnchecked whether the domain's rules are yet to be checked
    * @param isFitted whether its values are yet to be fitted to {@code typmod}
+   * @param collation what the function gives it, unless the query defines the column
    */
   private record Column(
-      String name, SqlType type, int typmod, int domainOid, boolean isUnchecked, boolean isFitted) {
-    Column(String name, SqlType type, int typmod) {
-      this(name, type, typmod, 0, false, false);
+      String name,
+      SqlType type,
+      int typmod,
+      int domainOid,
+      boolean isUnchecked,
+      boolean isFitted,
+      @Nullable DerivedCollation collation) {
+    Column(String name, SqlType type, int typmod, @Nullable DerivedCollation collation) {
+      this(name, type, typmod, 0, false, false, collation);
     }
   }
 
@@ -93,7 +100,12 @@ final class FunctionTableBinder {
             && !resolved.function().isComposite()) {
           isPlain = true;
           calls.add(value.rex());
-          columns.add(new Column(columnName(item, alias, name), value.type(), value.typmod()));
+          columns.add(
+              new Column(
+                  columnName(item, alias, name),
+                  value.type(),
+                  value.typmod(),
+                  analysis.collations.of(value)));
           continue;
         }
       }
@@ -113,7 +125,9 @@ final class FunctionTableBinder {
             resolved.outputs().isEmpty()
                 ? columnName(item, alias, name)
                 : resolved.outputs().getFirst().name();
-        columns.add(new Column(column, resolved.type().base(), -1));
+        columns.add(
+            new Column(
+                column, resolved.type().base(), -1, analysis.collations.of(calls.getLast())));
       } else {
         isComposite = true;
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();
@@ -121,14 +135,14 @@ final class FunctionTableBinder {
       }
     }
     if (item.withOrdinality()) {
-      columns.add(new Column("ordinality", BuiltinTypes.INT8, -1));
+      columns.add(new Column("ordinality", BuiltinTypes.INT8, -1, null));
     }
     String name = alias == null ? ColumnNames.of(item.functions().getFirst().call()) : alias.name();
     boolean isAlone = item.functions().size() == 1 && !item.withOrdinality();
     RelNode inlined = isAlone && last != null ? inlined(last, columns) : null;
     RelNode rel =
         constrained(inlined == null ? node(item, calls, columns, isPlain) : inlined, columns);
-    Namespace.Item named = FromBinder.item(name, targets(rel, columns, calls, item), alias);
+    Namespace.Item named = FromBinder.item(name, targets(rel, columns, item), alias);
     if (isAlone && !isComposite) {
       named = named.asScalar();
     } else if (isAlone && rowType != null) {
@@ -227,7 +241,7 @@ final class FunctionTableBinder {
    *
    * @param isExpression whether it only passes on a row, which keeps the rules of its domains
    */
-  private static List<Column> fields(
+  private List<Column> fields(
       CallBinder.Resolved call, List<SqlType.Attribute> defined, boolean isExpression) {
     List<SqlType.Attribute> known = defined.isEmpty() ? call.type().attributes() : defined;
     var columns = new ArrayList<Column>();
@@ -246,7 +260,9 @@ final class FunctionTableBinder {
               typmod,
               domain,
               isUnchecked && domain != 0,
-              !defined.isEmpty() && typmod >= 0));
+              !defined.isEmpty() && typmod >= 0,
+              analysis.collations.declared(
+                  ColumnCollations.ofAttribute(analysis.catalog, call.type(), output.name()))));
     }
     return columns;
   }
@@ -372,11 +388,10 @@ final class FunctionTableBinder {
         Rels.rowType(analysis.types, unique, types));
   }
 
-  private List<Target> targets(
-      RelNode rel, List<Column> columns, List<RexNode> calls, TableRef.Function item) {
+  private List<Target> targets(RelNode rel, List<Column> columns, TableRef.Function item) {
     var definitions = new ArrayList<>(item.columnDefinitions());
     item.functions().forEach(function -> definitions.addAll(function.columnDefinitions()));
-    boolean isColumnPerCall = columns.size() - calls.size() == (item.withOrdinality() ? 1 : 0);
+
     var targets = new ArrayList<Target>();
     for (int i = 0; i < columns.size(); i++) {
       Column column = columns.get(i);
@@ -386,16 +401,13 @@ final class FunctionTableBinder {
                   new Bound.Value(
                           analysis.rex.makeInputRef(rel, i), column.type(), column.typmod(), -1)
                       .as(analysis.catalog.type(column.domainOid())))
-              .withCollation(
-                  isColumnPerCall && i < calls.size() && definitions.isEmpty()
-                      ? analysis.collations.of(calls.get(i))
-                      : declared(definitions, column)));
+              .withCollation(collation(definitions, column)));
     }
     return targets;
   }
 
-  /** The collation that a list of column definitions gives a column. */
-  private @Nullable DerivedCollation declared(
+  /** The collation that a list of column definitions gives a column; else the function's. */
+  private @Nullable DerivedCollation collation(
       List<TableElement.ColumnDefinition> definitions, Column column) {
     for (TableElement.ColumnDefinition each : definitions) {
       if (each.name().equals(column.name()) && each.collation() != null) {
@@ -404,6 +416,6 @@ final class FunctionTableBinder {
                 analysis.catalog, analysis.searchPath(), column.type(), each.collation()));
       }
     }
-    return null;
+    return column.collation();
   }
 }

@@ -205,20 +205,22 @@ final class GroupBinder {
 
   private PendingCall prepare(
       AggregateCalls.Call call, RelNode input, Map<RexNode, Integer> columns) {
+    int first = columns.size();
     var arguments = new ArrayList<Integer>();
     RexNode filter = call.filter();
     for (RexNode argument : call.arguments()) {
-      arguments.add(column(AggregateCalls.guarded(analysis, argument, filter, input), columns));
+      arguments.add(
+          column(AggregateCalls.guarded(analysis, argument, filter, input), columns, first));
     }
     int filterColumn =
         filter == null
             ? -1
-            : column(analysis.rex.makeCall(SqlStdOperatorTable.IS_TRUE, filter), columns);
+            : column(analysis.rex.makeCall(SqlStdOperatorTable.IS_TRUE, filter), columns, first);
     var order = new ArrayList<RelFieldCollation>();
     for (AggregateCalls.Order item : call.order()) {
       order.add(
           new RelFieldCollation(
-              column(AggregateCalls.guarded(analysis, item.rex(), filter, input), columns),
+              column(AggregateCalls.guarded(analysis, item.rex(), filter, input), columns, first),
               item.isDescending()
                   ? RelFieldCollation.Direction.DESCENDING
                   : RelFieldCollation.Direction.ASCENDING,
@@ -230,8 +232,13 @@ final class GroupBinder {
         call, analysis.relType(call.type()), arguments, filterColumn, RelCollations.of(order));
   }
 
-  private static int column(RexNode expression, Map<RexNode, Integer> columns) {
-    return columns.computeIfAbsent(expression, _ -> columns.size());
+  /** The column of an expression; aggregates share no volatile one from before {@code first}. */
+  private int column(RexNode expression, Map<RexNode, Integer> columns, int first) {
+    RexNode own = expression;
+    while (columns.getOrDefault(own, first) < first && Volatility.isVolatile(own)) {
+      own = analysis.relabel(own, PgRelType.typeOf(own.getType()));
+    }
+    return columns.computeIfAbsent(own, _ -> columns.size());
   }
 
   private static List<String> names(int count) {

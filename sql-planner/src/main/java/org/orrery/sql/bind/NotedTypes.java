@@ -82,12 +82,17 @@ final class NotedTypes {
             match.function(), inputs, match.arguments(), match.variadicFrom());
     var taken = new ArrayList<>(resolved.givenTypes(given));
     List<SqlType> declared = match.givenTypes(given);
+    var written = new ArrayList<Expression>();
+    call.arguments().forEach(each -> written.add(each.value()));
+    if (call.withinGroup()) {
+      call.orderBy().forEach(each -> written.add(each.expression()));
+    }
     List<@Nullable Bound> bound = new ArrayList<>();
-    call.arguments().forEach(each -> bound.add(value(each.value())));
+    written.forEach(each -> bound.add(value(each)));
     boolean keepsDomain = DomainRules.sharedDomain(declared, bound) != null;
-    for (int i = 0; i < Math.min(given, call.arguments().size()); i++) {
+    for (int i = 0; i < Math.min(given, written.size()); i++) {
       // A value stays of its domain where any element will do, or where that domain is declared.
-      SqlType own = declared(call.arguments().get(i).value());
+      SqlType own = declared(written.get(i));
       boolean takesAny =
           declared.get(i) == BuiltinTypes.ANYELEMENT
               || declared.get(i) == BuiltinTypes.ANYNONARRAY

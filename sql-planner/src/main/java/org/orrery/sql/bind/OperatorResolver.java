@@ -189,7 +189,8 @@ final class OperatorResolver {
         && (schema.name().equals(schemaName) || analysis.searchPath().isOfCatalog());
   }
 
-  private static List<SqlType> types(OperatorDef operator) {
+  /** The declared types of an operator's operands. */
+  static List<SqlType> types(OperatorDef operator) {
     SqlType left = operator.left();
     return left == null ? List.of(operator.right()) : List.of(left, operator.right());
   }
@@ -261,7 +262,15 @@ final class OperatorResolver {
         inlined == null
             ? analysis.call(function, kind(match.operator()), match.result(), operands)
             : inlined;
-    return new Bound.Value(call, match.result(), -1, position);
+    var value = new Bound.Value(call, match.result(), -1, position);
+    return match.operator().isUsers() || right.declared().isConstrained()
+        ? value.as(
+            DomainRules.ofResult(
+                analysis,
+                function,
+                types(match.operator()),
+                left == null ? List.of(right) : List.of(left, right)))
+        : value;
   }
 
   /** Calcite's name for comparisons, which its rules look for. */

@@ -31,11 +31,15 @@ final class Polymorphism {
     @Nullable SqlType range;
     @Nullable SqlType element;
 
+    /** The type of arrays whose elements are arrays: only a domain over an array has one. */
+    @Nullable SqlType arrayOfArrays;
+
     /** Whether an argument is polymorphic itself, as in the definition of an aggregate. */
     boolean isGeneric;
 
     /** Takes an argument; false when it has not the form. */
-    boolean add(SqlType type, SqlType declared, Form form) {
+    boolean add(SqlType given, SqlType declared, Form form) {
+      SqlType type = asArray(given);
       forms.add(form);
       if (type == BuiltinTypes.UNKNOWN || type == declared) {
         isGeneric |= type == declared;
@@ -44,11 +48,14 @@ final class Polymorphism {
       SqlType part =
           switch (form) {
             case ELEMENT, NONARRAY, ENUM -> type;
-            case ARRAY -> type.isArray() ? type.element() : null;
+            case ARRAY -> type.isArray() ? asArray(Objects.requireNonNull(type.element())) : null;
             case RANGE -> boundOf(type);
             case MULTIRANGE ->
                 type.variety() == SqlType.Variety.MULTIRANGE ? boundOf(type.subtype()) : null;
           };
+      if (part != null && part.isArray() && arrayOfArrays == null) {
+        arrayOfArrays = form == Form.ARRAY ? type : given.array();
+      }
       return part != null && elements.add(part);
     }
 
@@ -69,6 +76,18 @@ final class Polymorphism {
           && !(element != null && element.isArray() && forms.contains(Form.NONARRAY))
           && (range == null || range.boundType() == element);
     }
+  }
+
+  /** The type of an argument for {@link #resolve}: a domain counts only if it is over an array. */
+  static SqlType typeOf(Bound argument) {
+    return asArray(argument.declared()) == argument.declared()
+        ? argument.type()
+        : argument.declared();
+  }
+
+  /** The array type that a domain is over; any other type itself. */
+  private static SqlType asArray(SqlType type) {
+    return type.variety() == SqlType.Variety.DOMAIN && type.base().isArray() ? type.base() : type;
   }
 
   private record Binding(Family same, Family compatible) {
@@ -162,8 +181,8 @@ final class Polymorphism {
       SqlType type = resolved.get(i);
       // A column of catalog vectors keeps its own type where an array is wanted.
       boolean isKept =
-          i < actual.size() && type == BuiltinTypes.ANYARRAY && actual.get(i).isArray();
-      resolved.set(i, isKept ? actual.get(i) : made(type, binding.of(type), position));
+          i < actual.size() && type == BuiltinTypes.ANYARRAY && asArray(actual.get(i)).isArray();
+      resolved.set(i, isKept ? asArray(actual.get(i)) : made(type, binding.of(type), position));
     }
     return resolved;
   }
@@ -185,7 +204,8 @@ final class Polymorphism {
       case NONARRAY -> matched(!element.isArray(), declared, "an array", element);
       case ENUM ->
           matched(element.variety() == SqlType.Variety.ENUM, declared, "not an enum", element);
-      case ARRAY -> arrayOf(element, position);
+      case ARRAY ->
+          family.arrayOfArrays == null ? arrayOf(element, position) : family.arrayOfArrays;
       case RANGE, MULTIRANGE -> {
         SqlType range = family.range;
         if (range == null) {

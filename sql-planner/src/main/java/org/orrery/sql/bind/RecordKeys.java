@@ -2,6 +2,7 @@ package org.orrery.sql.bind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -16,28 +17,29 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 
 /**
  * Records have no collation, but their fields have: such a record compares as one of sort keys. So
- * does an anonymous record with an enum, of which it holds only the label.
+ * does an anonymous record with an enum or a user's range, of which it holds only the text.
  */
 final class RecordKeys {
 
   private RecordKeys() {}
 
   /**
-   * What stands for a record, or an array of anonymous ones, in a comparison; the value itself if
-   * its bytes can.
+   * What stands for a record, or an array of records, in a comparison; the value itself if its
+   * bytes can.
    *
    * @param written the expression that gave the value
    */
   static RexNode of(Analysis analysis, RexNode value, RexNode written, SqlKind comparison) {
-    if (PgRelType.typeOf(value.getType()) != BuiltinTypes.RECORD_ARRAY) {
-      return of(analysis, value, written, comparison, false);
-    }
-    RexNode element = analysis.rex.makeInputRef(analysis.relType(BuiltinTypes.RECORD), 0);
-    RexNode key =
-        of(analysis, element, ofShape(analysis, Composites.shape(written)), comparison, false);
-    return key.equals(element)
-        ? value
-        : analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(value));
+    return of(analysis, value, written, comparison, false);
+  }
+
+  /** Whether values of a type are records or arrays of records. */
+  static boolean holdsRows(SqlType type) {
+    return elementOf(type).isRow();
+  }
+
+  private static SqlType elementOf(SqlType type) {
+    return type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
   }
 
   /** The result of a subquery, with the fields of its records if their order depends on them. */
@@ -48,35 +50,95 @@ final class RecordKeys {
         : result;
   }
 
-  private static boolean needKeys(List<OutputColumn> fields) {
+  /** Whether anonymous records of these fields may be ordered otherwise than their bytes say. */
+  static boolean needKeys(List<OutputColumn> fields) {
     return fields.stream()
-        .anyMatch(each -> each.collationOid() != 0 || placesOf(each.type()) != null);
+        .anyMatch(
+            each ->
+                each.collationOid() != 0
+                    || placesOf(each.type()) != null
+                    || isUsersRange(each.type())
+                    || elementOf(each.type()).variety() == SqlType.Variety.COMPOSITE
+                    || needKeys(each.fields()));
   }
 
+  /**
+   * As {@link #of(Analysis, RexNode, RexNode, SqlKind)}.
+   *
+   * @param isField whether the value lies in an anonymous record, which forgets its type
+   */
   private static RexNode of(
+      Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
+    SqlType type = PgRelType.typeOf(value.getType());
+    if (!holdsRows(type)) {
+      return value;
+    } else if (type.isRow()) {
+      return ofRow(analysis, value, written, comparison, isField);
+    }
+    RexNode element = analysis.rex.makeInputRef(analysis.relType(elementOf(type)), 0);
+    RexNode like =
+        type == BuiltinTypes.RECORD_ARRAY
+            ? ofShape(analysis, Composites.shape(written, analysis.collations))
+            : element;
+    RexNode key = ofRow(analysis, element, like, comparison, isField);
+    return key.equals(element)
+        ? value
+        : analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(value));
+  }
+
+  private static RexNode ofRow(
       Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
     List<RexNode> fields = comparedFields(analysis, written);
     boolean isAnonymous = isField || PgRelType.typeOf(value.getType()) == BuiltinTypes.RECORD;
     boolean isOrdered = comparison != SqlKind.EQUALS && comparison != SqlKind.NOT_EQUALS;
-    boolean hasEnums = false;
+    boolean hasTexts = false;
     var keys = new ArrayList<RexNode>();
     boolean hasKeys = false;
     for (RexNode each : fields) {
       SqlType type = PgRelType.typeOf(each.getType());
       RexNode field = analysis.call(Composites.selector(keys.size(), type), type, List.of(value));
       RexNode key =
-          type.isRow()
+          holdsRows(type)
               ? of(analysis, field, each, comparison, isAnonymous)
               : analysis.collations.compared(field, analysis.collations.of(each), comparison);
       hasKeys |= !key.equals(field);
-      SqlType places = isOrdered ? placesOf(type) : null;
-      hasEnums |= places != null;
-      keys.add(places == null ? key : analysis.relabel(field, places));
+      RexNode ordered = isOrdered ? inOrder(analysis, field, type) : null;
+      hasTexts |= ordered != null;
+      keys.add(ordered == null ? key : ordered);
     }
-    return hasKeys || (hasEnums && isAnonymous)
+    if (hasKeys && !isAnonymous) {
+      // The record of keys is anonymous, so the enums in its inner records need keys too.
+      return ofRow(analysis, value, written, comparison, true);
+    }
+    return hasKeys || (hasTexts && isAnonymous)
         ? unlessNull(
             analysis, value, analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys))
         : value;
+  }
+
+  /** What is ordered like a field that an anonymous record holds as a text; else null. */
+  private static @Nullable RexNode inOrder(Analysis analysis, RexNode field, SqlType type) {
+    SqlType places = placesOf(type);
+    if (!isUsersRange(type)) {
+      return places == null ? null : analysis.relabel(field, places);
+    }
+    // An empty range comes first, then one without a lower bound. A missing upper bound is NULL.
+    CallBinder calls = ExpressionBinder.plain(Scope.inside(analysis, null), Clause.SELECT).calls();
+    List<Bound> range = List.of(GapFillBinder.value(field));
+    var parts = new ArrayList<RexNode>();
+    for (String name :
+        List.of("isempty", "lower_inf", "lower", "lower_inc", "upper", "upper_inc")) {
+      RexNode part =
+          calls.invoke(List.of("pg_catalog", name), range, OrreryException.NO_POSITION).rex();
+      boolean isTrueFirst = name.equals("isempty") || name.startsWith("lower_");
+      parts.add(isTrueFirst ? analysis.logic(SqlStdOperatorTable.NOT, List.of(part)) : part);
+    }
+    RexNode row = analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, parts);
+    return unlessNull(analysis, field, of(analysis, row, row, SqlKind.LESS_THAN));
+  }
+
+  private static boolean isUsersRange(SqlType type) {
+    return type.variety() == SqlType.Variety.RANGE && type.isDefined();
   }
 
   /** The type that shows an enum, or an array of enums, as places in its order; else null. */
@@ -99,15 +161,23 @@ final class RecordKeys {
             analysis.constant(BuiltinTypes.RECORD, null)));
   }
 
-  /** Whether two records that subqueries or functions have made are known to differ in fields. */
-  static boolean haveOtherShapes(Analysis analysis, RexNode left, RexNode right) {
-    List<OutputColumn> first = Composites.shape(left);
-    List<OutputColumn> second = Composites.shape(right);
-    return !first.isEmpty()
-        && !second.isEmpty()
-        && Composites.common(first, second).isEmpty()
-        && fields(analysis, left).isEmpty()
-        && fields(analysis, right).isEmpty();
+  /**
+   * Whichever of two compared values says what the fields of both are. Null when they hold no
+   * records, or when their fields are known to differ, which the plain comparison reports.
+   */
+  static @Nullable RexNode model(Analysis analysis, RexNode left, RexNode right) {
+    SqlType type = elementOf(PgRelType.typeOf(left.getType()));
+    if (!type.isRow() || elementOf(PgRelType.typeOf(right.getType())).oid() != type.oid()) {
+      return null;
+    } else if (type != BuiltinTypes.RECORD) {
+      return analysis.constant(type, null);
+    }
+    List<OutputColumn> first = Composites.shape(left, analysis.collations);
+    List<OutputColumn> second = Composites.shape(right, analysis.collations);
+    if (!first.isEmpty() && !second.isEmpty() && Composites.common(first, second).isEmpty()) {
+      return null;
+    }
+    return needKeys(first) ? left : right;
   }
 
   /** What stands for the expression of a record of which only the fields' types are known. */
@@ -122,25 +192,15 @@ final class RecordKeys {
     return analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, fields);
   }
 
-  /** The types of the fields that a record is compared by. */
-  static List<SqlType> types(Analysis analysis, RexNode record) {
-    return comparedFields(analysis, record).stream()
-        .map(each -> PgRelType.typeOf(each.getType()))
-        .toList();
-  }
-
   /**
    * The {@link #fields}, also of a record that needs keys and that a subquery or a function has
    * made.
    */
   private static List<RexNode> comparedFields(Analysis analysis, RexNode record) {
     List<RexNode> fields = fields(analysis, record);
-    boolean needsKeys =
-        fields.isEmpty()
-            && record.getType() instanceof PgRelType type
-            && type.type() == BuiltinTypes.RECORD
-            && needKeys(Composites.shape(record));
-    return needsKeys ? selected(analysis, record) : fields;
+    List<OutputColumn> shape =
+        fields.isEmpty() ? Composites.shape(record, analysis.collations) : List.of();
+    return needKeys(shape) ? fields(analysis, ofShape(analysis, shape)) : fields;
   }
 
   private static List<RexNode> selected(Analysis analysis, RexNode record) {

@@ -4,6 +4,7 @@ import static org.orrery.base.error.OrreryException.NO_POSITION;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -29,12 +30,17 @@ final class SearchAndCycle {
 
   private static final String TERM = "term";
 
+  /** The field that says how far a row of a breadth-first search is from the first. */
+  private static final String DEPTH = "*DEPTH*";
+
+  private final Analysis analysis;
   private final CommonTableExpression expression;
   private final List<String> names;
   private final @Nullable SearchClause search;
   private final @Nullable CycleClause cycle;
 
-  private SearchAndCycle(CommonTableExpression expression, List<String> names) {
+  private SearchAndCycle(Analysis analysis, CommonTableExpression expression, List<String> names) {
+    this.analysis = analysis;
     this.expression = expression;
     this.names = names;
     this.search = expression.search();
@@ -51,7 +57,7 @@ final class SearchAndCycle {
       CommonTableExpression expression,
       QueryBody.SetOperation union,
       List<String> names) {
-    var clauses = new SearchAndCycle(expression, names);
+    var clauses = new SearchAndCycle(scope.analysis, expression, names);
     clauses.check();
     clauses.checkMark(scope);
     if (union.left() instanceof QueryBody.SetOperation) {
@@ -168,7 +174,10 @@ final class SearchAndCycle {
           target(
               search.breadthFirst()
                   ? leveled(
-                      call("+", level(column(way), search.position()), integer(1)),
+                      call(
+                          "+",
+                          new Expression.FieldSelection(column(way), DEPTH, NO_POSITION),
+                          integer(1)),
                       search.columns())
                   : call("||", column(way), row(search.columns())),
               way));
@@ -264,25 +273,22 @@ final class SearchAndCycle {
     return new Expression.ColumnRef(List.of(TERM, name), false, NO_POSITION);
   }
 
-  private static Expression row(List<String> columns) {
-    return new Expression.Row(
-        columns.stream().map(SearchAndCycle::column).toList(), true, NO_POSITION);
+  private Expression row(List<String> columns) {
+    return named(columns, columns.stream().map(SearchAndCycle::column).toList());
+  }
+
+  private Expression named(List<String> fieldNames, List<Expression> fields) {
+    var row = new Expression.Row(fields, true, NO_POSITION);
+    analysis.fieldNames.put(row, fieldNames);
+    return row;
   }
 
   /** A row that begins with how far it is from the first. */
-  private static Expression leveled(Expression level, List<String> columns) {
+  private Expression leveled(Expression level, List<String> columns) {
     var fields = new ArrayList<Expression>();
     fields.add(new Expression.TypeCast(level, TypeName.system("int8", NO_POSITION), NO_POSITION));
     columns.forEach(name -> fields.add(column(name)));
-    return new Expression.Row(fields, true, NO_POSITION);
-  }
-
-  /** The first field of such a row: fields of rows without a type have names in JSON only. */
-  private static Expression level(Expression row, int position) {
-    var json =
-        Expression.FunctionCall.of(List.of("pg_catalog", "row_to_json"), List.of(row), position);
-    Expression text = call("->>", json, new Expression.StringLiteral("f1", NO_POSITION));
-    return new Expression.TypeCast(text, TypeName.system("int8", NO_POSITION), NO_POSITION);
+    return named(Stream.concat(Stream.of(DEPTH), columns.stream()).toList(), fields);
   }
 
   private static Expression array(Expression element) {

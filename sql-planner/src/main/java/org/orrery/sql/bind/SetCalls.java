@@ -29,7 +29,7 @@ final class SetCalls {
       wanted.add(number);
     }
     return new Placeholder(
-        Placeholder.SETS + number, call.getType(), position, Composites.shape(call));
+        Placeholder.SETS + number, call.getType(), position, Composites.shape(call, null));
   }
 
   /** Which calls expressions need, also for the arguments of other calls. */

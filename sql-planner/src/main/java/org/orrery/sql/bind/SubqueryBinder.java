@@ -247,14 +247,19 @@ final class SubqueryBinder {
       isKnown &= !match.operator().isUsers() && !HashKeys.isGeometric(match.right());
       // Rows of one type keep it: it says how their fields are ordered.
       boolean isOrderOfRows =
-          !isEquality
-              && columnType.variety() == SqlType.Variety.COMPOSITE
-              && left.get(i).type() == columnType;
+          left.get(i).type() == columnType
+              && RecordKeys.holdsRows(columnType)
+              && (!isEquality || hasKeys(left.get(i)));
       isKnown &= !isOrderOfRows;
       SqlType rightType = isOrderOfRows ? columnType : match.right();
       SqlType leftType = isOrderOfRows ? columnType : match.left();
       RexNode value =
           analysis.coercion.implicit(left.get(i), leftType == null ? rightType : leftType);
+      if (Placeholder.findIn(value, false) != null) {
+        throw OrreryException.of(
+                SqlState.DATATYPE_MISMATCH, "row comparison operator must not return a set")
+            .at(position);
+      }
       RexNode field = analysis.rex.makeInputRef(query.rel(), i);
       isByKey &=
           count == 1 || HashKeys.areComparable(PgRelType.typeOf(value.getType()), match.right());
@@ -279,6 +284,11 @@ final class SubqueryBinder {
     return count > 1 || !isKnown
         ? byConditions(rel, operands, operator, isAll, position)
         : quantified(rel, operands, operator, isAll);
+  }
+
+  private boolean hasKeys(Bound row) {
+    RexNode value = analysis.coercion.value(row).rex();
+    return !analysis.collations.grouped(value).equals(value);
   }
 
   /**

@@ -123,14 +123,16 @@ final class ValuesBinder {
         collation = DerivedCollation.merge(collation, analysis.collations.of(rex));
         if (row == 0) {
           columns.add(
-              Target.of(
-                  "column" + (column + 1),
-                  new Bound.Value(rex, common.type(), common.typmod(), value.position())
-                      .as(domain(column))));
+              analysis.collations.noted(
+                  Target.of(
+                      "column" + (column + 1),
+                      new Bound.Value(rex, common.type(), common.typmod(), value.position())
+                          .as(domain(column)))));
         } else if (Composites.isAnonymous(common.type()) && !value.isUnknown()) {
           Target known = columns.get(column);
           columns.set(
-              column, known.withFields(Composites.common(known.fields(), Composites.shape(rex))));
+              column,
+              known.withFields(Composites.common(known.fields(), Composites.shape(rex, null))));
         }
       }
       columns.set(column, columns.get(column).withCollation(collation));

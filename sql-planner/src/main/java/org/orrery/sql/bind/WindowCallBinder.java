@@ -7,7 +7,6 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.function.FunctionDef.Implementation;
-import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
 import org.orrery.sql.parser.ast.WindowDefinition;
 
@@ -49,11 +48,7 @@ final class WindowCallBinder {
               binder.clause.label())
           .at(call.position());
     }
-    Expression written = call.filter();
-    RexNode filter =
-        written == null
-            ? null
-            : ExpressionBinder.plain(binder.scope, Clause.FILTER).condition(written, "FILTER");
+    RexNode filter = AggregateBinder.filterOf(binder, call);
     var inputs = new ArrayList<Integer>();
     for (RexNode argument : resolved.arguments()) {
       checkArgument(argument);
@@ -71,7 +66,7 @@ final class WindowCallBinder {
             window.frameOrDefault());
     return new Bound.Value(
             binder.analysis.collations.result(
-                windows.calls().add(bound, call.position()), resolved.arguments()),
+                windows.calls().add(bound, call.position()), resolved),
             resolved.type(),
             -1,
             call.position())
@@ -93,13 +88,7 @@ final class WindowCallBinder {
               "OVER is not supported for ordered-set aggregate %s", CallBinder.name(call))
           .at(call.position());
     }
-    if (!call.star() && resolved.arguments().isEmpty()) {
-      throw OrreryException.of(
-              SqlState.WRONG_OBJECT_TYPE,
-              "%s(*) must be used to call a parameterless aggregate function",
-              CallBinder.name(call))
-          .at(call.position());
-    }
+    AggregateBinder.requireStar(call, resolved);
     refuseDistinctAndOrder(call);
   }
 
@@ -137,13 +126,6 @@ final class WindowCallBinder {
       throw OrreryException.of(SqlState.WINDOWING_ERROR, "window function calls cannot be nested")
           .at(window.position());
     }
-    Placeholder set = Placeholder.findIn(argument, false);
-    if (set != null) {
-      throw OrreryException.notSupported(
-              "window function calls cannot contain set-returning function calls")
-          .withHint(
-              "You might be able to move the set-returning function into a LATERAL FROM item.")
-          .at(set.position());
-    }
+    AggregateBinder.refuseSets(argument, "window");
   }
 }

@@ -27,6 +27,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.Aggregates;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.kernel.NestedHashes;
 import org.orrery.sql.function.text.RegexFunctions;
 import org.orrery.sql.function.text.RegexKernel;
 import org.orrery.sql.function.text.TextFunctions;
@@ -72,6 +73,26 @@ final class CiText {
             (context, a, row, to) ->
                 ((BytesVector) to).setString(row, withMask(context, a[0], row))),
         BuiltinTypes.INET);
+    choice(list, "citext_smaller", order -> order < 0);
+    choice(list, "citext_larger", order -> order > 0);
+    list.pure(
+        "citext_hash",
+        INT4,
+        Kernels.toLong((_, a, row) -> NestedHashes.of(CITEXT, a[0], row)),
+        CITEXT);
+    list.pure(
+        "citext_hash_extended",
+        BuiltinTypes.INT8,
+        Kernels.toLong((_, a, row) -> NestedHashes.of(CITEXT, a[0], row, longAt(a, 1, row))),
+        CITEXT,
+        BuiltinTypes.INT8);
+  }
+
+  private static void choice(FunctionList list, String name, IntPredicate isFirst) {
+    ScalarKernel kernel =
+        Kernels.rows(
+            (_, a, row, to) -> to.copyFrom(a[isFirst.test(compare(a, row)) ? 0 : 1], row, row));
+    list.pure(name, CITEXT, kernel, CITEXT, CITEXT);
   }
 
   private static String withMask(EvaluationContext context, Vector addresses, int row) {

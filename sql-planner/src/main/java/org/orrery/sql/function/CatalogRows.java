@@ -95,7 +95,9 @@ public final class CatalogRows {
         flags.charAt(2) == 't',
         Volatility.of(flags.charAt(3)),
         flags.charAt(4) == 'l',
-        implementation);
+        flags.charAt(1) != 's' && implementation instanceof Implementation.SetReturning(var rows)
+            ? new Implementation.Scalar(new OnlyRow(rows, inputs, outputs))
+            : implementation);
   }
 
   /** The operators whose function is among {@code functions}. */

@@ -110,8 +110,15 @@ public record FunctionDef(
    * An OUT column, or a field of an anonymous record.
    *
    * @param collationOid 0 for the default collation, and for types without any
+   * @param fields of the anonymous records that the column holds; none when they are not known
    */
-  public record OutputColumn(String name, SqlType type, int collationOid) {
+  public record OutputColumn(
+      String name, SqlType type, int collationOid, List<OutputColumn> fields) {
+    /** A column that holds no anonymous records with known fields. */
+    public OutputColumn(String name, SqlType type, int collationOid) {
+      this(name, type, collationOid, List.of());
+    }
+
     /** A column without a collation of its own. */
     public OutputColumn(String name, SqlType type) {
       this(name, type, 0);

@@ -12,22 +12,32 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.collation.CollatedFunctions;
+import org.orrery.sql.function.collation.InheritsCollation;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.session.SessionAccess;
 
 /**
  * A user's aggregate. Its functions are looked up when it runs, as they are then.
  *
  * @param builtIn the built-in aggregate that runs in their place; null for none
+ * @param collationOid the collation of its arguments, under which its functions run; 0 for the
+ *     default
  */
 public record RoutineAggregate(
-    RoutineEntry routine, AggregateParts parts, @Nullable AggregateFunction builtIn)
-    implements AggregateFunction {
+    RoutineEntry routine,
+    AggregateParts parts,
+    @Nullable AggregateFunction builtIn,
+    int collationOid)
+    implements AggregateFunction, InheritsCollation {
 
   /**
    * A function of the aggregate with the types that it works on.
@@ -35,6 +45,12 @@ public record RoutineAggregate(
    * @param arguments types of its arguments
    */
   record Step(ScalarKernel kernel, boolean isStrict, List<SqlType> arguments, SqlType result) {}
+
+  @Override
+  public FunctionDef.Implementation under(int oid) {
+    return new FunctionDef.Implementation.Aggregate(
+        new RoutineAggregate(routine, parts, builtIn, oid));
+  }
 
   @Override
   public Accumulator accumulator(
@@ -113,14 +129,19 @@ public record RoutineAggregate(
     return value.get(0);
   }
 
-  private static Step step(
-      EvaluationContext context, int oid, List<SqlType> arguments, SqlType result) {
-    @Nullable FunctionDef function = SessionAccess.of(context).catalog().functions().function(oid);
+  private Step step(EvaluationContext context, int oid, List<SqlType> arguments, SqlType result) {
+    Catalog catalog = SessionAccess.of(context).catalog();
+    FunctionDef function = catalog.functions().function(oid);
     if (function == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
           "function with OID %s does not exist",
           Integer.toUnsignedString(oid));
+    }
+    if (collationOid != 0 && arguments.stream().anyMatch(SortKeys::isCollatable)) {
+      function =
+          CollatedFunctions.under(
+              function, ColumnCollations.of(catalog, collationOid), collationOid);
     }
     if (!(function.implementation() instanceof FunctionDef.Implementation.Scalar(var kernel))) {
       throw Invariant.broken(function.name() + " is not a scalar function");

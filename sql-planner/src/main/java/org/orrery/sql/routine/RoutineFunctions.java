@@ -85,7 +85,8 @@ public final class RoutineFunctions {
           same != null && same.implementation() instanceof Implementation.Aggregate(var function)
               ? function
               : null;
-      return new Implementation.Aggregate(new RoutineAggregate(routine, routine.aggregate(), runs));
+      return new Implementation.Aggregate(
+          new RoutineAggregate(routine, routine.aggregate(), runs, 0));
     }
     if (routine.isProcedure()) {
       return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0));

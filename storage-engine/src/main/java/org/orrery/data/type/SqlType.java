@@ -211,6 +211,11 @@ public final class SqlType implements NamedType {
     return baseArray == null ? this : baseArray;
   }
 
+  /** What a domain is over, which is no domain but may be an array of one; else this type. */
+  public SqlType underlying() {
+    return variety == Variety.DOMAIN && over != null ? over.underlying() : this;
+  }
+
   /**
    * Whether values of {@link #base} must meet the rules of a domain, directly or as elements of an
    * array.

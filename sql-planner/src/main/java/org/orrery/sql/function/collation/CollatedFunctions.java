@@ -57,6 +57,7 @@ public final class CollatedFunctions {
     KEY("string comparison"),
     COMPARISON("string comparison"),
     EXTREME("string comparison"),
+    CHOICE("string comparison"),
     CASE(""),
     LIKE("LIKE"),
     ILIKE("ILIKE"),
@@ -105,7 +106,14 @@ public final class CollatedFunctions {
     }
     return switch (name) {
       case "pg_orrery_sort_key" -> Use.KEY;
-      case "bttextcmp", "bpcharcmp", "btnamecmp" -> Use.COMPARISON;
+      case "bttextcmp", "bpcharcmp", "btnamecmp", "btarraycmp" -> Use.COMPARISON;
+      case "text_larger",
+          "text_smaller",
+          "bpchar_larger",
+          "bpchar_smaller",
+          "array_larger",
+          "array_smaller" ->
+          Use.CHOICE;
       case "mode" -> Use.MODE;
       case "min", "max" -> Use.EXTREME;
       case "lower", "upper", "initcap" -> Use.CASE;
@@ -138,6 +146,7 @@ public final class CollatedFunctions {
     return switch (function.implementation()) {
       case Implementation.Scalar(InheritsCollation routine) -> routine.under(oid);
       case Implementation.SetReturning(InheritsCollation routine) -> routine.under(oid);
+      case Implementation.Aggregate(InheritsCollation routine) -> routine.under(oid);
       default -> null;
     };
   }
@@ -192,7 +201,12 @@ public final class CollatedFunctions {
     return switch (use) {
       case KEY -> new Implementation.Scalar(new SortKeys.Kernel(collation, BuiltinTypes.TEXT));
       case COMPARISON ->
-          new Implementation.Scalar(comparison(collation, function.argumentTypes().getFirst()));
+          new Implementation.Scalar(
+              Kernels.typed((types, _) -> comparison(collation, types.getFirst())));
+      case CHOICE ->
+          new Implementation.Scalar(
+              Kernels.typed(
+                  (_, type) -> choice(function.name().endsWith("larger"), collation, type)));
       case EXTREME -> extreme(function.name().equals("max"), collation);
       case CASE -> new Implementation.Scalar(new CaseChange(function.name(), collation));
       case ILIKE ->
@@ -236,6 +250,19 @@ public final class CollatedFunctions {
     return (context, arguments, selection, count, result) -> {
       var keys = new SortKeys(collation, type);
       Kernels.toLong((_, a, row) -> compare(keys, a[0], row, a[1], row))
+          .evaluate(context, arguments, selection, count, result);
+    };
+  }
+
+  /** The larger or smaller of two values; the second of equal ones. */
+  private static ScalarKernel choice(boolean isLarger, Collation collation, SqlType type) {
+    return (context, arguments, selection, count, result) -> {
+      var keys = new SortKeys(collation, type);
+      Kernels.rows(
+              (_, a, row, to) -> {
+                boolean isFirst = compare(keys, a[0], row, a[1], row) == (isLarger ? 1 : -1);
+                to.copyFrom(a[isFirst ? 0 : 1], row, row);
+              })
           .evaluate(context, arguments, selection, count, result);
     };
   }

@@ -191,6 +191,7 @@ final class Comparisons {
         "network_cmp(inet,inet)",
         "macaddr_cmp(macaddr,macaddr)",
         "macaddr8_cmp(macaddr8,macaddr8)",
+        "btoidvectorcmp(oidvector,oidvector)",
         "btarraycmp(anyarray,anyarray)");
   }
 
