@@ -102,6 +102,11 @@ SELECT _timescaledb_functions.unfreeze_chunk(own.chunk());
 --> ERROR | 42501 | must be owner of hypertable "measure"
 SELECT _timescaledb_functions.recompress_chunk_segmentwise(own.chunk());
 --> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT _timescaledb_functions.rebuild_sparse_index(own.chunk());
+--> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT _timescaledb_functions.get_compressed_chunk_index_for_recompression(own.chunk()) IS NULL;
+--> (?column? bool)
+--> t
 CALL _timescaledb_functions.rebuild_columnstore(own.chunk());
 --> ERROR | 42501 | must be owner of hypertable "measure"
 

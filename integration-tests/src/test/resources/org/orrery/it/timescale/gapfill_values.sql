@@ -99,3 +99,13 @@ SELECT time_bucket_gapfill(1, at) AS t, sum(locf(min(value))) OVER (ORDER BY tim
 --> 3 | 10
 --> 4 | 15
 --> 5 | 20
+
+-- Spellings that a collation takes as equal are one group.
+CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+SELECT time_bucket_gapfill(1, at, 0, 4), name COLLATE any_case, interpolate(min(at))
+FROM (VALUES (1, 'a'), (3, 'A')) AS given (at, name) GROUP BY 1, 2 ORDER BY 1;
+--> (time_bucket_gapfill int4, name text, interpolate int4)
+--> 0 | a | null
+--> 1 | a | 1
+--> 2 | a | 2
+--> 3 | A | 3

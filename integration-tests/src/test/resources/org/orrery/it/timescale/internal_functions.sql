@@ -95,5 +95,23 @@ DO 'BEGIN CALL _timescaledb_functions.rebuild_columnstore((SELECT min(each::oid)
 CREATE MATERIALIZED VIEW tens WITH (timescaledb.continuous) AS SELECT time_bucket(10::bigint, at) AS ten, count(*) FROM counted GROUP BY 1;
 --> NOTICE | 00000 | refreshing continuous aggregate "tens" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
 SELECT i.* FROM _timescaledb_catalog.continuous_agg AS a, _timescaledb_functions.cagg_get_bucket_function_info(a.mat_hypertable_id) AS i WHERE user_view_name = 'tens';
---> (bucket_func text, bucket_width text, bucket_origin text, bucket_offset text, bucket_timezone text, bucket_fixed_width bool)
---> public.time_bucket(bigint,bigint) | 10 | null | null | null | t
+--> (bucket_func regprocedure, bucket_width text, bucket_origin text, bucket_offset text, bucket_timezone text, bucket_fixed_width bool)
+--> time_bucket(bigint,bigint) | 10 | null | null | null | t
+
+-- Functions with OUT parameters return no sets.
+SELECT CASE WHEN true THEN (_timescaledb_functions.cagg_validate_query('SELECT 1')).is_valid END AS is_valid
+WHERE NOT (_timescaledb_functions.get_hypertable_info('counted')).is_cagg;
+--> (is_valid bool)
+--> f
+
+-- A converted chunk takes the sparse indexes of its hypertable.
+ALTER TABLE counted ADD note text;
+ALTER TABLE counted SET (timescaledb.orderby = 'at', timescaledb.sparse_index = 'bloom(note)');
+--> NOTICE | 00000 | updated compression settings will only apply to future compressions | Existing compressed chunks will not be recompressed. | Use compress_chunk(chunk, recompress => true) to recompress.
+SELECT _timescaledb_functions.rebuild_sparse_index(chunk), _timescaledb_functions.get_compressed_chunk_index_for_recompression(chunk)
+FROM timescaledb_information.chunk_columnstore_settings WHERE hypertable = 'counted'::regclass;
+--> (rebuild_sparse_index void, get_compressed_chunk_index_for_recompression regclass)
+-->  | null
+SELECT index -> 0 AS first FROM timescaledb_information.chunk_columnstore_settings WHERE hypertable = 'counted'::regclass;
+--> (first jsonb)
+--> {"type": "bloom", "column": "note", "source": "config"}

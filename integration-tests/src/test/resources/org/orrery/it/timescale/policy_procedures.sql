@@ -81,4 +81,15 @@ SELECT name FROM _timescaledb_catalog.compression_algorithm ORDER BY id;
 --> COMPRESSION_ALGORITHM_UUID
 SELECT delete_job(job_id) FROM timescaledb_information.jobs WHERE proc_name = 'own';
 --> (delete_job void)
---> 
+-->
+
+-- A run without an outcome is listed, and is removed in time like others.
+INSERT INTO _timescaledb_internal.bgw_job_stat_history (job_id, execution_start) VALUES (77, '2001-01-01Z');
+--> 1 rows
+SELECT succeeded, (SELECT count(*) FROM timescaledb_information.job_errors WHERE job_id = 77) AS errors FROM timescaledb_information.job_history WHERE job_id = 77;
+--> (succeeded bool, errors int8)
+--> null | 1
+CALL run_job(3);
+SELECT count(*) FROM timescaledb_information.job_history WHERE job_id = 77;
+--> (count int8)
+--> 0

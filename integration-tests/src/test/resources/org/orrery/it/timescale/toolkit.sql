@@ -237,3 +237,9 @@ SELECT (timevector(ts, v) -> lttb(3) -> unnest()).* FROM k;
 --> 2026-01-01 00:00:00+00 | 10
 --> 2026-01-01 00:01:00+00 | 20
 --> 2026-01-01 00:03:00+00 | 15
+
+-- What is kept beside a value may be NULL.
+SELECT * FROM into_values((SELECT rollup(few) FROM (SELECT max_n_by(n, note, 2) AS few FROM (VALUES (1::bigint, 'a'), (2, ''), (3, NULL)) AS given (n, note)) AS parts), NULL::text);
+--> (value int8, data text)
+--> 3 | null
+--> 2 |

@@ -30,6 +30,24 @@ public final class Failures {
           "texticregexeq",
           "texticregexne");
 
+  /** Functions that indexes are made on, and that have a result for every argument. */
+  private static final Set<String> TOTAL =
+      Set.of(
+          "btrim",
+          "jsonb_array_element",
+          "jsonb_array_element_text",
+          "jsonb_extract_path",
+          "jsonb_extract_path_text",
+          "jsonb_object_field",
+          "jsonb_object_field_text",
+          "lower",
+          "md5",
+          "num_nulls",
+          "textcat",
+          "to_tsvector",
+          "tsvector_concat",
+          "upper");
+
   private static final Set<String> READERS = Set.of("to_number", "to_date", "to_timestamp");
   private static final Pattern DIVISION = Pattern.compile("(int\\d+|float\\d+|numeric_)(div|mod)");
 
@@ -44,6 +62,22 @@ public final class Failures {
         && RexUtil.containsInputRef(call)
         && (!(isLeakproof(call) || isMatch(call))
             || call.getOperands().stream().anyMatch(Failures::mayFail));
+  }
+
+  /**
+   * Whether an expression has a value for every row, limits of size aside. It knows more functions
+   * than {@link #mayFail}, which also keeps costly conditions behind cheap ones.
+   */
+  public static boolean isTotal(RexNode expression) {
+    if (!(expression instanceof RexCall call)) {
+      return true;
+    }
+    boolean isListed =
+        call.getOperator() instanceof PgOperator operator
+            && operator.function().schema().equals("pg_catalog")
+            && TOTAL.contains(operator.function().name());
+    return (isListed || isLeakproof(call))
+        && call.getOperands().stream().allMatch(Failures::isTotal);
   }
 
   private static boolean isMatch(RexCall call) {

@@ -10,6 +10,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexVisitorImpl;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -207,6 +208,9 @@ final class GapFillBinder {
               : i < groups.keys().size() ? Role.Kind.GROUP_KEY : Role.Kind.MISSING;
       roles.add(new Role(kind, null, null, false));
     }
+    for (int i = 0; i < groups.keys().size(); i++) {
+      groupByCollation(i);
+    }
     for (int i = 0; i < targets.size(); i++) {
       if (targets.get(i).value() instanceof Bound.Value value) {
         RexNode filled = filled(value.rex());
@@ -225,6 +229,21 @@ final class GapFillBinder {
     }
     RelNode project = Relations.project(input, columns, names, correlations);
     return new Rels.FillGaps(project, key, roles, width, zone, start, finish, correlations);
+  }
+
+  /**
+   * Has a key's sort key tell the groups apart, if its collation takes several spellings as equal.
+   * A gap then shows the spelling before it, or the group's first.
+   */
+  private void groupByCollation(int column) {
+    RexNode value = columns.get(column);
+    RexNode compared =
+        analysis.collations.compared(
+            value, analysis.collations.of(groups.keys().get(column)), SqlKind.EQUALS);
+    if (!compared.equals(value)) {
+      columns.add(compared);
+      roles.add(roles.set(column, new Role(Role.Kind.LOCF, value, null, false)));
+    }
   }
 
   /** An expression over the filling node, which gets a column for a call that it computes. */

@@ -14,6 +14,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
@@ -178,7 +179,7 @@ public final class TableExpressionBinder {
     return computed;
   }
 
-  /** Computes the keys of indexes that storage does not keep, since a row may make them fail. */
+  /** Computes the keys of indexes that storage does not keep, if a row may make them fail. */
   static List<TableTarget.Check> trials(Analysis analysis, TableEntry table) {
     var trials = new ArrayList<TableTarget.Check>();
     for (IndexEntry index : analysis.catalog.indexes(table.oid())) {
@@ -186,10 +187,12 @@ public final class TableExpressionBinder {
       if (sql != null) {
         Scope scope = CatalogExpressions.over(analysis, table);
         RexNode trial = convertCheck(analysis, CatalogExpressions.bind(scope, Clause.INDEX, sql));
-        trials.add(
-            new TableTarget.Check(
-                index.name(),
-                RowExpressions.lower(List.of(trial), analysis.rex, analysis.catalog).getFirst()));
+        if (!Failures.isTotal(trial)) {
+          trials.add(
+              new TableTarget.Check(
+                  index.name(),
+                  RowExpressions.lower(List.of(trial), analysis.rex, analysis.catalog).getFirst()));
+        }
       }
     }
     return trials;

@@ -22,6 +22,7 @@ import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.NewColumns;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
@@ -58,7 +59,11 @@ public final class AggregateColumns {
     var query =
         new AggregateQuery(
             session, session.catalog(), before.query().with(value(definition), definition.name()));
-    apply(before, query, column(before.table(), definition, query));
+    ColumnEntry column = column(before.table(), definition, query);
+    if (!before.query().hasWindow()) {
+      new AggregateCreation(session).checkWindows(query);
+    }
+    apply(before, query, column);
   }
 
   /** The aggregate, converted to the column's type. */
@@ -81,15 +86,8 @@ public final class AggregateColumns {
     if (results == null) {
       throw Invariant.broken("a continuous aggregate without columns");
     }
-    ResultColumn last = results.getLast();
-    return new ColumnEntry(
-        table.lastColumnNumber() + 1,
-        definition.name(),
-        last.type(),
-        last.typmod(),
-        false,
-        null,
-        null);
+    session.authorize(plan);
+    return NewColumns.of(table.lastColumnNumber() + 1, definition.name(), results.getLast());
   }
 
   private void apply(ContinuousAggregate before, AggregateQuery query, ColumnEntry column) {

@@ -130,7 +130,8 @@ public final class AggregateCreation {
     checkBuckets(query, "the new aggregate");
   }
 
-  private void checkWindows(AggregateQuery query) {
+  /** Refuses window functions, unless a setting allows them. */
+  void checkWindows(AggregateQuery query) {
     if (query.hasWindow() && !session.settings().isOn("timescaledb.enable_cagg_window_functions")) {
       throw AggregateQuery.invalid("Window function support not enabled.")
           .withHint(

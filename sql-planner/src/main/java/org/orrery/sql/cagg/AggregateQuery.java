@@ -22,6 +22,7 @@ import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.SessionAccess;
 
@@ -424,10 +425,21 @@ final class AggregateQuery {
     return select(with(body, sources.qualified(true), body.where()), body.targets());
   }
 
-  /** The query with one more value for each group. */
+  /** The query with one more value for each group, which calls columns by their present names. */
   SelectStatement with(Expression value, String name) {
+    var names =
+        new NamesInQuery() {
+          @Override
+          public Expression.ColumnRef column(Expression.ColumnRef written) {
+            return sources.asInQuery(written);
+          }
+        };
+    String sql = Deparser.expression(value, names);
+    // Errors point into the statement, unless its text had to change.
+    Expression added =
+        sql.equals(Deparser.expression(value)) ? value : AggregateSql.expression(sql);
     var targets = new ArrayList<>(body.targets());
-    targets.add(new TargetItem(value, name, body.position()));
+    targets.add(new TargetItem(added, name, body.position()));
     return select(with(body, sources.qualified(false), body.where()), targets)
         .orderedBy(query.orderBy());
   }

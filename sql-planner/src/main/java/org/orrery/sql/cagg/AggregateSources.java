@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.session.Names;
@@ -155,6 +156,26 @@ final class AggregateSources {
   /** Whether a column name could be one of a relation in FROM. */
   boolean hasColumn(String name) {
     return items.stream().anyMatch(item -> item.columns().contains(name));
+  }
+
+  /** A column under the names that FROM has for it: those from before any renaming. */
+  Expression.ColumnRef asInQuery(Expression.ColumnRef column) {
+    List<String> names = column.names();
+    String qualifier = names.size() == 1 ? null : names.get(names.size() - 2);
+    List<Item> named = items.stream().filter(item -> item.alias().equals(qualifier)).toList();
+    for (Item item : named.isEmpty() ? items : named) {
+      List<String> now = item.relation().columns().stream().map(ColumnEntry::name).toList();
+      int index = now.indexOf(names.getLast());
+      if (index >= 0
+          && (qualifier == null || !named.isEmpty() || qualifier.equals(item.relation().name()))) {
+        String former = item.columns().get(index);
+        return new Expression.ColumnRef(
+            qualifier == null ? List.of(former) : List.of(item.alias(), former),
+            column.star(),
+            column.position());
+      }
+    }
+    return column;
   }
 
   /** Whether a column reference is the hypertable's time column. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.catalog;
 
+import java.util.List;
 import org.orrery.sql.catalog.codec.WhenAbsent;
 
 /**
@@ -34,6 +35,19 @@ public record CompressedChunkEntry(
   /** A copy for another chunk, to which the rows are written anew. */
   CompressedChunkEntry of(int chunkOid) {
     return new CompressedChunkEntry(chunkOid, tableOid, plainBytes, settings, rowCount, true, load);
+  }
+
+  /** A copy with other sparse indexes and the same order. */
+  public CompressedChunkEntry withSparseIndexes(List<Columnstore.SparseIndex> indexes) {
+    var changed =
+        new Columnstore(
+            settings.isEnabled(),
+            settings.segmentBy(),
+            settings.orderBy(),
+            settings.chunkInterval(),
+            indexes);
+    return new CompressedChunkEntry(
+        oid, tableOid, plainBytes, changed, rowCount, hadOpenRows, load);
   }
 
   /** Chunks are named otherwise. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef.Implementation;
@@ -97,6 +98,25 @@ public final class FunctionList {
   public void report(
       String name, List<Parameter> parameters, List<OutputColumn> outputs, SetFunction function) {
     add(name, parameters, RECORD, outputs, STABLE, new SetReturning(function));
+  }
+
+  /**
+   * Declares a function with OUT parameters. It returns no set, so it may stand in any expression.
+   *
+   * @param function gives one row; none stands for NULL
+   */
+  public void row(
+      String name,
+      List<Parameter> parameters,
+      List<OutputColumn> outputs,
+      Volatility volatility,
+      SetFunction function) {
+    RowFunction first =
+        (context, arguments, types) -> {
+          Batch batch = function.call(context, arguments, types).next();
+          return batch == null ? null : SetFunction.record(outputs, batch, batch.position(0));
+        };
+    add(name, parameters, RECORD, outputs, volatility, new Scalar(new RowKernel(first, List.of())));
   }
 
   /** Declares a function that gives rows of several columns from its arguments alone. */

@@ -3,6 +3,8 @@ package org.orrery.sql.function;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteSink;
+import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 
 /** A set-returning function. Thread-safe; each call gives its own rows. */
@@ -43,6 +45,15 @@ public interface SetFunction {
         return true;
       }
     };
+  }
+
+  /** A row of a function's outputs as a record that knows the names of its fields. */
+  static byte[] record(List<FunctionDef.OutputColumn> outputs, Batch batch, int row) {
+    var record = new ByteSink(64);
+    List<SqlType> types = outputs.stream().map(FunctionDef.OutputColumn::type).toList();
+    RecordValue.write(types, List.of(batch.columns()), row, record);
+    RecordValue.writeNames(outputs.stream().map(FunctionDef.OutputColumn::name).toList(), record);
+    return record.toByteArray();
   }
 
   /** The rows of one call. */

@@ -57,6 +57,11 @@ public final class JobHistory {
         .with(Job.Column.CHECK_NAME, NAME + "_check");
   }
 
+  /** Whether a run is known to have succeeded; a row that a user has written may not say. */
+  public static boolean isSuccess(SystemTable.Row run) {
+    return run.values().get(SUCCEEDED) instanceof Long flag && flag != 0;
+  }
+
   static void declare(FunctionList list) {
     list.procedure(
         NAME,
@@ -103,7 +108,7 @@ public final class JobHistory {
     Map<Kind, Integer> counts = new HashMap<>();
     var old = new ArrayList<SystemTable.Row>();
     for (SystemTable.Row run : runs) {
-      boolean isSuccess = run.number(SUCCEEDED) != 0;
+      boolean isSuccess = isSuccess(run);
       int count = counts.merge(new Kind(run.number(1), isSuccess), 1, Integer::sum);
       if (run.number(START) < oldest || count > (isSuccess ? successes : failures)) {
         old.add(run);

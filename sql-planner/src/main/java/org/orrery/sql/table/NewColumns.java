@@ -61,12 +61,17 @@ public final class NewColumns {
       if (!seen.add(name)) {
         throw ColumnErrors.repeated(name);
       }
-      checkType(name, result.type());
-      columns.add(
-          new ColumnEntry(i + 1, name, result.declared(), result.typmod(), false, null, false, null)
-              .withCollation(collationOf(result, name, false)));
+      columns.add(of(i + 1, name, result));
     }
     return columns;
+  }
+
+  /** A table's column for the values of a result's column. */
+  public static ColumnEntry of(int number, String name, ResultColumn result) {
+    checkType(name, result.type());
+    return new ColumnEntry(
+            number, name, result.declared(), result.typmod(), false, null, false, null)
+        .withCollation(collationOf(result, name, false));
   }
 
   /** Refuses a type that no column can have. */

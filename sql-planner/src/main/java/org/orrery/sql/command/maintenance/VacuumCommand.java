@@ -2,11 +2,13 @@ package org.orrery.sql.command.maintenance;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemRelation;
@@ -86,14 +88,20 @@ public final class VacuumCommand {
                     part.name(),
                     part instanceof SystemRelation ? "superuser" : "table",
                     options.verb()));
-      } else if (part instanceof SequenceEntry
-          || (part instanceof ViewEntry
-              && session.catalog().continuousAggregate(part.oid()) == null)) {
+      } else if (withRows(part) instanceof SequenceEntry || withRows(part) instanceof ViewEntry) {
         skipNonTable(part.name(), options);
       } else {
-        targets.add(new Target(part, target.columns()));
+        targets.add(new Target(withRows(part), target.columns()));
       }
     }
+  }
+
+  /** The relation itself, or the hypertable that keeps a continuous aggregate's rows. */
+  private Relation withRows(Relation relation) {
+    ContinuousAggregateEntry aggregate = session.catalog().continuousAggregate(relation.oid());
+    return aggregate == null
+        ? relation
+        : Objects.requireNonNull(session.catalog().relation(aggregate.tableOid()));
   }
 
   private boolean isOwner(Relation relation) {

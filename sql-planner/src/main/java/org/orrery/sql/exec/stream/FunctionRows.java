@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
-import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -186,13 +185,7 @@ final class FunctionRows {
   }
 
   private void copyRecord(Vector target, int row, int position) {
-    var record = new ByteSink(64);
-    List<SqlType> fields = function.outputs().stream().map(FunctionDef.OutputColumn::type).toList();
-    if (batch != null) {
-      RecordValue.write(fields, List.of(batch.columns()), position, record);
-      RecordValue.writeNames(
-          function.outputs().stream().map(FunctionDef.OutputColumn::name).toList(), record);
-    }
-    target.set(row, record.toByteArray());
+    target.set(
+        row, SetFunction.record(function.outputs(), Objects.requireNonNull(batch), position));
   }
 }

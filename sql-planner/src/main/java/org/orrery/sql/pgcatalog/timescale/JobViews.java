@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.job.Job;
+import org.orrery.sql.job.JobHistory;
 import org.orrery.sql.job.JobStatistics;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.pgcatalog.Fillers;
@@ -161,7 +162,7 @@ final class JobViews {
     List<SystemTable.Row> runs = store(context).runs(snapshot(context));
     for (SystemTable.Row run : runs) {
       Job job = jobs.get((int) run.number(1));
-      boolean isSuccess = run.number(5) != 0;
+      boolean isSuccess = JobHistory.isSuccess(run);
       boolean isVisible =
           seesAll || (job != null && session.permissions().hasPrivilegesOf(job.ownerOid()));
       if (!isVisible || (failuresOnly && isSuccess)) {
@@ -182,7 +183,7 @@ final class JobViews {
           .set("err_message", text(error, "message"));
       if (!failuresOnly) {
         rows.set("id", run.number(0))
-            .set("succeeded", isSuccess)
+            .set("succeeded", run.values().get(5))
             .set("config", config == null ? null : config.toText());
       }
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Columnstore;
@@ -24,6 +25,7 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
+import org.orrery.sql.timeseries.hypertable.DimensionFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.SessionLocks.Scope;
@@ -101,6 +103,40 @@ public final class ColumnstoreFunctions {
         "rebuild_columnstore",
         List.of(required("chunk", REGCLASS)),
         (context, a, _) -> compress(context, "rebuild_columnstore()", a[0], true, true));
+  }
+
+  /** What maintenance scripts call about the indexes of converted chunks. */
+  public static void declareIndexes(FunctionList list) {
+    list.scalar(
+        "rebuild_sparse_index",
+        List.of(required("chunk", REGCLASS), optional("force", BOOL, "false")),
+        BuiltinTypes.VOID,
+        Volatility.VOLATILE,
+        (context, a, _) -> renewSparseIndexes(context, a[0]));
+    list.strictly()
+        .scalar(
+            "get_compressed_chunk_index_for_recompression",
+            List.of(required("uncompressed_chunk", REGCLASS)),
+            REGCLASS,
+            Volatility.VOLATILE,
+            (context, a, _) -> {
+              // A converted chunk has no such index, which tells scripts to convert it whole.
+              var _ = Hypertables.chunk(SessionAccess.of(context), a[0]);
+              return null;
+            });
+  }
+
+  /** Gives a converted chunk the sparse indexes that its hypertable has now. */
+  private static Object renewSparseIndexes(EvaluationContext context, @Nullable Object oid) {
+    ChunkRelation chunk = locked(context, "rebuild_sparse_index()", oid);
+    SessionAccess session = SessionAccess.of(context);
+    CompressedChunkEntry entry = session.catalog().compressedChunk(chunk.oid());
+    if (entry == null) {
+      reportUnconverted(context, true, chunk);
+    } else {
+      session.put(entry.withSparseIndexes(chunk.hypertable().columnstore().sparseIndexes()));
+    }
+    return DimensionFunctions.nothing();
   }
 
   private static @Nullable Object compress(
@@ -199,15 +235,20 @@ public final class ColumnstoreFunctions {
     SessionAccess session = SessionAccess.of(context);
     CompressedChunkEntry before = session.catalog().compressedChunk(chunk.oid());
     if (before == null) {
-      report(
-          context,
-          ifCompressed,
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "chunk \"" + chunk.name() + "\" is not converted to columnstore");
+      reportUnconverted(context, ifCompressed, chunk);
       return null;
     }
     session.apply(new CatalogChange(session.catalog()).remove(before));
     return oid;
+  }
+
+  private static void reportUnconverted(
+      EvaluationContext context, boolean isNotice, ChunkRelation chunk) {
+    report(
+        context,
+        isNotice,
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "chunk \"" + chunk.name() + "\" is not converted to columnstore");
   }
 
   private static void report(

@@ -128,19 +128,29 @@ final class ChunkReports {
             INT4,
             Volatility.STABLE,
             (context, a, _) -> byOid(context, a[0]).info().number());
-    list.report(
-        "get_chunk_info", chunk, INFO, (context, a, _) -> info(context, byOid(context, a[0])));
-    list.report(
+    list.row(
+        "get_chunk_info",
+        chunk,
+        INFO,
+        Volatility.STABLE,
+        (context, a, _) -> info(context, byOid(context, a[0])));
+    list.row(
         "get_chunk_info_by_id",
         id,
         INFO,
+        Volatility.STABLE,
         (context, a, _) -> info(context, numbered(context, a[0])));
-    list.report(
-        "get_chunk_primary_range", chunk, RANGE, (context, a, _) -> range(byOid(context, a[0])));
-    list.report(
+    list.row(
+        "get_chunk_primary_range",
+        chunk,
+        RANGE,
+        Volatility.STABLE,
+        (context, a, _) -> range(byOid(context, a[0])));
+    list.row(
         "get_chunk_primary_range_by_id",
         id,
         RANGE,
+        Volatility.STABLE,
         (context, a, _) -> range(numbered(context, a[0])));
   }
 

@@ -50,29 +50,33 @@ final class HypertableReports {
 
   static void declare(FunctionList list) {
     List<FunctionList.Parameter> id = List.of(required("hypertable_id", INT4));
-    list.report(
+    list.row(
         "get_hypertable_info",
         List.of(required("relation", REGCLASS)),
         INFO,
+        Volatility.STABLE,
         (context, a, _) -> info(context, Hypertables.hypertable(SessionAccess.of(context), a[0])));
-    list.report(
+    list.row(
         "get_hypertable_info_by_id",
         id,
         INFO,
+        Volatility.STABLE,
         (context, a, _) -> info(context, numbered(context, a[0])));
-    list.report(
+    list.row(
         "get_primary_dimension",
         id,
         DIMENSION,
+        Volatility.STABLE,
         (context, a, _) -> {
           TableEntry table = numbered(context, a[0]);
           ColumnEntry time = table.column(Hypertables.of(table).timeColumn());
           return RowsOf.columns(DIMENSION).add(time.name(), time.type().oid(), clock(table)).rows();
         });
-    list.report(
+    list.row(
         "get_integer_now_func",
         List.of(required("htid", INT4)),
         CLOCK,
+        Volatility.STABLE,
         (context, a, _) -> {
           TableEntry table = numbered(context, a[0]);
           return RowsOf.columns(CLOCK).add(table.oid(), clock(table)).rows();

@@ -45,6 +45,7 @@ public final class InternalFunctions {
     ChunkReports.declareLookups(internal);
     RelationSizes.declareConverted(internal);
     TimeRanges.declare(internal);
+    ColumnstoreFunctions.declareIndexes(internal);
     var toolkit = new FunctionList("public", AvailableExtension.TIMESCALEDB_TOOLKIT.oidFirst());
     ToolkitFunctions.declare(toolkit);
     var trials = new FunctionList(SystemSchemas.TOOLKIT_SCHEMA, TOOLKIT_EXPERIMENTAL_OID_FIRST);

@@ -89,8 +89,12 @@ final class RelationSizes {
             (context, a, _) ->
                 ColumnstoreStatistics.chunks(
                     context, named(context, a), ColumnstoreStatistics.OF_CHUNK));
-    list.report(
-        "estimate_uncompressed_size", List.of(required("", REGCLASS)), PLAIN, RelationSizes::plain);
+    list.row(
+        "estimate_uncompressed_size",
+        List.of(required("", REGCLASS)),
+        PLAIN,
+        Volatility.STABLE,
+        RelationSizes::plain);
   }
 
   /** What a chunk's values took when it was converted; NULLs for another relation. */

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -36,6 +37,9 @@ final class Extremes implements Summary<Extremes> {
   private static final int BYTES = 40;
   private static final int LENGTH_FIRST = 8;
   private static final byte[] NO_TEXT = new byte[0];
+
+  /** Stands for NULL beside a value: no text has a zero byte. */
+  private static final byte[] NULL_TEXT = {0};
 
   private final Coding coding;
   private final int capacity;
@@ -92,18 +96,7 @@ final class Extremes implements Summary<Extremes> {
         summary,
         (_, types, _) ->
             new SummaryAccumulator.Portable<Extremes>(
-                functions.decode(),
-                (known, a, row) -> {
-                  Extremes extremes =
-                      known == null
-                          ? new Extremes(coding, capacity(((LongVector) a[2]).getLong(row)))
-                          : known;
-                  long code = coding.code(bits(a[0], row));
-                  if (extremes.isWanted(code)) {
-                    extremes.add(code, text(types.get(1), a[1], row));
-                  }
-                  return extremes;
-                }));
+                functions.decode(), new StepBy(coding, types.get(1))));
     functions.rollup();
     list.table(
         "into_values",
@@ -119,6 +112,26 @@ final class Extremes implements Summary<Extremes> {
         });
   }
 
+  /** Takes a value with what is kept beside it, which may be NULL. */
+  private record StepBy(Coding coding, SqlType dataType)
+      implements SummaryAccumulator.Step<Extremes> {
+    @Override
+    public Extremes add(@Nullable Extremes known, Vector[] a, int row) {
+      Extremes extremes =
+          known == null ? new Extremes(coding, capacity(((LongVector) a[2]).getLong(row))) : known;
+      long code = coding.code(bits(a[0], row));
+      if (extremes.isWanted(code)) {
+        extremes.add(code, a[1].isNull(row) ? NULL_TEXT : text(dataType, a[1], row));
+      }
+      return extremes;
+    }
+
+    @Override
+    public boolean takesNull(int argument) {
+      return argument == 1;
+    }
+  }
+
   private static byte[] text(SqlType type, Vector values, int row) {
     var sink = new ByteSink(LENGTH_FIRST);
     type.codec().formatText(values, row, FormatSettings.DEFAULT, sink);
@@ -130,8 +143,12 @@ final class Extremes implements Summary<Extremes> {
     for (int i = 0; i < count; i++) {
       Vector value = Vector.of(coding.type().kind(), values.get(i));
       Vector data = Vector.allocate(type.kind(), 1);
-      type.codec()
-          .parseText(texts[i], 0, texts[i].length, Typmods.NONE, FormatSettings.DEFAULT, data, 0);
+      if (Arrays.equals(texts[i], NULL_TEXT)) {
+        data.setNull(0);
+      } else {
+        type.codec()
+            .parseText(texts[i], 0, texts[i].length, Typmods.NONE, FormatSettings.DEFAULT, data, 0);
+      }
       rows.add(new Vector[] {value, data});
     }
   }
