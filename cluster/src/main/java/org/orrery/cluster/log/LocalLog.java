@@ -81,7 +81,7 @@ public final class LocalLog implements ReplicatedLog {
     this.credits = new Credits("log", options.pendingBytesMax(), clock, scheduler);
     this.writer = new LogWriter(end, intake, pool, credits, this::fail);
     this.writing = scheduler.spawn("log-writer", writer);
-    this.syncing = scheduler.spawn("log-syncer", writer.sync());
+    this.syncing = scheduler.spawn("log-syncer", Scheduler.Urgency.ALL_CLIENTS, writer.sync());
   }
 
   /**

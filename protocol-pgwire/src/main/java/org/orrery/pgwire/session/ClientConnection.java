@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
+import org.orrery.base.seam.Scheduler.Urgency;
 import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.ClientText;
 import org.orrery.pgwire.codec.BackendEncoder;
@@ -104,7 +105,7 @@ public final class ClientConnection implements Runnable {
       return;
     }
     try {
-      var _ = server.scheduler().spawn("pgwire " + client(), this);
+      var _ = server.scheduler().spawn("pgwire " + client(), Urgency.ONE_CLIENT, this);
     } catch (OutOfMemoryError e) {
       // The machine gives no further thread; connected clients go on.
       LOG.error("connection.refused", e);

@@ -11,6 +11,20 @@ public interface Scheduler {
   /** Starts {@code body} on its own thread. The name shows in logs and thread dumps. */
   Task spawn(String name, Runnable body);
 
+  /**
+   * Starts a thread that mostly waits, and for which others wait when it wakes up. It may get a
+   * processor sooner than less urgent threads then, but no greater share of the time.
+   */
+  default Task spawn(String name, Urgency urgency, Runnable body) {
+    return spawn(name, body);
+  }
+
+  /** Who waits for a thread that wakes up. */
+  enum Urgency {
+    ONE_CLIENT,
+    ALL_CLIENTS
+  }
+
   /** Runs {@code body} on its own thread after {@code delayNanos}, unless cancelled first. */
   Task after(long delayNanos, String name, Runnable body);
 

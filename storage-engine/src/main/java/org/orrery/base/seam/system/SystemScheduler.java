@@ -70,6 +70,26 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   @Override
+  public Task spawn(String name, Urgency urgency, Runnable body) {
+    // Linux gives slices of 0.7 to 2.8 ms by default, and of 0.1 ms at least.
+    long sliceNanos =
+        switch (urgency) {
+          case ONE_CLIENT -> 500_000;
+          case ALL_CLIENTS -> 100_000;
+        };
+    return spawn(
+        name,
+        () -> {
+          try {
+            TimeSlices.set(sliceNanos);
+          } finally {
+            // Others count on the body, even when the heap had no room for the request.
+            body.run();
+          }
+        });
+  }
+
+  @Override
   public Task after(long delayNanos, String name, Runnable body) {
     keepTimersAsleep(delayNanos);
     var alarm = new Alarm(body);
