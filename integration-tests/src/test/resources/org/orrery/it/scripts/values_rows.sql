@@ -206,3 +206,47 @@ EXECUTE two (7, 'given');
 --> (p int4, t text)
 --> 7 | given
 --> 8 | fixed
+-- Constants that are read as they are written have the values that their casts would give.
+CREATE TABLE written (d float8, r real, b bool, i int8, t timestamptz, s timestamp(0), v varchar(2), p interval);
+CREATE FUNCTION many(given text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'INSERT INTO written VALUES ' || given || repeat(', (NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL)', 20); END $$;
+SELECT many($$(-0.0, -0.0, true, 7, '2024-01-01 12:00+02'::timestamptz, '2024-01-01 12:00:00.6'::timestamp, 'abc'::varchar(2), '1'::interval),
+  (-1.5, 16777217, false, -7, '2024-01-02 12:00+02'::timestamp, '2024-01-01'::date, 'ab  '::varchar, '1'::interval day),
+  (2147483647, -0.1, 't'::bool, 1.5, timestamptz '2024-01-03 00:00:00.56+00', NULL, 'x'::text, interval '2' hour),
+  (-0, 1.00000005960464477539062500001, NULL, '8'::int8, '2024-01-03 00:00:00.56+00'::timestamptz(1), NULL, 12, NULL),
+  ('-0'::float8, '-0'::real, NULL, '9'::int4, NULL, NULL, NULL, NULL)$$);
+--> (many void)
+--> «»
+SELECT * FROM written WHERE d IS NOT NULL;
+--> (d float8, r float4, b bool, i int8, t timestamptz, s timestamp, v varchar, p interval)
+--> 0 | 0 | t | 7 | 2024-01-01 10:00:00+00 | 2024-01-01 12:00:01 | ab | 00:00:01
+--> -1.5 | 1.6777216e+07 | f | -7 | 2024-01-02 12:00:00+00 | 2024-01-01 00:00:00 | ab | 1 day
+--> 2147483647 | -0.1 | t | 2 | 2024-01-03 00:00:00.56+00 | NULL | x | 02:00:00
+--> 0 | 1.0000001 | NULL | 8 | 2024-01-03 00:00:00.6+00 | NULL | 12 | NULL
+--> -0 | -0 | NULL | 9 | NULL | NULL | NULL | NULL
+INSERT INTO written (r) VALUES (1), (1e39);
+--> ERROR | 22003 | "1000000000000000000000000000000000000000" is out of range for type real
+INSERT INTO written (i) VALUES (1), (true);
+--> ERROR | 42804 | column "i" is of type bigint but expression is of type boolean
+--> position: 38
+--> hint: You will need to rewrite or cast the expression.
+INSERT INTO written (t) VALUES ('2024-01-01'::timestamptz), ('soon'::timestamptz);
+--> ERROR | 22007 | invalid input syntax for type timestamp with time zone: "soon"
+--> position: 62
+INSERT INTO written (t) VALUES ('2024-01-01'::timestamptz), ('2024-01-01'::nothing);
+--> ERROR | 42704 | type "nothing" does not exist
+--> position: 76
+VALUES (1::real, true, 1::float8), (-0.0, false, -0.0), (0.1, NULL, 3);
+--> (column1 float4, column2 bool, column3 float8)
+--> 1 | t | 1
+--> 0 | f | 0
+--> 0.1 | NULL | 3
+SELECT n::real FROM unnest('{1.00000005960464477539062500001,1.000000059604644775390625,0,1e-45,NaN,-Infinity}'::numeric[]) n;
+--> (n float4)
+--> 1.0000001
+--> 1
+--> 0
+--> 1e-45
+--> NaN
+--> -Infinity
+SELECT 1e-46::real;
+--> ERROR | 22003 | "0.0000000000000000000000000000000000000000000001" is out of range for type real

@@ -1,6 +1,7 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -163,7 +164,8 @@ final class InsertBinder {
     List<Integer> given = columns.subList(0, width);
     var others = new ArrayList<>(IntStream.range(0, target.columns().size()).boxed().toList());
     others.removeAll(given);
-    List<Integer> plain = given.stream().filter(each -> takesAnyValue(target, each)).toList();
+    var plain = new BitSet();
+    given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
     for (int row = 0; row < values.rows().size(); row++) {
       List<Expression> expressions = VariableBinder.expanded(scope, values.rows().get(row));
       if (expressions.size() != width) {
@@ -180,7 +182,7 @@ final class InsertBinder {
         int column = given.get(i);
         Expression value = expressions.get(i);
         int typmod = target.columns().get(column).typmod();
-        if (!plain.contains(column) || !rows.read(row, column, value, typmod)) {
+        if (!plain.get(column) || !rows.read(row, column, value, typmod)) {
           rows.set(
               row, column, value(target, insert.columns(), given, i, List.of(), value, binder));
         }

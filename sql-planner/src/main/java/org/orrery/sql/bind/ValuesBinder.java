@@ -16,12 +16,16 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.ValueRows;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
+import org.orrery.sql.parser.ast.TypeName;
 
 /**
  * Binds VALUES. Its rows may be hundreds of thousands, so nothing is kept of a constant but its
@@ -37,6 +41,7 @@ final class ValuesBinder {
           BuiltinTypes.INT2,
           BuiltinTypes.INT4,
           BuiltinTypes.INT8,
+          BuiltinTypes.FLOAT4,
           BuiltinTypes.FLOAT8,
           BuiltinTypes.NUMERIC);
 
@@ -178,6 +183,9 @@ final class ValuesBinder {
     /** The columns whose constants may be read as they are written. */
     private final @Nullable SqlType[] read;
 
+    /** For each column, the name by which a cast has last meant the column's type. */
+    private final Map<Integer, List<String>> castNames = new HashMap<>();
+
     private boolean hasSubquery;
 
     Rows(Analysis analysis, List<SqlType> types, int rowCount) {
@@ -206,18 +214,50 @@ final class ValuesBinder {
       if (type == null) {
         return false;
       }
-      if (value instanceof Expression.NullLiteral) {
-        values.constants(column).setNull(row);
-        return true;
+      Vector target = values.constants(column);
+      switch (value) {
+        case Expression.NullLiteral _ -> target.setNull(row);
+        case Expression.BooleanLiteral(boolean truth, int _) when type == BuiltinTypes.BOOL ->
+            ((LongVector) target).setLong(row, truth ? 1 : 0);
+        case Expression.IntegerLiteral(int number, int _)
+            when type == BuiltinTypes.INT4 || type == BuiltinTypes.INT8 ->
+            ((LongVector) target).setLong(row, number);
+        case Expression.IntegerLiteral(int number, int _) when type == BuiltinTypes.FLOAT8 ->
+            ((DoubleVector) target).setDouble(row, number);
+        case Expression.StringLiteral(String text, int _) -> {
+          return parse(text, column, typmod, row);
+        }
+        case Expression.TypeCast(Expression.StringLiteral(String text, int _), var name, int _) -> {
+          return typmod < 0 && isOwnType(name, column) && parse(text, column, typmod, row);
+        }
+        default -> {
+          String number = number(value);
+          if (number == null || !NUMBERS.contains(type) || !parse(number, column, typmod, row)) {
+            return false;
+          }
+          if (target instanceof DoubleVector doubles) {
+            // The number -0.0 is 0, but its text is a double's negative zero.
+            doubles.setDouble(row, doubles.getDouble(row) + 0.0);
+          }
+        }
       }
-      String number = number(value);
-      if (number != null) {
-        // The number -0.0 is 0, but its text is a double's negative zero.
-        boolean isSame = type != BuiltinTypes.FLOAT8 || !number.startsWith("-");
-        return isSame && NUMBERS.contains(type) && parse(number, column, typmod, row);
+      return true;
+    }
+
+    /** Whether a cast names a column's type and nothing more, as drivers write times. */
+    private boolean isOwnType(TypeName name, int column) {
+      if (!name.modifiers().isEmpty()
+          || !name.arrayBounds().isEmpty()
+          || name.intervalFields() != null) {
+        return false;
       }
-      return value instanceof Expression.StringLiteral(String text, int _)
-          && parse(text, column, typmod, row);
+      if (!name.names().equals(castNames.get(column))) {
+        if (analysis.type(name).type() != read[column]) {
+          return false;
+        }
+        castNames.put(column, name.names());
+      }
+      return true;
     }
 
     /** A number as it is written; null for other expressions. */

@@ -6,11 +6,15 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.numericAt;
 
+import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
+import org.orrery.data.DoubleVector;
 import org.orrery.data.Interval;
+import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
+import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.text.CharCodec;
 import org.orrery.data.text.CharacterTypes;
@@ -92,9 +96,23 @@ public final class Casts {
     to.scalar(Kernels.identity(), "float8(float4)");
     to.scalar(Kernels.doubles(Casts::single), "float4(float8)");
     to.scalar(SmallNumerics.toDouble(), "float8(numeric)");
-    to.scalar(
-        Kernels.toDouble((_, a, row) -> single(Numerics.toDouble(numericAt(a, 0, row)))),
-        "float4(numeric)");
+    to.scalar(Kernels.toDouble((_, a, row) -> single(numericAt(a, 0, row))), "float4(numeric)");
+  }
+
+  /** Rounds to a float as the number's text is read: once, and with the errors of that text. */
+  private static double single(Numeric number) {
+    double near = number.isFinite() ? number.value().doubleValue() : Numerics.toDouble(number);
+    float rounded = (float) near;
+    boolean isTie = (float) Math.nextDown(near) != (float) Math.nextUp(near);
+    if (!isTie && Float.isFinite(rounded) && (rounded != 0 || number.value().signum() == 0)) {
+      return rounded;
+    }
+    byte[] text = number.toString().getBytes(StandardCharsets.UTF_8);
+    var read = new DoubleVector(1);
+    BuiltinTypes.FLOAT4
+        .codec()
+        .parseText(text, 0, text.length, -1, FormatSettings.DEFAULT, read, 0);
+    return read.getDouble(0);
   }
 
   /** Rounds to a float. */
