@@ -60,3 +60,23 @@ SELECT id FROM meters m WHERE id IN (2, 3, 11) AND NOT EXISTS (SELECT FROM power
 --> (id int4)
 --> 3
 --> 11
+
+-- A change whose bucket would begin before the first time does not stop later refreshes.
+CREATE TABLE earliest (at timestamptz NOT NULL);
+SELECT created FROM create_hypertable('earliest', 'at');
+--> (created bool)
+--> t
+INSERT INTO earliest VALUES ('2024-01-15Z');
+--> 1 rows
+CREATE MATERIALIZED VIEW earliest_months WITH (timescaledb.continuous) AS SELECT time_bucket('1 month', at) AS month, count(*) FROM earliest GROUP BY 1;
+--> NOTICE | 00000 | refreshing continuous aggregate "earliest_months" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+INSERT INTO earliest VALUES ('4714-11-24 00:00Z BC'), ('2024-01-16Z');
+--> 2 rows
+DELETE FROM earliest WHERE at < '2000-01-01Z';
+--> 1 rows
+CALL refresh_continuous_aggregate('earliest_months', NULL, NULL);
+CALL refresh_continuous_aggregate('earliest_months', '4714-11-24 00:00Z BC', NULL);
+--> NOTICE | 00000 | continuous aggregate "earliest_months" is already up-to-date
+SELECT * FROM earliest_months;
+--> (month timestamptz, count int8)
+--> 2024-01-01 00:00:00+00 | 2

@@ -209,12 +209,26 @@ final class Buckets {
     if (value > ~least) {
       return InternalTime.MAX;
     }
-    if (widthNumber > 0 && value < least + widthNumber) {
+    long early = earlyTime();
+    if (value < early) {
       // The first bucket of a type may begin before its least value.
-      long second = evaluated(least + widthNumber);
+      long second = evaluated(early);
       return value >= second ? second : InternalTime.MIN;
     }
     return evaluated(value);
+  }
+
+  /** A time near its type's least, but late enough that its bucket's start can be computed. */
+  private long earlyTime() {
+    if (time.isInteger()) {
+      return AggregateSql.least(time) + Math.max(0, widthNumber);
+    }
+    // Months may be longer than they count, and a time zone shifts by less than two days.
+    double reach = width.clampedMicros() + (width.months() + 2.0) * Timestamps.DAY;
+    if (constant("offset") instanceof Expr.Constant(Interval offset, var _)) {
+      reach += 2 * Math.abs((double) offset.clampedMicros());
+    }
+    return InternalTime.physical(time, Timestamps.MIN + (long) Math.max(0, reach));
   }
 
   private long evaluated(long value) {
@@ -231,7 +245,7 @@ final class Buckets {
   long ceiling(long value) {
     long start = start(value);
     if (start == InternalTime.MIN && value > InternalTime.MIN + 1) {
-      return start(AggregateSql.least(time) + widthNumber);
+      return start(earlyTime());
     }
     return start == value ? value : end(start);
   }
