@@ -56,3 +56,9 @@ REINDEX TABLE notes;
 SELECT * FROM notes WHERE to_tsvector('words', body) @@ 'run';
 --> (body text)
 --> running
+
+CREATE OR REPLACE FUNCTION shifted(int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN 10 * $1; END';
+VACUUM FULL parted;
+SELECT * FROM parted WHERE shifted(a) = 20;
+--> (k int4, a int4)
+--> 1 | 2

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -42,14 +43,23 @@ final class DomainRules {
 
   private DomainRules() {}
 
-  /** The rules for the columns of a table that are of domains, over a row of the table. */
-  static List<TableTarget.Check> ofColumns(Analysis analysis, TableEntry table) {
+  /**
+   * The rules for the columns of a table that are of domains, over a row of the table.
+   *
+   * @param isChanged whether an update may change the column at a place; a value that it leaves
+   *     alone may break a rule that is NOT VALID
+   */
+  static List<TableTarget.Check> ofColumns(
+      Analysis analysis, TableEntry table, IntPredicate isChanged) {
     var rules = new ArrayList<TableTarget.Check>();
     for (int i = 0; i < table.columns().size(); i++) {
-      ColumnEntry column = table.columns().get(i);
-      SqlType declared = analysis.catalog.type(column.declaredOid());
+      SqlType declared = analysis.catalog.type(table.columns().get(i).declaredOid());
+      var own = new ArrayList<TableTarget.Check>();
       if (declared != null) {
-        addRules(analysis, declared, declared, i, rules);
+        addRules(analysis, declared, declared, i, own);
+      }
+      for (TableTarget.Check rule : own) {
+        rules.add(isChanged.test(i) ? rule : rule.forInserted());
       }
     }
     return rules;

@@ -256,8 +256,9 @@ final class TreeBinder {
   }
 
   /** What rows of a table meet beside its own constraints: to be of its domains, and of it. */
-  static List<TableTarget.Check> rules(Analysis analysis, TableEntry table) {
-    var rules = new ArrayList<>(DomainRules.ofColumns(analysis, table));
+  static List<TableTarget.Check> rules(
+      Analysis analysis, TableEntry table, IntPredicate isChanged) {
+    var rules = new ArrayList<>(DomainRules.ofColumns(analysis, table, isChanged));
     String condition = Partitions.condition(analysis.catalog, table);
     if (condition != null) {
       rules.add(TableTarget.Check.ofPartition(condition(analysis, table, condition)));

@@ -512,12 +512,17 @@ final class WriteTarget {
       names.add(column.name());
       types.add(column.type());
     }
+    // A row that moves to a partition meets the partition's triggers for INSERT.
+    IntPredicate isChanged =
+        isPart && hasBefore(analysis, table, TriggerEntry.Event.INSERT)
+            ? _ -> true
+            : written::contains;
     // What goes by the parent's name is dealt out by these bounds already.
     var checks =
         new ArrayList<>(
             isInBounds
-                ? DomainRules.ofColumns(analysis, table)
-                : TreeBinder.rules(analysis, table));
+                ? DomainRules.ofColumns(analysis, table, isChanged)
+                : TreeBinder.rules(analysis, table, isChanged));
     if (view != null) {
       checks.addAll(view.checks());
     }

@@ -313,7 +313,8 @@ final class EntryEdges {
     routine.parameters().forEach(each -> edges.onExpression(each.defaultSql(), null));
     String body = routine.body(edges.catalog());
     if (body != null) {
-      edges.on(edges.references(null).body(PgParser.routineBody(body)).found(), Kind.NORMAL);
+      edges.on(
+          edges.references(null).body(routine, PgParser.routineBody(body)).found(), Kind.NORMAL);
     }
     AggregateParts parts = routine.aggregate();
     if (parts != null) {

@@ -146,7 +146,7 @@ public final class StoredTexts {
     return edited.withBody(
         text(
             sql,
-            over(0).body(body),
+            over(0).body(routine, body),
             names -> Deparser.body(statements(body, names), sql.startsWith("RETURN"))));
   }
 

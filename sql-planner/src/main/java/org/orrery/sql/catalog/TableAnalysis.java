@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,26 @@ public record TableAnalysis(
   public TableAnalysis {
     columns = List.copyOf(columns);
     treeColumns = List.copyOf(treeColumns);
+  }
+
+  /** This analysis after the table has lost all rows. The statistics of its columns stay. */
+  public TableAnalysis emptied() {
+    return new TableAnalysis(
+        NONE.rows, 0, vacuums, vacuumedMicros, analyses, analyzedMicros, columns, treeColumns);
+  }
+
+  /** This analysis without the columns of some numbers, whose type has changed. */
+  public TableAnalysis without(List<Integer> numbers) {
+    Predicate<Column> stays = each -> !numbers.contains(each.number());
+    return new TableAnalysis(
+        rows,
+        pages,
+        vacuums,
+        vacuumedMicros,
+        analyses,
+        analyzedMicros,
+        columns.stream().filter(stays).toList(),
+        treeColumns.stream().filter(stays).toList());
   }
 
   /**

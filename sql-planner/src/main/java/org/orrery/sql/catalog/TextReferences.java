@@ -72,6 +72,9 @@ public final class TextReferences {
   /** The type of {@code VALUE} in a domain's text; null in other texts. */
   private @Nullable SqlType valueType;
 
+  /** The inputs of the routine whose body is searched; none in other texts. */
+  private List<RoutineEntry.Parameter> parameters = List.of();
+
   /** An item of FROM, with the type of its whole row. */
   private record Item(String alias, List<Column> columns, @Nullable SqlType type) {}
 
@@ -150,7 +153,8 @@ public final class TextReferences {
   }
 
   /** Searches a routine's body in SQL's own syntax. */
-  TextReferences body(DdlStatement.FunctionBody body) {
+  TextReferences body(RoutineEntry routine, DdlStatement.FunctionBody body) {
+    parameters = routine.inputs();
     body.statements().forEach(statement -> statement(statement, outermost));
     visit(body.returned(), outermost);
     return this;
@@ -497,9 +501,12 @@ public final class TextReferences {
         row instanceof Expression.ColumnRef item && !item.names().isEmpty()
             ? all(item.names(), scope)
             : List.of();
-    SqlType type = whole.isEmpty() ? type(row, scope) : null;
+    return whole.isEmpty() ? fields(type(row, scope)) : whole;
+  }
+
+  private List<Column> fields(@Nullable SqlType type) {
     if (type == null) {
-      return whole;
+      return List.of();
     }
     TypeEntry entry = catalog.definedType(type.oid());
     if (entry != null && entry.definition() instanceof TypeEntry.Composite composite) {
@@ -520,9 +527,12 @@ public final class TextReferences {
     return new TextTypes(
             catalog,
             named ->
-                named instanceof Expression.ColumnRef column
-                    ? typeOf(column, scope)
-                    : subqueryTypes.get(Operands.subquery(named)))
+                switch (named) {
+                  case Expression.ColumnRef column -> typeOf(column, scope);
+                  case Expression.Parameter(int number, int _) ->
+                      number <= parameters.size() ? parameters.get(number - 1).type() : null;
+                  default -> subqueryTypes.get(Operands.subquery(named));
+                })
         .of(value);
   }
 
@@ -532,7 +542,19 @@ public final class TextReferences {
     if (!meant.isEmpty()) {
       return meant.getFirst().type();
     }
-    return items(column.names(), scope).stream().findFirst().map(Item::type).orElse(valueType);
+    return items(column.names(), scope).stream()
+        .findFirst()
+        .map(Item::type)
+        .or(() -> parameterType(column.names()))
+        .orElse(valueType);
+  }
+
+  /** The type of the parameter that a name means, with or without its routine's name. */
+  private Optional<SqlType> parameterType(List<String> names) {
+    return parameters.stream()
+        .filter(each -> !names.isEmpty() && names.getLast().equals(each.name()))
+        .map(each -> each.type().base())
+        .findFirst();
   }
 
   /** Says that the text belongs to a domain, whose {@code VALUE} has a type. */
@@ -629,7 +651,7 @@ public final class TextReferences {
         return meant;
       }
     }
-    return List.of();
+    return named(fields(parameterType(qualifier).orElse(null)), names.getLast());
   }
 
   /** The type that stored text names; null for a built-in type without a schema. */

@@ -19,7 +19,10 @@ final class TextTypes {
   private final Catalog catalog;
   private final Function<Expression, @Nullable SqlType> ofNamed;
 
-  /** For one scope; {@code ofNamed} gives the type of a column or of a subquery's first column. */
+  /**
+   * For one scope; {@code ofNamed} gives the type of a column, of a parameter or of a subquery's
+   * first column.
+   */
   TextTypes(Catalog catalog, Function<Expression, @Nullable SqlType> ofNamed) {
     this.catalog = catalog;
     this.ofNamed = ofNamed;
@@ -29,7 +32,8 @@ final class TextTypes {
   @Nullable SqlType of(Expression value) {
     SqlType type =
         switch (value) {
-          case Expression.ColumnRef _, Expression.ScalarSubquery _ -> ofNamed.apply(value);
+          case Expression.ColumnRef _, Expression.Parameter _, Expression.ScalarSubquery _ ->
+              ofNamed.apply(value);
           case Expression.ArraySubquery _ -> arrayOf(ofNamed.apply(value));
           case Expression.ArrayConstructor array -> arrayOf(common(array.elements()));
           case Expression.FieldSelection selection ->

@@ -77,7 +77,7 @@ public final class TableRows {
   }
 
   /** The same, where only the generated columns that a test picks are computed. */
-  static TableTarget target(
+  public static TableTarget target(
       SessionAccess session, TableEntry table, Predicate<ColumnEntry> isComputed) {
     TableSchema schema = session.catalog().storageSchema(table);
     List<String> names = table.columns().stream().map(ColumnEntry::name).toList();

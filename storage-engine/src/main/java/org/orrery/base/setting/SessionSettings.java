@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -40,6 +42,8 @@ public final class SessionSettings implements SettingView {
   /** Names asked for that are remembered. */
   private static final int ASKED_MAX = 1000;
 
+  private static final SettingValue EMPTY = new SettingValue("", 0, SettingSource.SESSION);
+
   private final ServerSettings server;
   private Predicate<String> maySet;
   private IdentityGuard identityGuard = (_, _) -> 0;
@@ -49,6 +53,9 @@ public final class SessionSettings implements SettingView {
 
   /** Facts the session itself keeps, over which nobody has a say. */
   private final Map<String, SettingValue> facts = new HashMap<>();
+
+  /** Names that the application has made up. They stay known, and empty, when their values go. */
+  private final Set<String> madeUp = new HashSet<>();
 
   private State state = new State(Map.of(), Map.of());
 
@@ -185,7 +192,7 @@ public final class SessionSettings implements SettingView {
       var _ = identityGuard.check(setting.name(), null);
     }
     SettingValue value = resetValue(setting);
-    put(setting, value == null ? new SettingValue("", 0, SettingSource.SESSION) : value, isLocal);
+    put(setting, value == null ? EMPTY : value, isLocal);
   }
 
   /** {@code RESET ALL}. */
@@ -285,6 +292,9 @@ public final class SessionSettings implements SettingView {
 
   private void put(Setting setting, SettingValue value, boolean isLocal) {
     String key = SettingsRegistry.key(setting.name());
+    if (server.registry().find(key) == null) {
+      madeUp.add(key);
+    }
     Map<String, SettingValue> session = new HashMap<>(state.session);
     Map<String, SettingValue> local = new HashMap<>(state.local);
     if (isLocal) {
@@ -425,7 +435,8 @@ public final class SessionSettings implements SettingView {
         return value;
       }
     }
-    return server.find(name);
+    SettingValue ofServer = server.find(name);
+    return ofServer == null && madeUp.contains(key) ? EMPTY : ofServer;
   }
 
   /** What RESET goes back to; null for an application's setting that was never set before. */

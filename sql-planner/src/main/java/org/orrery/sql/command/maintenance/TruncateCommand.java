@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.table.SequenceCommands;
@@ -143,6 +144,10 @@ public final class TruncateCommand {
         .put(table.withStorage(storage).nextVersion())
         .createStorage(storage)
         .dropStorage(table.storageId());
+    StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());
+    if (settings != null && !TableTree.isPartitioned(session.catalog(), table)) {
+      change.put(settings.withAnalysis(settings.analysis().emptied()));
+    }
     if (restartIdentity) {
       for (SequenceEntry sequence : session.catalog().ownedSequences(table.oid())) {
         session.permissions().requireOwner(sequence);

@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.table.IndexCommands;
+import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.role.SecuredObject;
@@ -126,6 +127,11 @@ public final class VacuumCommand {
 
   private void look(Target target, VacuumOptions options) {
     // The relation may have changed or gone while its lock was waited for.
+    if (options.isFull()
+        && session.catalog().relation(target.relation().oid()) instanceof TableEntry table) {
+      boolean _ =
+          new ReindexCommand(session).recomputeKeys(table, session.catalog().indexes(table.oid()));
+    }
     switch (session.catalog().relation(target.relation().oid())) {
       case TableEntry table ->
           new AnalyzeCommand(session)

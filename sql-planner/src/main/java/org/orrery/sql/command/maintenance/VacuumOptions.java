@@ -17,7 +17,7 @@ import org.orrery.sql.parser.ast.UtilityStatement.Vacuum;
  * @param isAnalyze whether statistics of columns are gathered
  * @param skipsLocked whether a table is left out when its lock is not free
  */
-record VacuumOptions(boolean isVacuum, boolean isAnalyze, boolean skipsLocked) {
+record VacuumOptions(boolean isVacuum, boolean isFull, boolean isAnalyze, boolean skipsLocked) {
 
   private static final int WORKERS_MAX = 1024;
   private static final Set<String> OF_BOTH = Set.of("verbose", "skip_locked");
@@ -51,7 +51,8 @@ record VacuumOptions(boolean isVacuum, boolean isAnalyze, boolean skipsLocked) {
             .at(option.position());
       }
     }
-    if (given.getOrDefault("full", false)) {
+    boolean isFull = given.getOrDefault("full", false);
+    if (isFull) {
       checkFull(given);
     }
     boolean isAnalyze = !isVacuum || given.getOrDefault("analyze", false);
@@ -59,7 +60,7 @@ record VacuumOptions(boolean isVacuum, boolean isAnalyze, boolean skipsLocked) {
       throw OrreryException.notSupported(
           "ANALYZE option must be specified when a column list is provided");
     }
-    return new VacuumOptions(isVacuum, isAnalyze, given.getOrDefault("skip_locked", false));
+    return new VacuumOptions(isVacuum, isFull, isAnalyze, given.getOrDefault("skip_locked", false));
   }
 
   private static void checkFull(Map<String, Boolean> given) {

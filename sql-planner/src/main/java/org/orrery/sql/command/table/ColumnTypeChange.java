@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -220,6 +221,11 @@ final class ColumnTypeChange {
       indexes.forEach(index -> change.put(new IndexCommands(session).stored(after, index)));
       rewrite(table, after, changes, change);
     }
+    StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());
+    if (settings != null) {
+      List<Integer> numbers = changes.stream().map(each -> each.after().number()).toList();
+      session.put(settings.withAnalysis(settings.analysis().without(numbers)));
+    }
     for (Change each : changes) {
       new ColumnStorage(session).change(after, each.after(), said -> said.stored("", ""));
       alteration.add(
@@ -276,10 +282,7 @@ final class ColumnTypeChange {
     var checks = new RowChecks(session);
     try {
       // Generated columns keep their values, which are converted like all others.
-      List<ColumnEntry> plain =
-          after.columns().stream().map(each -> each.asGenerated(null)).toList();
-      TableEntry target = after.with(plain, after.lastColumnNumber(), after.checks());
-      TableRows.insert(session, TableRows.target(session, target), rows);
+      TableRows.insert(session, TableRows.target(session, after, _ -> false), rows);
     } catch (OrreryException e) {
       if (e.getCause() instanceof DuplicateKey duplicate) {
         throw notUnique(e, duplicate);

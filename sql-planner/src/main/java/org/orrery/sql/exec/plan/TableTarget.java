@@ -214,6 +214,11 @@ public record TableTarget(
       return new Check(null, condition, null);
     }
 
+    /** This check for new rows only. */
+    public Check forInserted() {
+      return new Check(name, condition, domain, origin, Rows.INSERTED);
+    }
+
     /** Whether it says that a row is within the bounds of a partition. */
     public boolean isOfPartition() {
       return name == null && domain == null;

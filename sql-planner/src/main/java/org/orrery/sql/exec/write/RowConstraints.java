@@ -71,7 +71,9 @@ final class RowConstraints {
     for (TableTarget.Check rule : table.checks()) {
       if (rule.isOfPartition() && (isNew() || sort == Rows.ROUTED)) {
         bounds = new Check(rule, write.compiler().compile(rule.condition()));
-      } else if (rule.rows() == Rows.WRITTEN && isNew()) {
+      } else if (rule.rows() == Rows.WRITTEN
+          ? isNew()
+          : rule.rows() == sort && rule.domain() != null) {
         (rule.domain() == null ? late : early)
             .add(new Check(rule, write.compiler().compile(rule.condition())));
       }
@@ -81,7 +83,7 @@ final class RowConstraints {
       (sort == Rows.UPDATED ? early : late).add(bounds);
     }
     for (TableTarget.Check rule : plan.target().checks()) {
-      if (rule.rows() == sort) {
+      if (rule.rows() == sort && rule.domain() == null) {
         early.add(new Check(rule, write.compiler().compile(rule.condition())));
       }
     }

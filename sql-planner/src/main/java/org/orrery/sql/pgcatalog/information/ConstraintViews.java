@@ -139,7 +139,7 @@ final class ConstraintViews {
                 check.name(),
                 Kind.CHECK,
                 ExpressionText.columns(sql, table),
-                "(" + StoredText.shown(context, sql) + ")"));
+                clause(StoredText.shown(context, sql), check)));
       }
       for (ColumnEntry column : table.columns()) {
         if (column.isNotNull()) {
@@ -207,10 +207,18 @@ final class ConstraintViews {
               .set("constraint_catalog", database)
               .set("constraint_schema", SqlNames.schema(catalog, type.schemaOid()))
               .set("constraint_name", check.name())
-              .set("check_clause", "(" + StoredText.ofDomain(sql) + ")");
+              .set("check_clause", clause(StoredText.ofDomain(sql), check));
         }
       }
     }
+  }
+
+  private static String clause(String condition, TableEntry.CheckEntry check) {
+    return "("
+        + condition
+        + ")"
+        + (check.isInheritable() ? "" : " NO INHERIT")
+        + (check.isValidated() ? "" : " NOT VALID");
   }
 
   private void keyColumns(RowWriter rows) {

@@ -1,0 +1,29 @@
+-- A body in SQL's own syntax follows the fields that it reads from its parameters, and needs them.
+CREATE TABLE points (x int, label text, spare int);
+INSERT INTO points VALUES (1, 'one', 2);
+--> 1 row
+CREATE FUNCTION dotted(p points) RETURNS text LANGUAGE sql RETURN p.label;
+CREATE FUNCTION enclosed(p points, OUT text) LANGUAGE sql RETURN (p).label;
+CREATE FUNCTION numbered(int, points[]) RETURNS text LANGUAGE sql RETURN $2[$1].label;
+CREATE FUNCTION qualified(p points, label int) RETURNS text LANGUAGE sql
+  BEGIN ATOMIC SELECT qualified.p.label || label; END;
+ALTER TABLE points RENAME label TO title;
+SELECT dotted(p), enclosed(p), numbered(1, ARRAY[p]), qualified(p, 2) FROM points p;
+--> (dotted text, enclosed text, numbered text, qualified text)
+--> one | one | one | one2
+ALTER TABLE points DROP spare;
+ALTER TABLE points DROP title;
+--> ERROR | 2BP01 | cannot drop column title of table points because other objects depend on it
+--> detail: function dotted(points) depends on column title of table points¶function enclosed(points) depends on column title of table points¶function numbered(integer,points[]) depends on column title of table points¶function qualified(points,integer) depends on column title of table points
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- Statistics go with the type that they were of, and the count of rows goes with the rows.
+ANALYZE points;
+ALTER TABLE points ALTER x TYPE bigint;
+SELECT attname FROM pg_stats WHERE tablename = 'points';
+--> (attname name)
+--> title
+TRUNCATE points;
+SELECT reltuples, relpages FROM pg_class WHERE oid = 'points'::regclass;
+--> (reltuples float4, relpages int4)
+--> -1 | 0
