@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
@@ -47,7 +48,8 @@ final class ValueCodes {
       case Double number -> of(number.doubleValue());
       case Numeric number -> of(number);
       case byte[] bytes -> of(bytes, 0, bytes.length);
-      case null, default -> throw Invariant.broken("a bound of an unordered kind");
+      case Interval _ -> 0;
+      case null, default -> throw Invariant.broken("a bound without a value");
     };
   }
 

@@ -47,3 +47,18 @@ END $$;
 DO $$ DECLARE r record; s numeric := 0; m numeric(4,1) := 0; BEGIN
  FOR r IN SELECT g, g/7.0 AS x FROM generate_series(-3, 20) g LOOP s := s + r.x; m := m + r.x; IF r.g = 10 THEN SELECT 1.5 AS x, 2.5 AS g INTO r; END IF; END LOOP; RAISE NOTICE '% %', s, m; END $$;
 --> NOTICE | 00000 | 29.14285714285714285714 29.2
+CREATE FUNCTION h(a int[], n int) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE s bigint := 0;
+BEGIN
+  FOR i IN 0..n LOOP
+    a[i % 3 + 1] := a[i % 3 + 1] + i;
+    IF a[i] > 3 THEN s := s + a[i]; END IF;
+  END LOOP;
+  RETURN concat_ws(' ', a, s);
+END $$;
+SELECT h('{1,2,3,4,5}', 9), h('[0:3]={7,NULL,2,9}', 9), h(NULL, 5), h('{}', 5);
+--> (h text, h text, h text, h text)
+--> {19,14,18,4,5} 14 | [0:3]={7,NULL,14,24} 18 | {NULL,NULL,NULL} 0 | {NULL,NULL,NULL} 0
+SELECT h('{2147483640,0,0}', 9);
+--> ERROR | 22003 | integer out of range
+--> context: PL/pgSQL function h(integer[],integer) line 5 at assignment

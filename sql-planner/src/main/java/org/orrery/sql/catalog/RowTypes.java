@@ -53,7 +53,7 @@ public final class RowTypes {
   }
 
   /** Whether an OID belongs to a row type or to an array of one. */
-  static boolean isOid(int oid) {
+  public static boolean isOid(int oid) {
     return (oid & ROW_FLAG) != 0 && relationOid(oid) > 0 && oid > 0;
   }
 

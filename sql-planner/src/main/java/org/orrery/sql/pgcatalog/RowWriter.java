@@ -1,8 +1,11 @@
 package org.orrery.sql.pgcatalog;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
@@ -14,7 +17,12 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkNames;
+import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -68,6 +76,71 @@ public final class RowWriter {
     return range == null || wants(range, (Object) Integer.toUnsignedLong(oid));
   }
 
+  /**
+   * The OIDs that a column is asked to have; null when any will do. A caller that gets a list need
+   * not go through all that it could describe.
+   */
+  public @Nullable List<Integer> wantedOids(String column) {
+    ColumnRange range = range(column);
+    List<Object> values = range == null ? null : ChunkRowSource.values(range);
+    if (values == null) {
+      return null;
+    }
+    var oids = new ArrayList<Integer>(values.size());
+    for (Object value : values) {
+      oids.add(((Long) value).intValue());
+    }
+    isPartial = true;
+    return oids;
+  }
+
+  /** The relations whose OID is asked for in a column, perhaps among others. */
+  public Collection<Relation> relations(Catalog catalog, String column) {
+    List<Integer> oids = wantedOids(column);
+    if (oids == null) {
+      return catalog.relations();
+    }
+    List<Relation> found = found(oids, catalog::relation);
+    // The whole list knows whether the extension's relations show.
+    boolean isOfExtension =
+        found.stream().anyMatch(each -> SystemSchemas.isTimescaledb(each.schemaOid()));
+    return isOfExtension ? catalog.relations() : found;
+  }
+
+  /** The indexes whose OID is asked for in a column, perhaps among others. */
+  public Collection<IndexEntry> indexes(Catalog catalog, String column) {
+    List<Integer> oids = wantedOids(column);
+    if (oids == null) {
+      return catalog.indexes();
+    }
+    List<IndexEntry> found = found(oids, catalog::index);
+    found.removeIf(each -> ChunkNames.isChunk(each.tableOid()));
+    return found;
+  }
+
+  /** The indexes of the tables whose OID is asked for in a column, perhaps among others. */
+  public Collection<IndexEntry> indexesOfTables(Catalog catalog, String column) {
+    List<Integer> oids = wantedOids(column);
+    if (oids == null) {
+      return catalog.indexes();
+    }
+    var indexes = new ArrayList<IndexEntry>();
+    found(oids, catalog::indexes).forEach(indexes::addAll);
+    return indexes;
+  }
+
+  /** Chunks and their indexes are left to {@link ChunkRowSource}. */
+  private static <T> List<T> found(List<Integer> oids, IntFunction<@Nullable T> byOid) {
+    var found = new ArrayList<T>();
+    for (int oid : oids) {
+      T entry = ChunkNames.isChunk(oid) ? null : byOid.apply(oid);
+      if (entry != null) {
+        found.add(entry);
+      }
+    }
+    return found;
+  }
+
   private @Nullable ColumnRange range(String column) {
     for (ColumnRange range : wanted) {
       if (shape.columns().get(range.column()).name().equals(column)) {
@@ -83,7 +156,7 @@ public final class RowWriter {
     return isWanted;
   }
 
-  /** Whether {@link #wants} has refused any row. */
+  /** Whether rows may have been left out. */
   boolean isPartial() {
     return isPartial;
   }

@@ -286,7 +286,7 @@ final class ConditionBounds {
       return;
     }
     boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
-    boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isKept(type);
+    boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isRanged(type);
     Expr comparable = isKnown ? comparable(type, comparison, value) : null;
     if (comparable != null) {
       bounds.add(new Bound(column, comparison, comparable));

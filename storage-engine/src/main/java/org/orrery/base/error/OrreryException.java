@@ -49,7 +49,8 @@ public final class OrreryException extends RuntimeException implements Cloneable
   @FormatMethod
   public static OrreryException of(SqlState state, @FormatString String format, Object... args) {
     String message = args.length == 0 ? format : String.format(Locale.ROOT, format, args);
-    return new OrreryException(state, message, true);
+    // Routines catch violated constraints row by row, and the message says where they arise.
+    return new OrreryException(state, message, !state.code().startsWith("23"));
   }
 
   /** An error without a stack trace, for what happens all the time and is mostly caught. */

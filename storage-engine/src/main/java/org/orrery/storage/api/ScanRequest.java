@@ -135,7 +135,7 @@ public record ScanRequest(
 
   /**
    * {@code low <= column <= high} and the column is not NULL. Values are as of {@link
-   * org.orrery.data.Vector#get}; null leaves that side open. All kinds but INTERVAL.
+   * org.orrery.data.Vector#get}; null leaves that side open.
    *
    * @param column position in {@link TableSchema#columns()}
    * @param anyOf the column is one of these, ascending from low to high; null when it may be any

@@ -304,7 +304,7 @@ public final class OperatorFactory implements Operators {
   private static boolean hasEffects(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Project project ->
-          project.expressions().stream().anyMatch(Exprs::hasEffects) || hasEffects(project.input());
+          Exprs.any(project.expressions(), Exprs::hasEffects) || hasEffects(project.input());
       case PhysicalPlan.Filter filter ->
           Exprs.hasEffects(filter.condition()) || hasEffects(filter.input());
       case PhysicalPlan.TableScan scan -> scan.filter() != null && Exprs.hasEffects(scan.filter());

@@ -87,9 +87,25 @@ public final class Exprs {
 
   /** Whether any node that {@link #visit} reaches passes a test. */
   public static boolean has(Expr expression, Predicate<Expr> test) {
+    if (isLeaf(expression)) {
+      return test.test(expression);
+    }
     var found = new boolean[1];
     visit(expression, node -> found[0] = found[0] || test.test(node));
     return found[0];
+  }
+
+  /**
+   * Whether any of some expressions passes a test. Asked each time a plan starts, so without a
+   * stream.
+   */
+  public static boolean any(List<Expr> expressions, Predicate<Expr> test) {
+    for (int i = 0; i < expressions.size(); i++) {
+      if (test.test(expressions.get(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether every node that {@link #visit} reaches passes a test. */

@@ -24,9 +24,14 @@ public final class ScanOrder {
         || type == BuiltinTypes.BYTEA;
   }
 
+  /** Whether storage finds ranges of a type's values, and an index gives them in order. */
+  public static boolean isRanged(SqlType type) {
+    return isKept(type) || type == BuiltinTypes.INTERVAL;
+  }
+
   /** Whether storage finds the values of a type that equal a given one. */
   public static boolean isFound(SqlType type) {
-    return isKept(type) || TypeOrder.isUnsigned(type);
+    return isRanged(type) || TypeOrder.isUnsigned(type);
   }
 
   /** Whether values of two such types are in one order, so that they compare as they are kept. */

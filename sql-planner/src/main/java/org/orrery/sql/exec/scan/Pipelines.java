@@ -78,8 +78,7 @@ public final class Pipelines {
       case PhysicalPlan.Filter filter ->
           isStable(filter.condition()) && mayReadAgain(filter.input());
       case PhysicalPlan.Project project ->
-          project.expressions().stream().allMatch(Pipelines::isStable)
-              && mayReadAgain(project.input());
+          !Exprs.any(project.expressions(), Exprs::isVolatile) && mayReadAgain(project.input());
       default -> false;
     };
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.scan;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -120,10 +121,20 @@ final class ScanFilter {
   }
 
   private static int[] inputs(Expr expression, int columnCount) {
-    return Exprs.inputs(expression).stream()
-        .mapToInt(Integer::intValue)
-        .filter(column -> column < columnCount)
-        .toArray();
+    var read = new BitSet();
+    Exprs.visit(
+        expression,
+        node -> {
+          if (node instanceof Expr.Input input && input.index() < columnCount) {
+            read.set(input.index());
+          }
+        });
+    var columns = new int[read.cardinality()];
+    for (int i = 0, column = -1; i < columns.length; i++) {
+      column = read.nextSetBit(column + 1);
+      columns[i] = column;
+    }
+    return columns;
   }
 
   private static Range range(int column, int schemaColumn, List<ColumnRange> known) {

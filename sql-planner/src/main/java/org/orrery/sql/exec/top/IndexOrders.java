@@ -33,6 +33,8 @@ final class IndexOrders {
   /** Positions in the schema of the columns that are NULL in all wanted rows. */
   private final List<Integer> nulls;
 
+  private final boolean isOneExpected;
+
   /**
    * An order.
    *
@@ -44,7 +46,9 @@ final class IndexOrders {
    */
   record Match(IndexOrder index, int keyCount, int valueCount, int padded) {}
 
-  private IndexOrders(PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request) {
+  private IndexOrders(
+      PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request, long rowsNeeded) {
+    this.isOneExpected = rowsNeeded == 1;
     this.sort = sort;
     this.scan = scan;
     this.schema = request.schema();
@@ -54,8 +58,8 @@ final class IndexOrders {
 
   /** The best index for a sort; null when none has its first key. */
   static @Nullable Match best(
-      PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request) {
-    var orders = new IndexOrders(sort, scan, request);
+      PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request, long rowsNeeded) {
+    var orders = new IndexOrders(sort, scan, request, rowsNeeded);
     List<List<Integer>> indexes = new ArrayList<>(request.schema().indexes());
     indexes.add(request.schema().sortColumnIds());
     Match best = null;
@@ -130,7 +134,8 @@ final class IndexOrders {
     return first == null
         ? null
         : new Match(
-            new IndexOrder(index, fixed, first.isDescending(), isAgainstNulls(first)),
+            new IndexOrder(
+                index, fixed, first.isDescending(), isAgainstNulls(first), isOneExpected),
             keys,
             values,
             padded);

@@ -80,7 +80,7 @@ public final class OrderedScanOperator implements Operator {
   /** Rows in the order of the index, the last of which may be followed by more of their keys. */
   private RowStore rows;
 
-  private @Nullable SortedRows ready;
+  private @Nullable Supplier<@Nullable Batch> ready;
 
   /**
    * Gives, after {@link #ready}, the rows that are equal to {@link #groupRow} in the index's keys.
@@ -123,7 +123,7 @@ public final class OrderedScanOperator implements Operator {
 
   /** Whether an index may give the values of a type in order. */
   public static boolean mayOrder(SqlType type) {
-    return ScanOrder.isKept(type) || type == BuiltinTypes.BPCHAR;
+    return ScanOrder.isRanged(type) || type == BuiltinTypes.BPCHAR;
   }
 
   /**
@@ -167,13 +167,16 @@ public final class OrderedScanOperator implements Operator {
     }
     ScanSplits splits = TableScanOperator.splits(scan, factory);
     ScanRequest request = splits.request();
-    long rowCount = splits.all().stream().mapToLong(Split::rowsEstimate).sum();
+    long rowCount = 0;
+    for (Split split : splits.all()) {
+      rowCount += split.rowsEstimate();
+    }
     IndexOrders.Match match =
         request == null
                 || rowCount < TABLE_ROWS_MIN
                 || rowsNeeded > rowCount / LookupBudget.LOOKUP_COST
             ? null
-            : IndexOrders.best(sort, scan, request);
+            : IndexOrders.best(sort, scan, request, rowsNeeded);
     if (request == null || match == null) {
       return null;
     }
@@ -222,7 +225,7 @@ public final class OrderedScanOperator implements Operator {
       begin();
     }
     while (instead == null) {
-      Batch batch = ready == null ? null : ready.next();
+      Batch batch = ready == null ? null : ready.get();
       if (batch == null && group != null) {
         batch = group.next();
         if (batch == null) {
@@ -316,7 +319,7 @@ public final class OrderedScanOperator implements Operator {
         break;
       }
     }
-    ready = SortedRows.sort(complete, order);
+    ready = isComplete ? complete.reader()::next : SortedRows.sort(complete, order)::next;
   }
 
   /**

@@ -52,8 +52,7 @@ final class AttributeRows {
   }
 
   private void attributes(Catalog catalog, RowWriter rows) {
-    for (Relation relation : catalog.relations()) {
-
+    for (Relation relation : rows.relations(catalog, "attrelid")) {
       if (!rows.wants("attrelid", relation.oid())) {
         continue;
       }
@@ -96,7 +95,7 @@ final class AttributeRows {
       dropped(rows, relation.oid(), last + 1, ClassRows.numbers(relation));
     }
     fields(catalog, rows);
-    for (IndexEntry index : catalog.indexes()) {
+    for (IndexEntry index : rows.indexes(catalog, "attrelid")) {
       if (rows.wants("attrelid", index.oid())) {
         indexColumns(catalog, index, rows);
       }
@@ -215,7 +214,7 @@ final class AttributeRows {
   }
 
   private static void defaults(Catalog catalog, RowWriter rows) {
-    for (Relation relation : catalog.relations()) {
+    for (Relation relation : rows.relations(catalog, "adrelid")) {
       if (!rows.wants("adrelid", relation.oid())) {
         continue;
       }

@@ -69,8 +69,7 @@ final class ClassRows {
   }
 
   private static void classes(Catalog catalog, RowWriter rows) {
-    for (Relation relation : catalog.relations()) {
-
+    for (Relation relation : rows.relations(catalog, "oid")) {
       if (!isWanted(rows, relation.oid(), relation.name())) {
         continue;
       }
@@ -121,7 +120,7 @@ final class ClassRows {
   }
 
   private static void indexes(Catalog catalog, RowWriter rows) {
-    for (IndexEntry index : catalog.indexes()) {
+    for (IndexEntry index : rows.indexes(catalog, "oid")) {
       if (!isWanted(rows, index.oid(), index.name())) {
         continue;
       }

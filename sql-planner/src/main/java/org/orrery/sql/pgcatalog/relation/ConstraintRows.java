@@ -38,7 +38,7 @@ final class ConstraintRows {
   }
 
   private static void constraints(Catalog catalog, RowWriter rows) {
-    for (Relation relation : catalog.relations()) {
+    for (Relation relation : rows.relations(catalog, "conrelid")) {
       if (relation instanceof TableEntry table && isWanted(rows, table.oid(), 0)) {
         for (CheckEntry check : table.checks()) {
           List<Integer> columns = ExpressionText.columns(check.conditionSql(), table);
@@ -52,7 +52,7 @@ final class ConstraintRows {
         }
       }
     }
-    for (IndexEntry index : catalog.indexes()) {
+    for (IndexEntry index : rows.indexesOfTables(catalog, "conrelid")) {
       if (index.constraintOid() != 0
           && isWanted(rows, index.tableOid(), 0)
           && catalog.relation(index.tableOid()) instanceof TableEntry table) {
@@ -118,8 +118,7 @@ final class ConstraintRows {
   }
 
   private void indexes(Catalog catalog, RowWriter rows) {
-    for (IndexEntry index : catalog.indexes()) {
-
+    for (IndexEntry index : rows.indexesOfTables(catalog, "indrelid")) {
       if (!rows.wants("indrelid", index.tableOid()) || !rows.wants("indexrelid", index.oid())) {
         continue;
       }

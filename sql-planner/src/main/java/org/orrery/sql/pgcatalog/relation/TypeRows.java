@@ -130,6 +130,10 @@ final class TypeRows {
 
   /** The types of relations' rows. */
   private void rowTypes(Catalog catalog, RowWriter rows) {
+    List<Integer> oids = rows.wantedOids("oid");
+    if (oids != null && oids.stream().noneMatch(RowTypes::isOid)) {
+      return;
+    }
     for (Relation relation : catalog.relations()) {
       int oid = RowTypes.oid(relation);
       boolean isWanted =

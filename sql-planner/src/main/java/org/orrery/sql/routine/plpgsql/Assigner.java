@@ -155,7 +155,6 @@ final class Assigner {
       frame.assign(target, value, type);
       return;
     }
-    frame.endStretch();
     int number = target.variable();
     String name = target.field();
     int field = name == null ? Frame.WHOLE : frame.field(number, name);
@@ -170,6 +169,7 @@ final class Assigner {
       frame.putElement(number, field, places, frame.convert(value, type, element, -1));
       return;
     }
+    frame.endStretch();
     var old = new Queries.Value(frame.value(number, field), whole);
     String shown = frame.variable(number).name();
     Queries.Value changed = changed(shown, old, target.path(), new Queries.Value(value, type));

@@ -25,8 +25,11 @@ final class Frame {
   /** In the place of a field's index: the variable itself. */
   static final int WHOLE = -1;
 
-  /** Statements after which a run of integer work looks whether it is cancelled. */
+  /** Steps of integer work after which a call looks whether it is cancelled. */
   private static final int UNCHECKED_STEPS_MAX = 256;
+
+  /** As how many such steps other work counts. Looking reads the clock. */
+  private static final int STEPS_OF_OTHER_WORK = 32;
 
   private final Program program;
   private final RoutineCall call;
@@ -52,7 +55,7 @@ final class Frame {
    */
   @Nullable Object stretch;
 
-  private int uncheckedSteps;
+  private int uncheckedSteps = UNCHECKED_STEPS_MAX;
 
   /** The rows that RETURN NEXT and RETURN QUERY collect; null when the routine gives one value. */
   final @Nullable RowStore rows;
@@ -103,16 +106,21 @@ final class Frame {
 
   /** A statement begins; throws when the client's statement is cancelled. */
   void step() {
-    if (stretch == null || ++uncheckedSteps >= UNCHECKED_STEPS_MAX) {
+    if (stretch == null) {
+      stretch = new Object();
+      checkSoon();
+    }
+    if (++uncheckedSteps >= UNCHECKED_STEPS_MAX) {
       session().runner().evaluation().checkCancelled();
-      stretch = stretch == null ? new Object() : stretch;
       uncheckedSteps = 0;
     }
   }
 
-  /** Work follows that may take long, so the next statement looks whether it is cancelled. */
+  /**
+   * Work follows that may take long, so one of the next statements looks whether it is cancelled.
+   */
   void checkSoon() {
-    uncheckedSteps = UNCHECKED_STEPS_MAX;
+    uncheckedSteps += STEPS_OF_OTHER_WORK;
   }
 
   /** Says what fields a row variable has before it has a value. */

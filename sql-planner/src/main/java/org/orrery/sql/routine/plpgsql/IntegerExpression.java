@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.ExpandedArray;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
@@ -41,6 +42,7 @@ final class IntegerExpression {
   private static final int OR = 12;
   private static final int CONSTANT = 13;
   private static final int VARIABLE = 14;
+  private static final int ELEMENT = 15;
 
   private final int operation;
 
@@ -78,12 +80,22 @@ final class IntegerExpression {
     return switch (expression) {
       case Expr.Constant(Long value, SqlType _) when value != null -> constant(value);
       case Expr.Parameter(int index, SqlType _) -> names.integer(index);
+      case Expr.Subscript(Expr.Parameter(int index, SqlType array), var places, SqlType _)
+          when array.isArray() && places.size() == 1 ->
+          element(names.integer(index), of(places.getFirst(), names));
       case Expr.Call call -> call(call, names);
       case Expr.And(List<Expr> operands) -> chain(AND, operands, names);
       case Expr.Or(List<Expr> operands) -> chain(OR, operands, names);
       case Expr.Not(Expr operand) -> binary(EQUAL, 1, of(operand, names), constant(0));
       default -> null;
     };
+  }
+
+  private static @Nullable IntegerExpression element(
+      IntegerExpression array, @Nullable IntegerExpression place) {
+    return place == null
+        ? null
+        : new IntegerExpression(ELEMENT, array.number, array.field, place, null);
   }
 
   private static IntegerExpression constant(long value) {
@@ -140,7 +152,11 @@ final class IntegerExpression {
         return number;
       }
       Object value =
-          field == Frame.WHOLE ? frame.values[(int) number] : frame.value((int) number, field);
+          left != null
+              ? element(frame, left.evaluate(frame))
+              : field == Frame.WHOLE
+                  ? frame.values[(int) number]
+                  : frame.value((int) number, field);
       return value instanceof Long known ? known : UNKNOWN;
     }
     long a =
@@ -170,6 +186,11 @@ final class IntegerExpression {
           default -> a | b;
         };
     return result > number || result < -number ? UNKNOWN : result;
+  }
+
+  private @Nullable Object element(Frame frame, long place) {
+    ExpandedArray array = place == UNKNOWN ? null : frame.array((int) number, field);
+    return array == null ? null : array.get(new long[] {place});
   }
 
   private static long sum(long a, long b) {

@@ -71,7 +71,12 @@ sealed interface PlpgsqlStatement {
   /** Subscripts that follow each other. */
   record Subscripts(List<Subscript> all) implements Step {
     boolean isSlice() {
-      return all.stream().anyMatch(Subscript::isSlice);
+      for (Subscript each : all) {
+        if (each.isSlice()) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

@@ -103,6 +103,10 @@ record SubscriptedValue(Frame frame, Queries queries, SqlType type, @Nullable Ob
     if (subscript == null) {
       return null;
     }
+    long known = subscript.integer(frame, wanted);
+    if (known != IntegerExpression.UNKNOWN) {
+      return known;
+    }
     Queries.Value result = queries.evaluate(subscript);
     return frame.convert(result.value(), result.type(), wanted, -1);
   }

@@ -36,7 +36,7 @@ public final class OrderedCursor implements ScanCursor {
   private final @Nullable Vector[] whole;
 
   private int rowCount;
-  private int rowsWanted = BLOCK_ROWS_MIN;
+  private int rowsWanted;
 
   private OrderedCursor(
       ChunkVersion version, ScanRequest request, IndexOrder order, OrderedRuns runs) {
@@ -44,6 +44,8 @@ public final class OrderedCursor implements ScanCursor {
     this.request = request;
     this.runs = runs;
     this.isDescending = order.isDescending();
+    // The second row shows that no other has the first one's keys.
+    this.rowsWanted = order.isOneExpected() ? 2 : BLOCK_ROWS_MIN;
     this.whole = new @Nullable Vector[request.columns().length];
     this.windows = IndexPlace.windows(request, order).iterator();
     this.heads =
@@ -78,7 +80,7 @@ public final class OrderedCursor implements ScanCursor {
         heads.add(head);
       }
     }
-    rowsWanted = Math.min(Batch.ROWS_MAX, 2 * rowsWanted);
+    rowsWanted = Math.clamp(2L * rowsWanted, BLOCK_ROWS_MIN, Batch.ROWS_MAX);
     return rowCount > 0;
   }
 

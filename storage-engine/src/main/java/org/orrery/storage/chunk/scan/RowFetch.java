@@ -1,10 +1,8 @@
 package org.orrery.storage.chunk.scan;
 
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -92,17 +90,28 @@ public final class RowFetch implements AutoCloseable {
 
   /** Indexes of the names, ascending by name. */
   private static int[] order(long[] ids) {
-    if (ids.length == 1) {
-      return new int[1];
+    var order = new int[ids.length];
+    if (SortKernels.isAscending(ids, ids.length)) {
+      Arrays.setAll(order, i -> i);
+      return order;
     }
-    IntStream indexes = IntStream.range(0, ids.length);
-    return SortKernels.isAscending(ids, ids.length)
-        ? indexes.toArray()
-        : indexes
-            .boxed()
-            .sorted(Comparator.comparingLong(i -> ids[i]))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    long[] sorted = ids.clone();
+    Arrays.sort(sorted);
+    // How many of the equal names that begin at a place are entered.
+    var entered = new int[ids.length];
+    for (int i = 0; i < ids.length; i++) {
+      int first = 0;
+      for (int end = sorted.length; first < end; ) {
+        int middle = (first + end) >>> 1;
+        if (sorted[middle] < ids[i]) {
+          first = middle + 1;
+        } else {
+          end = middle;
+        }
+      }
+      order[first + entered[first]++] = i;
+    }
+    return order;
   }
 
   /** Where the sealed rows end that lie in the block of the first; one row of any other kind. */
