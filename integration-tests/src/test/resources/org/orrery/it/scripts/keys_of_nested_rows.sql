@@ -122,3 +122,21 @@ SELECT s FROM unnest('{"[10,11)","(9,10)","[9,)","[9,10]","[9,10)",empty,"(,3)",
 --> (9,10)
 --> [10,11)
 --> NULL
+
+-- Rows are equal where a nondeterministic collation finds their fields equal.
+CREATE COLLATION folded (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+CREATE TYPE tag AS (label text COLLATE folded);
+CREATE TABLE g (id int, t text COLLATE folded, tag tag);
+INSERT INTO g VALUES (1, 'a', '(a)'), (2, 'B', '(B)'), (3, 'b', '(b)');
+--> 3 rows
+SELECT (SELECT count(*) FROM (SELECT tag FROM g UNION SELECT tag FROM g) x),
+  (SELECT count(*) FROM (SELECT ROW(t) FROM g EXCEPT SELECT ROW(t) FROM g WHERE id = 2) x),
+  (SELECT count(*) FROM (SELECT ROW(t) AS r FROM g) x JOIN (SELECT ROW(t) AS r FROM g) y USING (r));
+--> (count int8, count int8, count int8)
+--> 2 | 1 | 5
+SELECT tag IN ('(b)', '(c)'), tag IS DISTINCT FROM '(b)'::tag, nullif(tag, '(b)'::tag),
+  r IN (SELECT ROW(t) FROM g WHERE id = 2) FROM (SELECT *, ROW(t) AS r FROM g) x ORDER BY id;
+--> (?column? bool, ?column? bool, nullif tag, ?column? bool)
+--> f | t | (a) | f
+--> t | f | NULL | t
+--> t | f | NULL | t

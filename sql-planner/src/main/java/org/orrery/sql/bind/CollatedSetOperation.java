@@ -37,7 +37,9 @@ final class CollatedSetOperation {
             List.of(marked(operands.left(), true), marked(operands.right(), false)), true);
     var keys = new ArrayList<RexNode>();
     for (Target column : operands.columns()) {
-      keys.add(analysis.rex.makeInputRef(both, keys.size()));
+      keys.add(
+          RecordKeys.shaped(
+              analysis, analysis.rex.makeInputRef(both, keys.size()), column.fields()));
       analysis.collations.column(keys.getLast(), column.collation(), NOWHERE);
     }
     RexNode isLeft = analysis.rex.makeInputRef(both, width);

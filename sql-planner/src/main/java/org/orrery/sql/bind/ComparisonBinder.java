@@ -146,8 +146,8 @@ final class ComparisonBinder {
         new PgForm.IsDistinct(match.operator().function(), negated),
         BuiltinTypes.BOOL,
         List.of(
-            analysis.coercion.implicit(left, leftType == null ? match.right() : leftType),
-            analysis.coercion.implicit(right, match.right())));
+            analysis.coercion.argument(left, leftType == null ? match.right() : leftType),
+            analysis.coercion.argument(right, match.right())));
   }
 
   private static boolean isNullLiteral(Bound bound) {
@@ -201,8 +201,21 @@ final class ComparisonBinder {
       return ExpressionBinder.bool(in.negated() ? not(ofArray) : ofArray, position);
     }
     List<Bound> values = binder.bindAll(in.values());
+    boolean hasRows = RecordKeys.holdsRows(operand.type());
+    if (hasRows && values.size() > 1 && !Composites.isAnonymous(operand.type())) {
+      // Beside = alone, a literal would be read as an anonymous record.
+      values =
+          values.stream()
+              .map(
+                  each ->
+                      each.isUnknown()
+                          ? analysis.coercion.convertOrFail(
+                              each, operand.type(), -1, CastDef.Context.IMPLICIT, each.position())
+                          : each)
+              .toList();
+    }
     RexNode together =
-        operand instanceof Bound.Row || values.size() < 2
+        hasRows || values.size() < 2
             ? null
             : inConstants(operand, values, in.negated(), in.position());
     if (together != null) {

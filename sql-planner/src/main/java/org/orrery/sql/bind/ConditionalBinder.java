@@ -99,13 +99,13 @@ final class ConditionalBinder {
             OperatorName.of("="), left.type(), right.type(), nullIf.position());
     SqlType leftType = match.left();
     SqlType type = leftType == null || left.isUnknown() ? match.right() : leftType;
-    RexNode value = analysis.coercion.implicit(left, type);
+    RexNode value = analysis.coercion.argument(left, type);
     RexNode equal =
         analysis.call(
             match.operator().function(),
             OperatorResolver.kind(match.operator()),
             BuiltinTypes.BOOL,
-            List.of(value, analysis.coercion.implicit(right, match.right())));
+            List.of(value, analysis.coercion.argument(right, match.right())));
     // The result is of the type that the operator takes; an unchanged operand keeps its modifier.
     boolean isUnchanged =
         left instanceof Bound.Value && (left.type() == type || type == BuiltinTypes.RECORD);

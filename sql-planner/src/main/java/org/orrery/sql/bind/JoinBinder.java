@@ -301,11 +301,9 @@ final class JoinBinder {
       Column b = only(rightColumns, name, "right");
       analysis.accesses.needs(a.tableOid(), a.number(), Privilege.SELECT);
       analysis.accesses.needs(b.tableOid(), b.number(), Privilege.SELECT);
-      analysis.collations.column(a.rex(), a.collation(), OrreryException.NO_POSITION);
-      analysis.collations.column(b.rex(), b.collation(), OrreryException.NO_POSITION);
-      Bound leftValue = new Bound.Value(a.rex(), a.type(), a.typmod(), OrreryException.NO_POSITION);
-      Bound rightValue =
-          new Bound.Value(b.rex(), b.type(), b.typmod(), OrreryException.NO_POSITION);
+
+      Bound leftValue = compared(a);
+      Bound rightValue = compared(b);
       merged.add(merged(name, a, b, type, List.of(leftValue, rightValue)));
       conditions.add(
           analysis.coercion.condition(
@@ -321,6 +319,16 @@ final class JoinBinder {
     rest(leftColumns, names, columns);
     rest(rightColumns, names, columns);
     return new Source(rel, aliased(join, items, new Merged(merged, columns)));
+  }
+
+  /** A column of USING with its collation, or with those of its fields. */
+  private Bound compared(Column column) {
+    analysis.collations.column(column.rex(), column.collation(), OrreryException.NO_POSITION);
+    return new Bound.Value(
+        RecordKeys.shaped(analysis, column.rex(), column.fields()),
+        column.type(),
+        column.typmod(),
+        OrreryException.NO_POSITION);
   }
 
   private static void rest(List<Column> from, List<String> names, List<Column> columns) {

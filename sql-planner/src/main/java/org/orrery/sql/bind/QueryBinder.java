@@ -277,18 +277,28 @@ final class QueryBinder {
       }
     }
     boolean needsKeys =
-        operands.columns().stream()
-            .map(Target::collation)
-            .anyMatch(each -> each != null && !each.entry().isDeterministic());
+        !(all && isUnion) && operands.columns().stream().anyMatch(this::isEqualByKeys);
     if (needsKeys && !isUnion) {
       boolean isExcept = operation.operator() == QueryBody.SetOperator.EXCEPT;
       rel = new CollatedSetOperation(analysis).of(operands, isExcept, all);
     }
     QueryDraft draft = QueryDraft.of(analysis, rel, operands.columns());
-    if (needsKeys && isUnion && !all) {
+    if (needsKeys && isUnion) {
       draft.setDistinct();
     }
     return draft;
+  }
+
+  /** Whether equal values of a column may have different texts, under a collation. */
+  private boolean isEqualByKeys(Target column) {
+    DerivedCollation collation = column.collation();
+    if (collation != null || !RecordKeys.holdsRows(column.value().type())) {
+      return collation != null && !collation.entry().isDeterministic();
+    }
+    RexNode any =
+        RecordKeys.shaped(
+            analysis, analysis.constant(column.value().type(), null), column.fields());
+    return !analysis.collations.grouped(any).equals(any);
   }
 
   /** Both sides of a set operation with columns of the same types. */

@@ -304,7 +304,11 @@ final class SubqueryBinder {
       if (Placeholder.findWindowIn(operands.get(i)) != null) {
         return byArray(rel, operands, operator, isAll, position);
       }
-      left.add(GapFillBinder.value(fromInside(operands.get(i))));
+      RexNode operand = operands.get(i);
+      left.add(
+          GapFillBinder.value(
+              RecordKeys.shaped(
+                  analysis, fromInside(operand), Composites.shape(operand, analysis.collations))));
       right.add(GapFillBinder.value(analysis.rex.makeInputRef(rel, i)));
     }
     RexNode holds =

@@ -295,7 +295,8 @@ final class PlanLowering {
     Lowered input = lower(filter.getInput(), used);
     RexNode condition = filter.getCondition();
     if (input.plan() instanceof PhysicalPlan.KeyedRows keyed
-        && OuterKeys.isOfRowsAlone(condition)) {
+        && OuterKeys.isOfRowsAlone(condition)
+        && !hasRowForNothing(keyed.each())) {
       int width = keyed.keys().size();
       return input.over(
           keyed.with(
@@ -308,6 +309,18 @@ final class PlanLowering {
         input,
         condition,
         (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain));
+  }
+
+  /**
+   * Whether a plan aggregates even no rows to one. A key whose row a filter has dropped must not
+   * then be taken for a key without rows.
+   */
+  private static boolean hasRowForNothing(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> hasRowForNothing(project.input());
+      case PhysicalPlan.HashAggregate groups -> groups.groupingSets().contains(List.of());
+      default -> false;
+    };
   }
 
   private Lowered project(LogicalProject project, ImmutableBitSet needed) {
