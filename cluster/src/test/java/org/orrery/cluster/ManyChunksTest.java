@@ -70,7 +70,7 @@ class ManyChunksTest {
     for (int day = 0; day < chunks; day++) {
       int shard = 1 + day % NodeOptions.SHARDS;
       var info = new ChunkInfo(day + 1L, STORAGE, day * DAY, (day + 1) * DAY, 0);
-      places.add(new ChunkPlace(info, shard));
+      places.add(new ChunkPlace(info, shard, List.of()));
       var file =
           new SegmentFile(
               1, SegmentFiles.nameOf(info.chunkId(), 1), 2_500_000, 10 << 20, day, 1, 50);

@@ -38,8 +38,8 @@ public final class FakeBackend implements SessionBackend {
   @Override
   public Credential credential(String user, Origin origin) {
     return switch (user) {
-      case "scram" -> new Credential.Scram(verifier);
-      case "nobody" -> new Credential.Scram(null);
+      case "scram" -> new Credential.Scram(verifier, null);
+      case "nobody" -> new Credential.Scram(null, null);
       case "rejected" -> new Credential.Reject("no entry for user \"rejected\"");
       default -> new Credential.Trust();
     };

@@ -2,6 +2,7 @@ package org.orrery.data;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 
 /**
  * Up to {@link #ROWS_MAX} rows as column vectors, with an optional selection: the ascending
@@ -19,6 +20,7 @@ public final class Batch {
 
   /** A batch over {@code columns}, which it keeps, with all {@code rowCount} rows selected. */
   public Batch(Vector[] columns, int rowCount) {
+    Invariant.check(rowCount >= 0, "a batch has a negative count of rows");
     this.columns = columns;
     this.rowCount = rowCount;
     this.selectedCount = rowCount;
@@ -72,6 +74,7 @@ public final class Batch {
 
   /** Starts over with {@code newRowCount} rows, all selected. */
   public void reset(int newRowCount) {
+    Invariant.check(newRowCount >= 0, "a batch has a negative count of rows");
     rowCount = newRowCount;
     selection = null;
     selectedCount = newRowCount;
@@ -79,6 +82,9 @@ public final class Batch {
 
   /** Selects the first {@code count} positions of {@code positions}; null selects all rows. */
   public void select(int @Nullable [] positions, int count) {
+    Invariant.check(
+        positions == null || (count >= 0 && count <= positions.length),
+        "a batch selects more rows than it has positions");
     selection = positions;
     selectedCount = positions == null ? rowCount : count;
   }

@@ -17,11 +17,6 @@ public record ChunkPlace(ChunkInfo info, int shard, List<Slice> slices) {
     slices = List.copyOf(slices);
   }
 
-  /** A chunk of a table without dimensions beside time. */
-  public ChunkPlace(ChunkInfo info, int shard) {
-    this(info, shard, List.of());
-  }
-
   /** Whether rows with this value of the time column go here, if no other dimension forbids it. */
   public boolean contains(long time) {
     return time >= info.rangeStart()

@@ -15,7 +15,8 @@ class ChunkIndexTest {
 
   private Slice make(long time, long interval) {
     Slice range = index.cut(time, interval);
-    index.add(new ChunkPlace(new ChunkInfo(nextId++, 1, range.start(), range.end(), 0), 1));
+    index.add(
+        new ChunkPlace(new ChunkInfo(nextId++, 1, range.start(), range.end(), 0), 1, List.of()));
     return range;
   }
 

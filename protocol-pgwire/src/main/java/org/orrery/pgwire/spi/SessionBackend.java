@@ -41,13 +41,7 @@ public interface SessionBackend {
      *
      * @param doubt why a failure was to be expected, for the server's log; null without verifier
      */
-    record Scram(@Nullable ScramVerifier verifier, @Nullable String doubt) implements Credential {
-
-      /** A credential with nothing to tell the log. */
-      public Scram(@Nullable ScramVerifier verifier) {
-        this(verifier, null);
-      }
-    }
+    record Scram(@Nullable ScramVerifier verifier, @Nullable String doubt) implements Credential {}
 
     /**
      * An MD5 hash as older versions of PostgreSQL keep it; null for a log-in that must fail. Such a

@@ -18,21 +18,15 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
-import org.orrery.sql.catalog.ViewEntry;
-import org.orrery.sql.exec.plan.TupleId;
-import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.parser.ast.Expression;
-import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.privilege.Privilege;
 
 /**
@@ -45,9 +39,6 @@ final class Scope {
   /** The columns that all tables have. */
   static final Set<String> SYSTEM_COLUMNS =
       Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax");
-
-  /** Attribute number of {@code tableoid}. */
-  private static final int TABLE_OID = -6;
 
   final Analysis analysis;
   final @Nullable Scope parent;
@@ -152,6 +143,10 @@ final class Scope {
   /** Says where the rows have the transaction that has updated them instead of inserting them. */
   void setUpdater(RexNode place) {
     updater = place;
+  }
+
+  @Nullable RexNode updater() {
+    return updater;
   }
 
   /**
@@ -305,7 +300,7 @@ final class Scope {
   }
 
   /** A column found in {@code owner}, as this scope sees it. */
-  private Bound.Value value(Scope owner, Item item, Column column, int position) {
+  Bound.Value value(Scope owner, Item item, Column column, int position) {
     OrreryException refused = owner.refusal.of(item, position);
     if (refused != null) {
       throw refused;
@@ -357,7 +352,7 @@ final class Scope {
       note(reference, found.item(), List.of(column));
       return value(found.owner(), found.item(), column, position);
     }
-    Bound.Value system = systemColumn(found.owner(), found.item(), name, position);
+    Bound.Value system = new SystemColumnBinder(this, found).bind(name, position);
     if (system != null) {
       return system;
     }
@@ -454,112 +449,13 @@ final class Scope {
       Bound.Value column =
           item.relation() == null || !item.areColumnsVisible()
               ? null
-              : systemColumn(scope, item, name, position);
+              : new SystemColumnBinder(this, new Found(scope, item)).bind(name, position);
       if (column != null && found != null) {
         throw ambiguous(name, position);
       }
       found = column == null ? found : column;
     }
     return found;
-  }
-
-  private Bound.@Nullable Value systemColumn(Scope owner, Item item, String name, int position) {
-    Relation relation = item.relation();
-    if (relation == null || relation instanceof ViewEntry) {
-      return null;
-    }
-    for (Column column : item.facts().unlisted()) {
-      if (column.name().equals(name)) {
-        return value(owner, item, column, position);
-      }
-    }
-    return switch (name) {
-      case "tableoid" -> tableOid(owner, item, relation, position);
-      case "ctid" -> {
-        RexNode rowName = item.rowName();
-        if (rowName == null) {
-          throw unsupported(name, position);
-        }
-        var column = systemColumn(item, name, rowName, BuiltinTypes.INT8, -1);
-        RexNode id =
-            analysis.call(
-                TupleId.FUNCTION,
-                BuiltinTypes.TID,
-                List.of(value(owner, item, column, position).rex()));
-        yield new Bound.Value(id, BuiltinTypes.TID, -1, position);
-      }
-      case "xmin" -> {
-        RexNode writer = item.writer();
-        if (writer == null) {
-          throw unsupported(name, position);
-        }
-        yield value(owner, item, systemColumn(item, name, writer, BuiltinTypes.XID, -2), position);
-      }
-      case "xmax" -> {
-        RexNode updater = owner.updater;
-        if (updater == null) {
-          // Other sessions do not learn which transaction is about to change a row.
-          yield nobody(item, -4, BuiltinTypes.XID, position);
-        }
-        var column = systemColumn(item, name, updater, BuiltinTypes.INT8, -4);
-        RexNode id = value(owner, item, column, position).rex();
-        yield new Bound.Value(
-            analysis.relabel(id, BuiltinTypes.XID), BuiltinTypes.XID, -1, position);
-      }
-      case "cmin" -> nobody(item, -3, BuiltinTypes.CID, position);
-      case "cmax" -> nobody(item, -5, BuiltinTypes.CID, position);
-      default -> null;
-    };
-  }
-
-  /** A column that all tables have; it has the origin of the table's own. */
-  private static Column systemColumn(
-      Item item, String name, RexNode value, SqlType type, int number) {
-    return new Column(name, value, type, -1, origin(item), number);
-  }
-
-  /** The relation that a privilege is needed on to read an item; 0 for none. */
-  private static int origin(Item item) {
-    return item.columns().isEmpty() ? 0 : item.columns().getFirst().tableOid();
-  }
-
-  private Bound.Value nobody(Item item, int number, SqlType type, int position) {
-    analysis.accesses.needs(origin(item), number, Privilege.SELECT);
-    return new Bound.Value(analysis.constant(type, 0L), type, -1, position);
-  }
-
-  private static OrreryException unsupported(String systemColumn, int position) {
-    return OrreryException.notSupported("system column \"%s\" is not supported here", systemColumn)
-        .at(position);
-  }
-
-  /** The OID of the table that a row is in: of a hypertable's the chunk. */
-  private Bound.Value tableOid(Scope owner, Item item, Relation relation, int position) {
-    RexNode chunk = item.chunk();
-    if (chunk == null) {
-      analysis.accesses.needs(origin(item), TABLE_OID, Privilege.SELECT);
-      RexNode oid = analysis.constant(BuiltinTypes.OID, Integer.toUnsignedLong(relation.oid()));
-      return whereJoined(
-          new Found(owner, item), new Bound.Value(oid, BuiltinTypes.OID, -1, position));
-    }
-    boolean isOid = chunk.getType().equals(analysis.relType(BuiltinTypes.OID));
-    SqlType type = isOid ? BuiltinTypes.OID : BuiltinTypes.INT8;
-    Column column = systemColumn(item, "tableoid", chunk, type, TABLE_OID);
-    Bound.Value place = value(owner, item, column, position);
-    return isOid ? place : chunkOid(place);
-  }
-
-  /** The OID of the chunk of a number. */
-  private Bound.Value chunkOid(Bound.Value chunkId) {
-    long first = Integer.toUnsignedLong(ChunkNames.oid(0));
-    var base =
-        new Bound.Value(
-            analysis.constant(BuiltinTypes.INT8, first), BuiltinTypes.INT8, -1, chunkId.position());
-    Bound sum =
-        new OperatorResolver(analysis)
-            .call(OperatorName.of("+"), chunkId, base, chunkId.position());
-    return analysis.coercion.convertOrFail(
-        sum, BuiltinTypes.OID, -1, Context.EXPLICIT, chunkId.position());
   }
 
   /** An item with the scope it is in. */
@@ -574,7 +470,7 @@ final class Scope {
   }
 
   /** A value of an item's row, or NULL where an outer join has found no such row. */
-  private Bound.Value whereJoined(Found found, Bound.Value value) {
+  Bound.Value whereJoined(Found found, Bound.Value value) {
     RexNode presence = found.item().presence();
     if (presence == null) {
       return value;

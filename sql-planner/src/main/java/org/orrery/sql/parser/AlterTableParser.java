@@ -320,7 +320,7 @@ final class AlterTableParser {
   private AlterTableCommand attach(ObjectKind kind, int position) {
     cursor.expect(PARTITION);
     QualifiedName partition = cursor.qualifiedName();
-    PartitionBound bound = kind == ObjectKind.INDEX ? null : parser.ddl.partitionBound();
+    PartitionBound bound = kind == ObjectKind.INDEX ? null : parser.relations.partitionBound();
     return new AlterTableCommand.AttachPartition(partition, bound, position);
   }
 

@@ -44,7 +44,7 @@ final class CopyParser {
     } else {
       int binaryAt = cursor.position();
       if (cursor.accept(BINARY)) {
-        options.add(DdlParser.text("format", "binary", binaryAt));
+        options.add(OptionParser.text("format", "binary", binaryAt));
       }
       table = cursor.qualifiedName();
       columns = cursor.optionalColumnList();
@@ -78,7 +78,7 @@ final class CopyParser {
     if (table && (cursor.is(DELIMITERS) || cursor.is(USING))) {
       cursor.accept(USING);
       cursor.expect(DELIMITERS);
-      options.add(DdlParser.text("delimiter", cursor.expectString(), position));
+      options.add(OptionParser.text("delimiter", cursor.expectString(), position));
     }
     cursor.accept(WITH);
     if (cursor.is('(')) {
@@ -96,7 +96,7 @@ final class CopyParser {
     }
     switch (cursor.keyword()) {
       case BINARY, CSV -> {
-        options.add(DdlParser.text("format", cursor.text(), position));
+        options.add(OptionParser.text("format", cursor.text(), position));
         cursor.advance();
       }
       case FREEZE, HEADER -> {
@@ -106,11 +106,11 @@ final class CopyParser {
       case DELIMITER, NULL, QUOTE, ESCAPE -> {
         String name = cursor.colLabel();
         cursor.accept(AS);
-        options.add(DdlParser.text(name, cursor.expectString(), position));
+        options.add(OptionParser.text(name, cursor.expectString(), position));
       }
       case ENCODING -> {
         cursor.advance();
-        options.add(DdlParser.text("encoding", cursor.expectString(), position));
+        options.add(OptionParser.text("encoding", cursor.expectString(), position));
       }
       case FORCE -> {
         cursor.advance();

@@ -195,7 +195,7 @@ final class ForeignDataParser {
     if (cursor.accept(PARTITION, OF)) {
       QualifiedName parent = cursor.qualifiedName();
       elements = cursor.is('(') ? parser.constraints.tableElements(true) : List.of();
-      partitionOf = new DdlStatement.PartitionOf(parent, parser.ddl.partitionBound());
+      partitionOf = new DdlStatement.PartitionOf(parent, parser.relations.partitionBound());
     } else {
       elements = parser.constraints.tableElements(false);
     }

@@ -25,6 +25,11 @@ final class OptionParser {
     this.cursor = cursor;
   }
 
+  /** An option whose value is a text. */
+  static Option text(String name, String value, int position) {
+    return new Option(null, name, new StringLiteral(value, position), position);
+  }
+
   /** WITH (…), or nothing. */
   List<Option> optionalWith() {
     return cursor.accept(WITH) ? relationOptions() : List.of();

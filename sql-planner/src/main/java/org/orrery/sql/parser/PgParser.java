@@ -37,6 +37,7 @@ public final class PgParser {
   final OptionParser options;
   final DmlParser dml;
   final DdlParser ddl;
+  final RelationParser relations;
   final AlterParser alters;
   final AlterTableParser alterTables;
   final ConstraintParser constraints;
@@ -75,6 +76,7 @@ public final class PgParser {
     options = new OptionParser(this, cursor);
     dml = new DmlParser(this, cursor);
     ddl = new DdlParser(this, cursor);
+    relations = new RelationParser(this, cursor);
     alters = new AlterParser(this, cursor);
     alterTables = new AlterTableParser(this, cursor);
     constraints = new ConstraintParser(this, cursor);
@@ -192,7 +194,7 @@ public final class PgParser {
       case TRUNCATE -> objects.truncate(position);
       case COMMENT -> objects.comment(position);
       case SECURITY -> objects.securityLabel(position);
-      case REFRESH -> ddl.refresh(position);
+      case REFRESH -> relations.refresh(position);
       case GRANT, REVOKE -> roles.grant(position);
       case REASSIGN -> roles.reassign(position);
       case SET -> settings.set(position);

@@ -122,7 +122,7 @@ final class RoleParser {
     return switch (word) {
       case ENCRYPTED -> {
         cursor.expect(PASSWORD);
-        yield DdlParser.text("password", cursor.expectString(), position);
+        yield OptionParser.text("password", cursor.expectString(), position);
       }
       case PASSWORD -> password(position);
       case UNENCRYPTED ->
@@ -135,7 +135,7 @@ final class RoleParser {
       }
       case VALID -> {
         cursor.expect(UNTIL);
-        yield DdlParser.text("validuntil", cursor.expectString(), position);
+        yield OptionParser.text("validuntil", cursor.expectString(), position);
       }
       case SYSID -> new Option(null, "sysid", parser.expressions.signedNumber(), position);
       case INHERIT -> flag("inherit", true, position);

@@ -149,13 +149,13 @@ final class RoutineParser {
       }
       case LANGUAGE -> {
         cursor.advance();
-        options.add(DdlParser.text("language", cursor.wordOrString(), start));
+        options.add(OptionParser.text("language", cursor.wordOrString(), start));
       }
       case TRANSFORM -> {
         cursor.advance();
         do {
           cursor.expect(FOR, TYPE);
-          options.add(DdlParser.text("transform", parser.types.typeName().name(), start));
+          options.add(OptionParser.text("transform", parser.types.typeName().name(), start));
         } while (cursor.accept(','));
       }
       case WINDOW -> flag(options, "window", true);
@@ -171,7 +171,7 @@ final class RoutineParser {
     int start = cursor.position();
     switch (cursor.keyword()) {
       case IMMUTABLE, STABLE, VOLATILE -> {
-        options.add(DdlParser.text("volatility", cursor.text(), start));
+        options.add(OptionParser.text("volatility", cursor.text(), start));
         cursor.advance();
       }
       case STRICT -> flag(options, "strict", true);
@@ -206,11 +206,11 @@ final class RoutineParser {
       }
       case SUPPORT -> {
         cursor.advance();
-        options.add(DdlParser.text("support", cursor.anyName().display(), start));
+        options.add(OptionParser.text("support", cursor.anyName().display(), start));
       }
       case PARALLEL -> {
         cursor.advance();
-        options.add(DdlParser.text("parallel", cursor.colId(), start));
+        options.add(OptionParser.text("parallel", cursor.colId(), start));
       }
       case SET, RESET -> {
         options.add(setting(start));

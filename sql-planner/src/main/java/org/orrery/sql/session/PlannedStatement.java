@@ -43,24 +43,6 @@ public record PlannedStatement(
     rowIds = List.copyOf(rowIds);
   }
 
-  /** A statement that anybody may run. */
-  public PlannedStatement(
-      Kind kind,
-      PhysicalPlan plan,
-      @Nullable List<ResultColumn> columns,
-      List<SqlType> parameterTypes,
-      List<Dependency> dependencies) {
-    this(
-        kind,
-        plan,
-        columns,
-        parameterTypes,
-        dependencies,
-        RequiredPrivileges.NONE,
-        List.of(),
-        false);
-  }
-
   /**
    * Whether all that it writes or locks is temporary, so that a read-only transaction may run it.
    */

@@ -35,6 +35,7 @@ import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.ShownQueries;
+import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.StatementPlanner;
@@ -155,7 +156,7 @@ final class FakePlanner implements StatementPlanner {
       }
     }
     List<SqlType> types = columns.stream().map(ColumnEntry::type).toList();
-    return new PlannedStatement(
+    return planned(
         PlannedStatement.Kind.INSERT,
         new PhysicalPlan.Modify(
             PhysicalPlan.Modify.Kind.INSERT,
@@ -199,7 +200,7 @@ final class FakePlanner implements StatementPlanner {
 
   private PlannedStatement delete(DeleteStatement delete, PlanningContext context) {
     TableEntry table = table(delete.table().name().name(), delete.table().name().schema(), context);
-    return new PlannedStatement(
+    return planned(
         PlannedStatement.Kind.DELETE,
         new PhysicalPlan.Modify(
             PhysicalPlan.Modify.Kind.DELETE,
@@ -263,7 +264,7 @@ final class FakePlanner implements StatementPlanner {
         }
       }
     }
-    return new PlannedStatement(
+    return planned(
         PlannedStatement.Kind.SELECT,
         new PhysicalPlan.Project(scan, outputs),
         columns,
@@ -305,7 +306,7 @@ final class FakePlanner implements StatementPlanner {
         calls.isEmpty()
             ? new PhysicalPlan.Project(one, row)
             : new PhysicalPlan.ProjectSet(one, calls);
-    return new PlannedStatement(PlannedStatement.Kind.SELECT, plan, columns, parameters, List.of());
+    return planned(PlannedStatement.Kind.SELECT, plan, columns, parameters, List.of());
   }
 
   private static PlannedStatement functionScan(
@@ -318,7 +319,7 @@ final class FakePlanner implements StatementPlanner {
     if (columns.isEmpty()) {
       columns.add(ResultColumn.of(bound.function().name(), bound.type()));
     }
-    return new PlannedStatement(
+    return planned(
         PlannedStatement.Kind.SELECT,
         new PhysicalPlan.FunctionScan(
             List.of(bound), false, columns.stream().map(ResultColumn::type).toList()),
@@ -515,5 +516,23 @@ final class FakePlanner implements StatementPlanner {
   @Override
   public ShownQueries shownQueries(PlanningContext context) {
     throw new UnsupportedOperationException("views");
+  }
+
+  /** A statement that needs no privileges. */
+  private static PlannedStatement planned(
+      PlannedStatement.Kind kind,
+      PhysicalPlan plan,
+      @Nullable List<ResultColumn> columns,
+      List<SqlType> parameterTypes,
+      List<PlannedStatement.Dependency> dependencies) {
+    return new PlannedStatement(
+        kind,
+        plan,
+        columns,
+        parameterTypes,
+        dependencies,
+        RequiredPrivileges.NONE,
+        List.of(),
+        false);
   }
 }

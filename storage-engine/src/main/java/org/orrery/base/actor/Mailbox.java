@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * A bounded queue of messages (as {@link Runnable}s) that are run one at a time, in the order they
  * came: whatever state they touch needs no lock. A thread of the mailbox's own runs them, or the
  * sender itself when no other message is there, since waking a thread takes longer than most
- * messages. Any thread may submit; a message that throws is logged and does not stop the mailbox,
- * so a message reports its own errors to whoever waits.
+ * messages. Any thread may send; a message that throws is logged and does not stop the mailbox, so
+ * a message reports its own errors to whoever waits.
  */
 public final class Mailbox implements AutoCloseable {
 
@@ -54,25 +54,6 @@ public final class Mailbox implements AutoCloseable {
   }
 
   /**
-   * Runs {@code message} if no other is there, or else queues it, waiting for room until {@code
-   * deadlineNanos} of the clock.
-   *
-   * @throws OrreryException {@code 53000} when still full at the deadline, {@code 57P01} when
-   *     closed
-   */
-  public void submit(Runnable message, long deadlineNanos) {
-    if (enter(false)) {
-      try {
-        run(message);
-      } finally {
-        leave();
-      }
-    } else {
-      queue(message, deadlineNanos);
-    }
-  }
-
-  /**
    * Lets the caller do a message's work itself, until it calls {@link #leave}.
    *
    * @param mayWait whether to wait for another sender that is inside. That suits a sender which
@@ -102,7 +83,13 @@ public final class Mailbox implements AutoCloseable {
     running.unlock();
   }
 
-  /** Leaves a message to the mailbox's thread; waits and throws as {@link #submit}. */
+  /**
+   * Leaves a message to the mailbox's thread, waiting for room until {@code deadlineNanos} of the
+   * clock.
+   *
+   * @throws OrreryException {@code 53000} when still full at the deadline, {@code 57P01} when
+   *     closed
+   */
   public void queue(Runnable message, long deadlineNanos) {
     long slot = slots.acquire(1, deadlineNanos);
     closing.lock();

@@ -1,6 +1,5 @@
 package org.orrery.storage.kernel;
 
-import java.math.BigInteger;
 
 /** An exact sum of longs in 128 bits: enough for 2^64 of them. Not thread-safe. */
 public final class WideSum {
@@ -23,13 +22,5 @@ public final class WideSum {
   /** The lower 64 bits. */
   public long low() {
     return low;
-  }
-
-  /** The sum. */
-  BigInteger toBigInteger() {
-    return BigInteger.valueOf(high)
-        .shiftLeft(Long.SIZE)
-        .or(BigInteger.valueOf(low >>> 1).shiftLeft(1))
-        .or(BigInteger.valueOf(low & 1));
   }
 }

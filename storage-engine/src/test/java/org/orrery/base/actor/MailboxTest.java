@@ -27,6 +27,19 @@ class MailboxTest {
     scheduler.close();
   }
 
+  /** Sends as chunk owners' callers do: runs the message at once where the mailbox allows it. */
+  private void send(Mailbox mailbox, Runnable message) {
+    if (mailbox.enter(false)) {
+      try {
+        message.run();
+      } finally {
+        mailbox.leave();
+      }
+    } else {
+      mailbox.queue(message, clock.nanos() + MINUTE_NANOS);
+    }
+  }
+
   @Test
   void messagesOfManyThreadsRunOneAtATimeInTheOrderOfEachSender() throws InterruptedException {
     var seen = new ArrayList<Integer>();
@@ -40,7 +53,7 @@ class MailboxTest {
                 () -> {
                   for (int i = 0; i < 1000; i++) {
                     int message = sender * 1000 + i;
-                    mailbox.submit(() -> seen.add(message), clock.nanos() + MINUTE_NANOS);
+                    send(mailbox, () -> seen.add(message));
                   }
                 }));
       }
@@ -66,11 +79,11 @@ class MailboxTest {
             running.countDown();
             awaitUninterruptibly(gate);
           };
-      var _ = scheduler.spawn("sender", () -> mailbox.submit(first, clock.nanos() + MINUTE_NANOS));
+      var _ = scheduler.spawn("sender", () -> mailbox.queue(first, clock.nanos() + MINUTE_NANOS));
       awaitUninterruptibly(running);
-      mailbox.submit(() -> {}, clock.nanos() + MINUTE_NANOS);
+      mailbox.queue(() -> {}, clock.nanos() + MINUTE_NANOS);
 
-      assertThatThrownBy(() -> mailbox.submit(() -> {}, clock.nanos() + 1_000_000))
+      assertThatThrownBy(() -> mailbox.queue(() -> {}, clock.nanos() + 1_000_000))
           .isInstanceOfSatisfying(
               OrreryException.class,
               e -> assertThat(e.state()).isEqualTo(SqlState.INSUFFICIENT_RESOURCES));
@@ -82,7 +95,7 @@ class MailboxTest {
   void aLoneSenderRunsItsMessageItselfUnlessItsStackIsNearlyFull() {
     var runners = new ArrayList<Thread>();
     try (var mailbox = new Mailbox("test", 8, clock, scheduler)) {
-      mailbox.submit(() -> runners.add(Thread.currentThread()), clock.nanos() + MINUTE_NANOS);
+      send(mailbox, () -> runners.add(Thread.currentThread()));
       assertThat(runners).containsExactly(Thread.currentThread());
       assertThat(StackRoom.isAmple()).isTrue();
       assertThat(isEverShort()).isTrue();
@@ -129,7 +142,7 @@ class MailboxTest {
     var mailbox = new Mailbox("test", 100, clock, scheduler);
     for (int i = 0; i < 100; i++) {
       int message = i;
-      mailbox.submit(
+      mailbox.queue(
           () -> {
             seen.add(message);
             if (message == 50) {
@@ -141,7 +154,7 @@ class MailboxTest {
     mailbox.close();
 
     assertThat(seen).hasSize(100);
-    assertThatThrownBy(() -> mailbox.submit(() -> {}, clock.nanos()))
+    assertThatThrownBy(() -> send(mailbox, () -> {}))
         .isInstanceOfSatisfying(
             OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.ADMIN_SHUTDOWN));
   }

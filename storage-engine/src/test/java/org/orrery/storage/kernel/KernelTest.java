@@ -3,6 +3,7 @@ package org.orrery.storage.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -23,7 +24,9 @@ class KernelTest {
 
       SumKernels.sum(values, 0, values.length, sum);
 
-      assertThat(sum.toBigInteger())
+      assertThat(
+              new BigInteger(
+                  ByteBuffer.allocate(16).putLong(sum.high()).putLong(sum.low()).array()))
           .as("seed %d, shift %d", SEED, shift)
           .isEqualTo(
               LongStream.of(values)

@@ -1,17 +1,15 @@
 package org.orrery.sql.catalog.codec;
 
 import java.io.IOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.sql.reflect.RecordClass;
 
 /**
  * The stored components of a record class, with their names. A class is inspected once, when the
@@ -45,30 +43,18 @@ public final class RecordShape {
 
   private final String tag;
   private final List<Component> components;
-  private final Method[] accessors;
-  private final Constructor<?> constructor;
+  private final RecordClass records;
 
   private RecordShape(Class<?> type) {
-    RecordComponent[] declared = type.getRecordComponents();
-    var all = new ArrayList<Component>();
-    var parameters = new Class<?>[declared.length];
-    accessors = new Method[declared.length];
-    for (int i = 0; i < declared.length; i++) {
-      StoredAs renamed = declared[i].getAnnotation(StoredAs.class);
-      String name = renamed == null ? declared[i].getName() : renamed.value();
-      all.add(new Component(name, declared[i].getGenericType(), declared[i]));
-      parameters[i] = declared[i].getType();
-      accessors[i] = declared[i].getAccessor();
-      accessors[i].setAccessible(true);
-    }
     tag = tagOf(type);
-    components = List.copyOf(all);
-    try {
-      constructor = type.getDeclaredConstructor(parameters);
-    } catch (NoSuchMethodException e) {
-      throw Invariant.broken("no canonical constructor of " + type).causedBy(e);
-    }
-    constructor.setAccessible(true);
+    components = Arrays.stream(type.getRecordComponents()).map(RecordShape::component).toList();
+    records = RecordClass.of(type);
+  }
+
+  private static Component component(RecordComponent declared) {
+    StoredAs renamed = declared.getAnnotation(StoredAs.class);
+    String name = renamed == null ? declared.getName() : renamed.value();
+    return new Component(name, declared.getGenericType(), declared);
   }
 
   /** The shape of a record class. */
@@ -111,11 +97,7 @@ public final class RecordShape {
 
   /** The value of a component of a record. */
   @Nullable Object get(Object record, int index) {
-    try {
-      return accessors[index].invoke(record);
-    } catch (ReflectiveOperationException e) {
-      throw Invariant.broken("cannot call " + accessors[index]).causedBy(e);
-    }
+    return records.component(record, index);
   }
 
   /**
@@ -125,11 +107,9 @@ public final class RecordShape {
    */
   public Object create(@Nullable Object[] values) throws IOException {
     try {
-      return constructor.newInstance(values);
-    } catch (InvocationTargetException | IllegalArgumentException e) {
+      return records.make(values);
+    } catch (IllegalArgumentException e) {
       throw new IOException("values that no " + tag + " has", e);
-    } catch (ReflectiveOperationException e) {
-      throw Invariant.broken("cannot call " + constructor).causedBy(e);
     }
   }
 }

@@ -18,6 +18,7 @@ import org.orrery.base.zone.ZoneAbbreviations;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.reflect.RecordClass;
 
 /**
  * Reads what a {@link PortableWriter} has written. Makes only records and constants of Orrery's
@@ -76,7 +77,7 @@ public final class PortableReader {
       case ENUM -> constant(readClass(), read(String.class));
       case RECORD -> {
         RecordClass type = RecordClass.of(readClass());
-        yield type.make(values(type.accessors().size()));
+        yield type.make(values(type.componentCount()));
       }
       case TYPE -> Objects.requireNonNull(BuiltinTypes.find(source.getInt()));
       case FUNCTION -> Objects.requireNonNull(builtins.function(source.getInt()));

@@ -18,6 +18,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.reflect.RecordClass;
 
 /**
  * Writes plans and values for a node of the same build: a {@link Tag}, then the value. A record is
@@ -112,7 +113,7 @@ public final class PortableWriter {
   private void components(Record record) {
     ofClass(Tag.RECORD, record.getClass());
     RecordClass type = RecordClass.of(record.getClass());
-    for (int component = 0; component < type.accessors().size(); component++) {
+    for (int component = 0; component < type.componentCount(); component++) {
       write(type.component(record, component));
     }
   }

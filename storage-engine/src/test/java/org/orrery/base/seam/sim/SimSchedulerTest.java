@@ -80,7 +80,7 @@ class SimSchedulerTest {
           "sender",
           () -> {
             try {
-              mailbox.submit(slow, clock.nanos() + 5_000_000_000L);
+              mailbox.queue(slow, clock.nanos() + 5_000_000_000L);
             } catch (OrreryException e) {
               refusals.add(e.state());
             }
