@@ -105,7 +105,14 @@ create function ticket_in(cstring) returns ticket language internal immutable st
 --> NOTICE | 42809 | return type ticket is only a shell
 create function ticket_out(ticket) returns cstring language internal immutable strict as 'int8out';
 --> NOTICE | 42809 | argument type ticket is only a shell
-create type ticket (input = ticket_in, output = ticket_out, like = int8, default = 7);
+create function ticket_recv(internal) returns ticket language internal immutable strict as 'int8recv';
+--> NOTICE | 42809 | return type ticket is only a shell
+create function ticket_send(ticket) returns bytea language internal immutable strict as 'int8send';
+--> NOTICE | 42809 | argument type ticket is only a shell
+create type ticket (input = ticket_in, output = ticket_out, receive = ticket_recv, send = ticket_send, like = int8, default = 7);
+select typreceive, typsend, (select count(*) from pg_depend where objid = t.oid and refclassid = 'pg_proc'::regclass) from pg_type t where typname = 'ticket';
+--> (typreceive regproc, typsend regproc, count int8)
+--> ticket_recv | ticket_send | 4
 create function same(ticket, ticket) returns bool language internal immutable strict as 'int8eq';
 create operator = (leftarg = ticket, rightarg = ticket, function = same);
 create cast (ticket as int8) without function;

@@ -155,3 +155,26 @@ SELECT create_hypertable('child', 'time');
 --> detail: It is not possible to turn tables that use inheritance into hypertables.
 ALTER TABLE ONLY m ADD COLUMN note text;
 --> ERROR | 0A000 | ONLY option not supported on hypertable operations
+
+-- A user's type that is a bigint without conversion may be the time.
+SET client_min_messages = warning;
+CREATE FUNCTION stamp_in(cstring) RETURNS stamp LANGUAGE internal IMMUTABLE STRICT AS 'timestamptz_in';
+CREATE FUNCTION stamp_out(stamp) RETURNS cstring LANGUAGE internal IMMUTABLE STRICT AS 'timestamptz_out';
+CREATE TYPE stamp (INPUT = stamp_in, OUTPUT = stamp_out, LIKE = timestamptz);
+CREATE TABLE stamped (at stamp);
+SELECT created FROM create_hypertable('stamped', 'at', chunk_time_interval => 10000000);
+--> ERROR | 42809 | invalid type for dimension "at"
+--> hint: Use an integer, timestamp, or date type.
+CREATE CAST (stamp AS bigint) WITHOUT FUNCTION;
+SELECT created FROM create_hypertable('stamped', 'at', chunk_time_interval => 10000000);
+--> (created bool)
+--> t
+INSERT INTO stamped VALUES ('2001-01-01 00:00:01Z'), ('2001-01-01 00:00:02Z'), ('2001-01-01 00:00:11Z');
+--> 3 rows
+SELECT count(*), count(DISTINCT tableoid) AS chunks FROM stamped;
+--> (count int8, chunks int8)
+--> 3 | 2
+-- A type without an order gets no default index.
+SELECT count(*) FROM pg_indexes WHERE tablename = 'stamped';
+--> (count int8)
+--> 0

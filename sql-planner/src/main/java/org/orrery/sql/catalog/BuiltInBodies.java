@@ -3,6 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
@@ -38,7 +39,7 @@ public final class BuiltInBodies {
               && (function.implementation() instanceof Implementation.Scalar
                   || function.returnsSet())
               && function.returnsSet() == routine.returnsSet()
-              && declared.size() == own.size()
+              && (declared.size() == own.size() || omitsModifier(own, declared))
               && isAlike(routine.returnType(), function.returnType())
               && IntStream.range(0, own.size()).allMatch(i -> isAlike(own.get(i), declared.get(i)));
       if (fits) {
@@ -46,6 +47,12 @@ public final class BuiltInBodies {
       }
     }
     return null;
+  }
+
+  /** Whether an input function's alias takes the text alone, without a type and its modifier. */
+  private static boolean omitsModifier(List<SqlType> own, List<SqlType> declared) {
+    return own.equals(List.of(BuiltinTypes.CSTRING))
+        && declared.equals(List.of(BuiltinTypes.CSTRING, BuiltinTypes.OID, BuiltinTypes.INT4));
   }
 
   /** The name in SQL of a symbol in an extension's library; most are the same. */
@@ -97,7 +104,7 @@ public final class BuiltInBodies {
   }
 
   /** A user's base type is to a built-in function the type whose forms it has. */
-  private static SqlType seen(SqlType type) {
+  public static SqlType seen(SqlType type) {
     return type.variety() == SqlType.Variety.BASE && !type.isArray() ? type.stored() : type;
   }
 }

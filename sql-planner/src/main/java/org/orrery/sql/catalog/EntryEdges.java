@@ -346,6 +346,7 @@ final class EntryEdges {
     }
     if (type.definition() instanceof TypeEntry.Base base) {
       edges.onFunction(base.inputOid()).onFunction(base.outputOid());
+      edges.onFunction(base.receiveOid()).onFunction(base.sendOid());
     }
     if (type.definition() instanceof TypeEntry.Domain domain) {
       edges

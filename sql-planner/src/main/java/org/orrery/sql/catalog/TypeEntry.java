@@ -103,12 +103,15 @@ public record TypeEntry(
    * A base type whose input and output functions are other names of a built-in type's.
    *
    * @param likeOid that built-in type
+   * @param receiveOid its function for binary input; 0 for none, as for {@code sendOid}
    * @param defaultText what columns hold when nothing is written; null for NULL
    */
   public record Base(
       int likeOid,
       int inputOid,
       int outputOid,
+      int receiveOid,
+      int sendOid,
       char category,
       boolean isPreferred,
       @Nullable String defaultText)

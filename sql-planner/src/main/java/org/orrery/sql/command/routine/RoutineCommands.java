@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.BuiltInBodies;
@@ -36,6 +37,7 @@ import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.Persistence;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
@@ -128,6 +130,11 @@ public final class RoutineCommands {
   /** Refuses a function in LANGUAGE internal that no built-in function can run. */
   private void checkBuiltIn(RoutineEntry routine) {
     FunctionRegistry functions = session.catalog().functions();
+    if (routine.inputTypes().contains(BuiltinTypes.INTERNAL)
+        && UncallableFunctions.oid(routine.source()) != 0) {
+      // SQL has no value to call it with; a type may name it as its receive function.
+      return;
+    }
     if (functions.functions(routine.source()).isEmpty()) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,

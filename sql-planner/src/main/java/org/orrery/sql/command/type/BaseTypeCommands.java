@@ -33,12 +33,10 @@ public final class BaseTypeCommands {
       Set.of("like", "internallength", "passedbyvalue", "alignment", "storage");
 
   private static final Set<String> READ =
-      Set.of("input", "output", "category", "preferred", "default");
+      Set.of("input", "output", "receive", "send", "category", "preferred", "default");
 
   private static final Set<String> REFUSED =
       Set.of(
-          "receive",
-          "send",
           "typmod_in",
           "typmod_out",
           "analyze",
@@ -137,9 +135,39 @@ public final class BaseTypeCommands {
         like.oid(),
         input.oid(),
         output.oid(),
+        binary(options, "receive", BuiltinTypes.INTERNAL, shell, body(input), "recv"),
+        binary(options, "send", shell, BuiltinTypes.BYTEA, body(input), "send"),
         category.charAt(0),
         "true".equals(options.text("preferred")),
         options.text("default"));
+  }
+
+  /**
+   * The OID of a function for the binary form; 0 when none is named. Values have the binary form of
+   * the built-in type, so it must be that type's function.
+   *
+   * @param suffix how that function's name ends where the input function's ends in {@code in}
+   */
+  private int binary(
+      TypeOptions options,
+      String item,
+      SqlType argument,
+      SqlType result,
+      FunctionDef input,
+      String suffix) {
+    if (options.name(item) == null) {
+      return 0;
+    }
+    FunctionDef function = function(options, item, argument, result);
+    RoutineEntry routine = session.catalog().routine(function.oid());
+    String wanted = input.name().replaceFirst("in$", suffix);
+    if (routine == null
+        || !routine.language().equals(RoutineEntry.INTERNAL)
+        || !routine.source().equals(wanted)) {
+      throw OrreryException.notSupported(
+          "the %s function of this base type must be another name of %s", item, wanted);
+    }
+    return function.oid();
   }
 
   private FunctionDef function(TypeOptions options, String item, SqlType argument, SqlType result) {
@@ -173,6 +201,7 @@ public final class BaseTypeCommands {
     for (RoutineEntry routine : session.catalog().routines()) {
       if (routine.language().equals(RoutineEntry.INTERNAL)
           && routine.types().contains(shell)
+          && !routine.inputTypes().contains(BuiltinTypes.INTERNAL)
           && BuiltInBodies.find(
                   session.catalog().functions(),
                   routine.withTypes(each -> each == shell ? like : each))

@@ -108,8 +108,8 @@ final class TypeRows {
         case TypeEntry.Base base ->
             rows.set("typinput", base.inputOid())
                 .set("typoutput", base.outputOid())
-                .set("typreceive", 0)
-                .set("typsend", 0)
+                .set("typreceive", base.receiveOid())
+                .set("typsend", base.sendOid())
                 .set("typispreferred", base.isPreferred())
                 .set("typdefault", base.defaultText());
         case TypeEntry.Domain domain ->

@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.ObjectNumbers;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.PartitioningFunction;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
@@ -47,6 +48,8 @@ public final class HypertableCreation {
 
   /** Leaves room in a name for the chunk's number and its suffix. */
   private static final int PREFIX_BYTES_MAX = 48;
+
+  private static final OperatorClasses CLASSES = new OperatorClasses();
 
   /**
    * What was asked.
@@ -329,6 +332,11 @@ public final class HypertableCreation {
     CatalogValue catalog = session.catalog();
     List<Integer> columns = keys.stream().map(IndexEntry.Key::column).toList();
     if (catalog.indexes(table.oid()).stream().map(IndexEntry::columns).anyMatch(columns::equals)) {
+      return;
+    }
+    if (columns.stream()
+        .anyMatch(each -> CLASSES.find(IndexEntry.BTREE, null, table.column(each).type()) == 0)) {
+      // CREATE INDEX would refuse it, also when a dump is loaded.
       return;
     }
     List<String> names = columns.stream().map(number -> table.column(number).name()).toList();

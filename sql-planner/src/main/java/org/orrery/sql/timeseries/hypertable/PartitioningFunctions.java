@@ -7,6 +7,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.PartitioningFunction;
+import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -20,6 +21,9 @@ final class PartitioningFunctions {
 
   /** What makes times of the UUIDs that hold them. */
   private static final String TIME_OF_UUID = "public.uuid_timestamp";
+
+  /** What makes times of a user's type that is a {@code bigint} without conversion. */
+  private static final String TIME_OF_NUMBER = "_timescaledb_functions.time_to_internal";
 
   /** What space dimensions hash by; storage does so itself for simple types. */
   private static final String HASH = "_timescaledb_functions.get_partition_hash";
@@ -47,8 +51,10 @@ final class PartitioningFunctions {
    */
   static @Nullable PartitioningFunction of(
       TransactionAccess session, ColumnEntry column, DimensionRequest request) {
-    boolean isOfUuid = !request.isSpace() && column.type() == BuiltinTypes.UUID;
-    String name = request.function() == null && isOfUuid ? TIME_OF_UUID : request.function();
+    String name = request.function();
+    if (name == null && !request.isSpace()) {
+      name = timeOf(session, column.type());
+    }
     if (request.isSpace() && (name == null || name.equals(HASH))) {
       boolean isNested =
           PartitionHash.of(column.type()) == null && NestedHashes.isHashable(column.type());
@@ -71,6 +77,16 @@ final class PartitioningFunctions {
                     + " and have the signature (anyelement) -> integer."
                 : "A valid partitioning function for open (time) dimensions must be IMMUTABLE, take"
                     + " the column type as input, and return an integer or timestamp type.");
+  }
+
+  /** What makes times of a type's values unasked; null when nothing does. */
+  private static @Nullable String timeOf(TransactionAccess session, SqlType type) {
+    if (type == BuiltinTypes.UUID) {
+      return TIME_OF_UUID;
+    }
+    CastDef cast = session.catalog().functions().cast(type, BuiltinTypes.INT8);
+    boolean isNumber = type.isDefined() && cast != null && cast.method() == CastDef.Method.BINARY;
+    return isNumber ? TIME_OF_NUMBER : null;
   }
 
   private static boolean fits(FunctionDef function, ColumnEntry column, boolean isSpace) {

@@ -23,6 +23,7 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -60,7 +61,9 @@ final class InternalTimes {
         INT8,
         Volatility.IMMUTABLE,
         (_, a, types) ->
-            a[0] == null ? null : (Object) InternalTime.of(checked(types[0]), (Long) a[0]));
+            a[0] == null
+                ? null
+                : (Object) InternalTime.of(checked(BuiltInBodies.seen(types[0])), (Long) a[0]));
     list.scalar(
         "range_value_to_pretty",
         List.of(required("time_value", INT8), required("column_type", REGTYPE)),
