@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -429,7 +430,10 @@ public final class OrreryServer implements AutoCloseable {
     }
   }
 
-  /** Copies the log to the directory that {@code orrery.logs} names, if it does. */
+  /**
+   * Copies the log to the directory that {@code orrery.logs} names, if it does, and adds how the
+   * process ended: a JVM that runs out of memory or crashes says so on standard output only.
+   */
   private void keepLog() {
     String directory = System.getProperty("orrery.logs");
     if (directory == null || !Files.exists(log())) {
@@ -437,10 +441,13 @@ public final class OrreryServer implements AutoCloseable {
     }
     try {
       Files.createDirectories(Path.of(directory));
-      Files.copy(
-          log(),
-          Path.of(directory).resolve(home.getFileName() + ".log"),
-          StandardCopyOption.REPLACE_EXISTING);
+      Path kept = Path.of(directory).resolve(home.getFileName() + ".log");
+      Files.copy(log(), kept, StandardCopyOption.REPLACE_EXISTING);
+      Process ended = process;
+      if (ended != null && !ended.isAlive()) {
+        String end = output.getNow("") + "exit code " + ended.exitValue() + "\n";
+        Files.writeString(kept, end, StandardOpenOption.APPEND);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/limits.md} says is what the code has. */
+/** The code has the values that {@code docs/limits.md} and {@code docs/design/tuning.md} say. */
 class LimitsTest {
 
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -56,19 +57,20 @@ class LimitsTest {
           "KiB", 0x1p10, "MiB", 0x1p20, "Mi", 0x1p20, "GiB", 0x1p30, "TiB", 0x1p40, "s", 1e9, "min",
           60e9, "ms", 1e6);
 
-  private final List<String[]> rows =
-      SourceTree.read(SourceTree.root().resolve("docs").resolve("limits.md"))
-          .lines()
-          .filter(line -> line.startsWith("| "))
-          .map(line -> line.split("\\|", -1))
-          .toList();
+  private static List<String[]> rows(String... pages) {
+    return Stream.of(pages)
+        .flatMap(page -> SourceTree.read(SourceTree.root().resolve("docs").resolve(page)).lines())
+        .filter(line -> line.startsWith("| "))
+        .map(line -> line.split("\\|", -1))
+        .toList();
+  }
 
   @Test
   void constantsHaveTheValuesThatThePageSays() throws ReflectiveOperationException {
     Map<String, Path> files = new HashMap<>();
     SourceTree.javaFiles("main").forEach(file -> files.put(className(file), file));
     var wrong = new ArrayList<String>();
-    for (String[] row : rows) {
+    for (String[] row : rows("limits.md", "design/tuning.md")) {
       String holder = "";
       for (String code : codeWords(row[3])) {
         var constant = CONSTANT.matcher(code);
@@ -105,7 +107,7 @@ class LimitsTest {
   private static @Nullable Double value(@Nullable Path holder, String name)
       throws ReflectiveOperationException {
     if (holder == null) {
-      throw new AssertionError("no class has " + name + " of docs/limits.md");
+      throw new AssertionError("no class has " + name + ", which the documents name");
     }
     String file = SourceTree.name(holder).replace('/', '.');
     String type = file.substring(file.indexOf("org.orrery"), file.length() - ".java".length());
@@ -127,8 +129,9 @@ class LimitsTest {
   @Test
   void whatIsRefusedHasARow() {
     Set<String> named = new HashSet<>();
-    rows.forEach(
-        row -> codeWords(row[3]).forEach(code -> named.addAll(List.of(code.split("\\.")))));
+    rows("limits.md")
+        .forEach(
+            row -> codeWords(row[3]).forEach(code -> named.addAll(List.of(code.split("\\.")))));
     var missing = new TreeSet<String>();
     for (Path file : SourceTree.javaFiles("main")) {
       String source = SourceTree.read(file);
