@@ -207,7 +207,9 @@ final class ExplicitComparisons {
     }
     // A subquery alone would be read as rows, not as an array.
     boolean isSubquery = explicit.of(test.array()) instanceof Expression.ScalarSubquery;
-    SqlType taken = match.right() == element && !isSubquery ? null : match.right().array();
+    // Rows keep their type, which says how their fields are ordered.
+    SqlType compared = element.isRow() ? element : match.right();
+    SqlType taken = compared == element && !isSubquery ? null : compared.array();
     return explicit.done(
         new Expression.QuantifiedArray(
             explicit.as(test.left(), match.left()),
@@ -222,15 +224,30 @@ final class ExplicitComparisons {
     Expression left = test.left();
     OperatorName name = test.operator();
     OperatorResolver.Match match =
-        left instanceof Expression.Row ? null : match(name, left, names.firstColumn(test.query()));
+        left instanceof Expression.Row
+            ? null
+            : match(name, left, names.columnType(test.query(), 0, 1));
     if (match != null) {
       left = explicit.as(left, match.left());
       name = names.name(match.operator(), name);
+    } else if (left instanceof Expression.Row row && row.fields().size() > 1 && !hasStar(row)) {
+      left = comparedRow(row, test);
     }
     return name.equals(EQUAL) && !test.all()
         ? new Expression.InSubquery(left, test.query(), false, written.position())
         : new Expression.QuantifiedSubquery(
             left, name, test.all(), test.query(), written.position());
+  }
+
+  /** A row without the word ROW, its fields converted for the columns of a subquery. */
+  private Expression comparedRow(Expression.Row row, Expression.QuantifiedSubquery test) {
+    var fields = new ArrayList<Expression>();
+    for (Expression field : row.fields()) {
+      SqlType column = names.columnType(test.query(), fields.size(), row.fields().size());
+      OperatorResolver.Match match = match(test.operator(), field, column);
+      fields.add(explicit.as(field, match == null ? null : match.left()));
+    }
+    return explicit.done(new Expression.Row(fields, false, row.position()));
   }
 
   private Expression pattern(Expression.PatternMatch match) {

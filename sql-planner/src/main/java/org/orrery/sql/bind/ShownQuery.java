@@ -560,7 +560,7 @@ public final class ShownQuery implements NamesInQuery {
   /** A key of ORDER BY; the results of a set operation have only their numbers. */
   private Expression sorted(SortItem item, QueryBody body) {
     if (body instanceof QueryBody.Select select) {
-      return key(item.expression(), expanded(select.targets()));
+      return key(item.expression(), expanded(withoutStars(select)));
     }
     int place =
         item.expression() instanceof Expression.IntegerLiteral(int number, int _)

@@ -182,11 +182,11 @@ public final class StoredNames implements NamesInQuery {
     }
   }
 
-  /** The type of a SELECT's first result; null where that is not known. */
-  @Nullable SqlType firstColumn(SelectStatement query) {
+  /** The type of one of a SELECT's {@code width} results; null where that is not known. */
+  @Nullable SqlType columnType(SelectStatement query, int index, int width) {
     SqlType type =
-        query.body() instanceof QueryBody.Select select && !select.targets().isEmpty()
-            ? types.of(select.targets().getFirst().expression())
+        query.body() instanceof QueryBody.Select select && select.targets().size() == width
+            ? types.of(select.targets().get(index).expression())
             : null;
     return type == BuiltinTypes.UNKNOWN ? BuiltinTypes.TEXT : type;
   }

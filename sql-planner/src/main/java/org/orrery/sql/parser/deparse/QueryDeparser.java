@@ -387,6 +387,15 @@ final class QueryDeparser {
         out.append("CAST(");
         expressions.append(cast.operand());
         out.append(" AS " + Deparser.typeName(expressions.names.type(cast.type())) + ")");
+      } else if (item.call() instanceof Expression.FunctionCall call
+          && call.name().equals(List.of("unnest"))
+          && call.arguments().size() > 1) {
+        // PostgreSQL shows its form for several arrays as a keyword.
+        for (int argument = 0; argument < call.arguments().size(); argument++) {
+          out.append(argument == 0 ? "UNNEST(" : ", ");
+          expressions.append(call.arguments().get(argument).value());
+        }
+        out.append(")");
       } else {
         expressions.append(item.call());
       }
