@@ -152,6 +152,26 @@ SELECT device, sum(a) FILTER (WHERE b > 50), sum(a) FROM sums_again GROUP BY dev
 --> 2 | 86384 | 149983
 --> 3 | 86437 | 150021
 
+-- A range that leaves a gap between two devices inside a block, and moves.
+SELECT time_bucket('3 hours', time) AS hour, sum(a), count(*) FROM sums_again
+WHERE time >= '2024-01-01 00:07+00' AND time < '2024-01-01 08:03+00' GROUP BY 1 ORDER BY 1;
+--> (hour timestamptz, sum float8, count int8)
+--> 2024-01-01 00:00:00+00 | 207505 | 4152
+--> 2024-01-01 03:00:00+00 | 215903 | 4320
+--> 2024-01-01 06:00:00+00 | 147697 | 2952
+SELECT time_bucket('3 hours', time) AS hour, sum(a), count(*) FROM sums_again
+WHERE time >= '2024-01-01 00:11+00' AND time < '2024-01-01 08:02+00' GROUP BY 1 ORDER BY 1;
+--> (hour timestamptz, sum float8, count int8)
+--> 2024-01-01 00:00:00+00 | 202904 | 4056
+--> 2024-01-01 03:00:00+00 | 215903 | 4320
+--> 2024-01-01 06:00:00+00 | 146509 | 2928
+SELECT time_bucket('3 hours', time) AS hour, sum(a), count(*) FROM sums_again
+WHERE time >= '2024-01-01 00:07+00' AND time < '2024-01-01 08:03+00' GROUP BY 1 ORDER BY 1;
+--> (hour timestamptz, sum float8, count int8)
+--> 2024-01-01 00:00:00+00 | 207505 | 4152
+--> 2024-01-01 03:00:00+00 | 215903 | 4320
+--> 2024-01-01 06:00:00+00 | 147697 | 2952
+
 -- Rows that are gone, new or changed count at once, and not before for an open transaction.
 DELETE FROM sums_again WHERE device = 1 AND a = 5;
 --> 29 rows
