@@ -42,7 +42,7 @@ final class InsertBinder {
    */
   BoundQuery bind(InsertStatement insert, @Nullable Scope outer, RuleRows.@Nullable Filter rules) {
     WriteTarget target =
-        WriteTarget.find(analysis, insert.table(), Privilege.INSERT, "insert into");
+        TargetLookup.find(analysis, insert.table(), Privilege.INSERT, "insert into");
     boolean isRouted = TableTree.isPartitioned(analysis.catalog, target.table());
     if (isRouted) {
       target.writeTree();

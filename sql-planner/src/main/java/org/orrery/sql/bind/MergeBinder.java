@@ -55,7 +55,7 @@ final class MergeBinder {
   private record Joined(RelNode rel, Scope matched, Scope unmatched) {}
 
   BoundQuery bind(MergeStatement merge) {
-    WriteTarget target = WriteTarget.find(analysis, merge.table().name(), null, "merge into");
+    WriteTarget target = TargetLookup.find(analysis, merge.table().name(), null, "merge into");
 
     Scope outer = Scope.inside(analysis, null);
     if (merge.with() != null) {

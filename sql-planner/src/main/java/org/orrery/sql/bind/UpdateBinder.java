@@ -61,7 +61,7 @@ final class UpdateBinder {
       @Nullable Expression where,
       Privilege privilege) {
     WriteTarget target =
-        WriteTarget.find(
+        TargetLookup.find(
             analysis,
             table.name(),
             privilege,

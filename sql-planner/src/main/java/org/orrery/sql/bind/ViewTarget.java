@@ -94,7 +94,7 @@ final class ViewTarget {
     ViewTarget below =
         withViewsBelow
                 && base instanceof ViewEntry inner
-                && !WriteTarget.hasInstead(analysis, inner, verb)
+                && !TargetLookup.hasInstead(analysis, inner, verb)
             ? analysis.sharedViews.inside(view, () -> of(analysis, inner, verb))
             : null;
     var target = new ViewTarget(analysis, view, query, from, base, below);

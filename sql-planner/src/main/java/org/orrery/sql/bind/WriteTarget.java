@@ -7,9 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -32,34 +30,26 @@ import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
-import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.Relation;
-import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
-import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.ViewEntry;
-import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ShownRow;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AssignmentTarget;
-import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.pgcatalog.Publications;
 import org.orrery.sql.pgcatalog.function.IdentityValues;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
-import org.orrery.sql.pgcatalog.text.UpdatableViews;
 import org.orrery.sql.plan.RowExpressions;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.reference.WatchedKeys;
-import org.orrery.sql.session.Variables;
-import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** The table that a statement writes: its columns, defaults, checks and RETURNING. */
@@ -87,7 +77,7 @@ final class WriteTarget {
   private final Map<Integer, Integer> numbersInView = new HashMap<>();
 
   /** A table, written under the name of a relation: its own, or one of its chunks. */
-  private WriteTarget(Analysis analysis, TableEntry table, Relation relation) {
+  WriteTarget(Analysis analysis, TableEntry table, Relation relation) {
     this.analysis = analysis;
     this.table = table;
     this.relation = relation;
@@ -170,104 +160,9 @@ final class WriteTarget {
     isArbiter = decides;
   }
 
-  /**
-   * The table of a name.
-   *
-   * @param privilege what the statement needs on it in any case; null for MERGE
-   * @param verb {@code insert into}, {@code update}, … for errors
-   */
-  static WriteTarget find(
-      Analysis analysis, QualifiedName name, @Nullable Privilege privilege, String verb) {
-    Variables variables = analysis.variables();
-    if (variables != null && name.parts().size() == 1 && variables.rows(name.name()) != null) {
-      throw OrreryException.notSupported(
-          "relation \"%s\" cannot be the target of a modifying statement", name.name());
-    }
-    Relation found = new RelationBinder(analysis).find(name);
-    Relation relation =
-        found.oid() == JobTables.FORMER_JOB
-            ? Objects.requireNonNull(analysis.catalog.relation(JobTables.JOB))
-            : found;
-    if (privilege != null) {
-      analysis.accesses.needs(relation, privilege);
-    }
-    analysis.depend(relation, LockMode.ROW_EXCLUSIVE);
-    return switch (relation) {
-      case TableEntry table when analysis.catalog.materializedView(table.oid()) != null ->
-          throw privilege == null
-              ? notMerged(table, "materialized views")
-              : OrreryException.of(
-                  SqlState.WRONG_OBJECT_TYPE,
-                  "cannot change materialized view \"%s\"",
-                  table.name());
-      case ViewEntry view when privilege == null -> throw notMerged(view, "views");
-      case TableEntry table -> new WriteTarget(analysis, table, table);
-      case ChunkRelation chunk -> new WriteTarget(analysis, chunk.guarded(), chunk);
-      case ViewEntry view when hasInstead(analysis, view, verb) ->
-          new WriteTarget(analysis, UpdatableViews.asTable(view), view);
-      case ViewEntry view -> ofView(analysis, view, privilege, verb);
-      case SequenceEntry sequence ->
-          throw OrreryException.of(
-              SqlState.WRONG_OBJECT_TYPE, "cannot change sequence \"%s\"", sequence.name());
-      case SystemRelation system when system.isView() ->
-          throw notWritable(system.name(), verb, name);
-      case SystemRelation system -> {
-        TableEntry loaded =
-            privilege == Privilege.INSERT ? DumpedCatalog.loadedTo(analysis.catalog, system) : null;
-        if (loaded == null) {
-          throw ofSystem(analysis, system);
-        }
-        yield new WriteTarget(analysis, loaded, loaded);
-      }
-    };
-  }
-
-  private static OrreryException notMerged(Relation relation, String kinds) {
-    return OrreryException.notSupported("cannot execute MERGE on relation \"%s\"", relation.name())
-        .withDetail("This operation is not supported for " + kinds + ".");
-  }
-
-  private static OrreryException ofSystem(Analysis analysis, SystemRelation relation) {
-    RoleEntry role = analysis.catalog.role(analysis.reader().roleOid());
-    return OrreryException.of(
-        SqlState.INSUFFICIENT_PRIVILEGE,
-        role == null || role.isSuperuser()
-            ? "permission denied: \"%s\" is a system catalog"
-            : "permission denied for table %s",
-        relation.name());
-  }
-
-  /** Whether triggers write instead of a statement. */
-  static boolean hasInstead(Analysis analysis, ViewEntry view, String verb) {
-    return view.oid() == analysis.viewWrittenByRules
-        || Stream.of(TriggerEntry.Event.values())
-            .filter(event -> verb.startsWith(event.name().toLowerCase(Locale.ROOT)))
-            .anyMatch(event -> UpdatableViews.isWrittenByTriggers(analysis.catalog, view, event));
-  }
-
-  private static WriteTarget ofView(
-      Analysis analysis, ViewEntry view, @Nullable Privilege privilege, String verb) {
-    ViewTarget behind = ViewTarget.of(analysis, view, verb);
-    Relation base = behind.table();
-    if (privilege != null) {
-      behind.needs(privilege);
-    }
-    analysis.depend(base, LockMode.ROW_EXCLUSIVE);
-    WriteTarget target =
-        switch (base) {
-          case TableEntry table when analysis.catalog.materializedView(table.oid()) == null ->
-              new WriteTarget(analysis, table, table);
-          case ChunkRelation chunk -> new WriteTarget(analysis, chunk.guarded(), chunk);
-          case ViewEntry inner -> new WriteTarget(analysis, UpdatableViews.asTable(inner), inner);
-          default ->
-              throw OrreryException.of(
-                  SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-                  "cannot %s view \"%s\"",
-                  verb,
-                  view.name());
-        };
-    target.view = behind;
-    return target;
+  /** The statement writes the table by the name of a view. */
+  void writeThrough(ViewTarget named) {
+    view = named;
   }
 
   /** The view by whose name the table is written; null when it is its own. */
@@ -299,12 +194,6 @@ final class WriteTarget {
     boolean isRenamed = alias != null || !name.equals(named.name());
     SchemaEntry schema = isRenamed ? null : analysis.catalog.schema(named.schemaOid());
     return schema == null ? null : schema.name();
-  }
-
-  private static OrreryException notWritable(String view, String verb, QualifiedName name) {
-    return OrreryException.of(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "cannot %s view \"%s\"", verb, view)
-        .withHint("Views cannot be written; write the tables behind \"" + name.name() + "\".");
   }
 
   TableEntry table() {
@@ -530,22 +419,7 @@ final class WriteTarget {
       checks.addAll(policies.checks(kind, merged, !changed.isEmpty()));
     }
     for (TableEntry.CheckEntry check : table.checks()) {
-      RexNode condition =
-          analysis.coercion.condition(
-              CatalogExpressions.bind(
-                  CatalogExpressions.over(analysis, table), Clause.CHECK, check.conditionSql()),
-              "CHECK");
-      boolean isRange =
-          relation instanceof ChunkRelation chunk
-              && chunk.table().checks().stream()
-                  .noneMatch(each -> each.name().equals(check.name()));
-      checks.add(
-          new TableTarget.Check(
-              check.name(),
-              RowExpressions.lower(List.of(condition), analysis.rex, analysis.catalog).getFirst(),
-              null,
-              isRange ? TableTarget.Check.Origin.CHUNK : TableTarget.Check.Origin.CONSTRAINT,
-              TableTarget.Check.Rows.WRITTEN));
+      checks.add(bind(check));
     }
     checks.addAll(TableExpressionBinder.trials(analysis, table));
     TableSchema schema = analysis.catalog.storageSchema(table);
@@ -568,6 +442,23 @@ final class WriteTarget {
         triggered(),
         isTree ? new TreeBinder(analysis, table).write(kind, inserts, changed, isArbiter) : null,
         ShownRow.of(schema, names, given));
+  }
+
+  private TableTarget.Check bind(TableEntry.CheckEntry check) {
+    RexNode condition =
+        analysis.coercion.condition(
+            CatalogExpressions.bind(
+                CatalogExpressions.over(analysis, table), Clause.CHECK, check.conditionSql()),
+            "CHECK");
+    boolean isRange =
+        relation instanceof ChunkRelation chunk
+            && chunk.table().checks().stream().noneMatch(each -> each.name().equals(check.name()));
+    return new TableTarget.Check(
+        check.name(),
+        RowExpressions.lower(List.of(condition), analysis.rex, analysis.catalog).getFirst(),
+        null,
+        isRange ? TableTarget.Check.Origin.CHUNK : TableTarget.Check.Origin.CONSTRAINT,
+        TableTarget.Check.Rows.WRITTEN);
   }
 
   /** What triggers depend on; null for a table without. */

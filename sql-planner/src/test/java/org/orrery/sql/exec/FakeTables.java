@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.ShownRow;
+import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -227,5 +230,26 @@ public final class FakeTables extends TablesDouble {
       case BytesVector _ -> Arrays.compareUnsigned((byte[]) a, (byte[]) b);
       default -> 0;
     };
+  }
+
+  /** A plain table to write to, which has nothing but checks. */
+  public static TableTarget target(
+      TableSchema schema,
+      List<String> columnNames,
+      List<SqlType> columnTypes,
+      List<TableTarget.Check> checks) {
+    return new TableTarget(
+        schema,
+        schema.name(),
+        columnNames,
+        columnTypes,
+        List.of(),
+        checks,
+        false,
+        List.of(),
+        null,
+        null,
+        null,
+        ShownRow.of(schema, columnNames, Set.of()));
   }
 }

@@ -26,7 +26,7 @@ class ModifyTest {
   private static final List<SqlType> WITH_NAMES = List.of(INT, TEXT, BIGINT, BIGINT);
   private static final TableSchema TABLE = FakeTables.schema(1, "t", List.of("a!", "b"), TYPES);
   private static final TableTarget TARGET =
-      new TableTarget(
+      FakeTables.target(
           TABLE,
           List.of("a", "b"),
           TYPES,

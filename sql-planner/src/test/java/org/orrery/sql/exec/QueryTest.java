@@ -326,6 +326,7 @@ class QueryTest {
         operand == null ? List.of() : List.of(operand),
         operator == null ? List.of() : List.of(operator),
         kind == Kind.ANY && operator != null && operator.name().equals("int4eq"),
+        null,
         type);
   }
 

@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.exec.FakeTables;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -191,7 +192,7 @@ final class FakePlanner implements StatementPlanner {
 
   private static TableTarget target(
       TableEntry table, TableExpressions expressions, PlanningContext context) {
-    return new TableTarget(
+    return FakeTables.target(
         context.catalog().storageSchema(table),
         table.columns().stream().map(ColumnEntry::name).toList(),
         table.columns().stream().map(ColumnEntry::type).toList(),

@@ -317,6 +317,13 @@ public final class SqlType implements NamedType {
     return this == BuiltinTypes.INT2 || this == BuiltinTypes.INT4 || this == BuiltinTypes.INT8;
   }
 
+  /** Whether this is {@code date} or one of the timestamps; false for their domains. */
+  public boolean isPointInTime() {
+    return this == BuiltinTypes.TIMESTAMPTZ
+        || this == BuiltinTypes.TIMESTAMP
+        || this == BuiltinTypes.DATE;
+  }
+
   /** The greatest value of {@code int2} and {@code int4}; for other types the greatest long. */
   public long integerMax() {
     if (this == BuiltinTypes.INT2) {

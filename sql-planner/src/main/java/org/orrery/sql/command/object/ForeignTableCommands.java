@@ -25,6 +25,7 @@ import org.orrery.sql.parser.ast.ObjectStatement;
 import org.orrery.sql.parser.ast.TableElement;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.NewColumns;
 
 /** CREATE FOREIGN TABLE, and what ALTER TABLE does otherwise for such a table. */
 public final class ForeignTableCommands {
@@ -122,7 +123,7 @@ public final class ForeignTableCommands {
     } else {
       ColumnEntry column = table.column(name);
       if (column == null) {
-        throw RowFilter.SYSTEM_COLUMNS.contains(name)
+        throw NewColumns.SYSTEM_COLUMNS.contains(name)
             ? OrreryException.notSupported("cannot alter system column \"%s\"", name)
             : ColumnErrors.undefined(name, table.name());
       }

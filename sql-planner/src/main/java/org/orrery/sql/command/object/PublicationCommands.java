@@ -44,6 +44,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.NewColumns;
 import org.orrery.storage.api.lock.LockMode;
 
 /** CREATE and ALTER PUBLICATION. */
@@ -403,7 +404,7 @@ final class PublicationCommands {
   private static int column(Relation table, String name) {
     ColumnEntry column =
         table.columns().stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
-    if (column == null && !RowFilter.SYSTEM_COLUMNS.contains(name)) {
+    if (column == null && !NewColumns.SYSTEM_COLUMNS.contains(name)) {
       throw ColumnErrors.undefined(name, table.name());
     }
     if (column == null || column.isGenerated()) {

@@ -1,7 +1,6 @@
 package org.orrery.sql.command.object;
 
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -18,12 +17,10 @@ import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.PlanningAccess;
+import org.orrery.sql.table.NewColumns;
 
 /** Checks the WHERE of a published table, which may use only what is built in and immutable. */
 final class RowFilter {
-
-  static final Set<String> SYSTEM_COLUMNS =
-      Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax");
 
   private static final String MUTABLE =
       "User-defined or built-in mutable functions are not allowed.";
@@ -94,7 +91,8 @@ final class RowFilter {
 
   private @Nullable String flaw(Expression expression) {
     return switch (expression) {
-      case Expression.ColumnRef column when SYSTEM_COLUMNS.contains(column.names().getLast()) ->
+      case Expression.ColumnRef column
+          when NewColumns.SYSTEM_COLUMNS.contains(column.names().getLast()) ->
           "System columns are not allowed.";
       case Expression.ColumnRef column ->
           table.columns().stream()

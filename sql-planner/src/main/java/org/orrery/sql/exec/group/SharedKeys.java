@@ -5,7 +5,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
@@ -47,18 +46,12 @@ final class SharedKeys {
       groups += part.rowCount();
     }
     for (int column = 0; types.size() > 1 && column < types.size(); column++) {
-      if (groups > Batch.ROWS_MAX && isTime(types.get(column))) {
+      if (groups > Batch.ROWS_MAX && types.get(column).isPointInTime()) {
         var shared = new SharedKeys(column, types.get(column));
         return shared.learn(parts, groups / GROUPS_FOR_TIME_MIN) ? shared : null;
       }
     }
     return null;
-  }
-
-  private static boolean isTime(SqlType type) {
-    return type == BuiltinTypes.TIMESTAMPTZ
-        || type == BuiltinTypes.TIMESTAMP
-        || type == BuiltinTypes.DATE;
   }
 
   private boolean learn(List<RowStore> parts, long timesMax) {

@@ -236,19 +236,6 @@ public sealed interface Expr {
       operators = List.copyOf(operators);
     }
 
-    /** A subquery that is answered by its own plan alone. */
-    public Subquery(
-        Kind kind,
-        PhysicalPlan plan,
-        int correlation,
-        List<Expr> captures,
-        List<Expr> operands,
-        List<FunctionDef> operators,
-        boolean isByKey,
-        SqlType type) {
-      this(kind, plan, correlation, captures, operands, operators, isByKey, null, type);
-    }
-
     /**
      * EXISTS over the rows for all outer rows at once: it holds where the operands are equal to a
      * row of the plan, as keys of a hash table.

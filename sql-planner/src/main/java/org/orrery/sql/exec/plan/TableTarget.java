@@ -50,24 +50,6 @@ public record TableTarget(
     watched = List.copyOf(watched);
   }
 
-  /** A table whose rows nothing else depends on. */
-  public TableTarget(
-      TableSchema schema, List<String> columnNames, List<SqlType> columnTypes, List<Check> checks) {
-    this(
-        schema,
-        schema.name(),
-        columnNames,
-        columnTypes,
-        List.of(),
-        checks,
-        false,
-        List.of(),
-        null,
-        null,
-        null,
-        ShownRow.of(schema, columnNames, Set.of()));
-  }
-
   /**
    * Says that a table has triggers.
    *

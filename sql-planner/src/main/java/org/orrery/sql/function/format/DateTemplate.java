@@ -75,7 +75,7 @@ final class DateTemplate {
     if (at == template.length()) {
       return;
     }
-    String name = fieldName();
+    String name = TemplateNames.fieldAt(template, at, FIELDS.keySet(), NAME_LENGTH_MAX);
     if (name != null) {
       at += name.length();
       String ordinal = "";
@@ -103,18 +103,6 @@ final class DateTemplate {
       return true;
     }
     return false;
-  }
-
-  private @Nullable String fieldName() {
-    for (int length = NAME_LENGTH_MAX; length > 0; length--) {
-      if (at + length <= template.length()) {
-        String name = template.substring(at, at + length);
-        if (FIELDS.containsKey(name)) {
-          return name;
-        }
-      }
-    }
-    return null;
   }
 
   private String character() {

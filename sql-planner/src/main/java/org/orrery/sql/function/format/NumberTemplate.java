@@ -70,7 +70,7 @@ final class NumberTemplate {
     var template = new NumberTemplate();
     int at = 0;
     while (at < text.length()) {
-      String name = fieldName(text, at);
+      String name = TemplateNames.fieldAt(text, at, FIELDS.keySet(), NAME_LENGTH_MAX);
       if (name != null) {
         at += name.length();
         NumberField field = Objects.requireNonNull(FIELDS.get(name));
@@ -84,18 +84,6 @@ final class NumberTemplate {
       }
     }
     return template;
-  }
-
-  private static @Nullable String fieldName(String text, int at) {
-    for (int length = NAME_LENGTH_MAX; length > 0; length--) {
-      if (at + length <= text.length()) {
-        String name = text.substring(at, at + length);
-        if (FIELDS.containsKey(name)) {
-          return name;
-        }
-      }
-    }
-    return null;
   }
 
   private int character(String text, int at) {

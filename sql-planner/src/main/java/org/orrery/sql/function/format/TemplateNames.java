@@ -2,6 +2,8 @@ package org.orrery.sql.function.format;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Names that templates print and read, and endings of ordinal numbers. */
 final class TemplateNames {
@@ -36,6 +38,17 @@ final class TemplateNames {
   static final List<String> HALVES_DOTS = List.of("A.M.", "P.M.");
 
   private TemplateNames() {}
+
+  /** The longest name of a field that stands at a place of a template; null when none does. */
+  static @Nullable String fieldAt(String template, int at, Set<String> fields, int lengthMax) {
+    for (int end = Math.min(at + lengthMax, template.length()); end > at; end--) {
+      String name = template.substring(at, end);
+      if (fields.contains(name)) {
+        return name;
+      }
+    }
+    return null;
+  }
 
   /**
    * A name in the letters that a field is written in: {@code MONTH}, {@code Month}, {@code month}.

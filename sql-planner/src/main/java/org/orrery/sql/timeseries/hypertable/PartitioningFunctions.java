@@ -96,8 +96,6 @@ final class PartitioningFunctions {
     SqlType argument = function.argumentTypes().getFirst();
     SqlType result = function.returnType();
     return (argument == column.type() || argument == BuiltinTypes.ANYELEMENT)
-        && (isSpace
-            ? result == BuiltinTypes.INT4
-            : result.isInteger() || WindowBound.isTime(result));
+        && (isSpace ? result == BuiltinTypes.INT4 : result.isInteger() || result.isPointInTime());
   }
 }

@@ -68,7 +68,7 @@ public final class SkippingFunctions {
     }
     TableEntry table = DimensionFunctions.locked(context, "enable_chunk_skipping()", a[0]);
     ColumnEntry column = DimensionAddition.column(table, HypertableFunctions.column(a[1]));
-    if (!column.type().isInteger() && !WindowBound.isTime(column.type())) {
+    if (!column.type().isInteger() && !column.type().isPointInTime()) {
       throw OrreryException.notSupported(
               "data type \"%s\" unsupported for range calculation",
               TypeNames.format(column.type(), Typmods.NONE))

@@ -25,7 +25,7 @@ public final class TimeDimension {
   private TimeDimension() {}
 
   static void checkType(SqlType type, String column) {
-    if (!type.isInteger() && !WindowBound.isTime(type)) {
+    if (!type.isInteger() && !type.isPointInTime()) {
       throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE, "invalid type for dimension \"%s\"", column)
           .withHint("Use an integer, timestamp, or date type.");
@@ -48,8 +48,7 @@ public final class TimeDimension {
   public static boolean isConvertible(SqlType from, SqlType to, long interval) {
     return from.isInteger()
         ? to.isInteger() && interval <= to.integerMax()
-        : WindowBound.isTime(to)
-            && (to != BuiltinTypes.DATE || interval % Dates.MICROS_PER_DAY == 0);
+        : to.isPointInTime() && (to != BuiltinTypes.DATE || interval % Dates.MICROS_PER_DAY == 0);
   }
 
   private static String name(SqlType type) {
@@ -67,14 +66,14 @@ public final class TimeDimension {
       return missing(context, type);
     }
     long interval;
-    if (value instanceof Interval given && WindowBound.isTime(type)) {
+    if (value instanceof Interval given && type.isPointInTime()) {
       interval = given.clampedMicros();
       if (interval == Long.MAX_VALUE) {
         throw outOfRange(type);
       }
     } else if (value instanceof Long given && valueType.isInteger()) {
       interval = given;
-      if (WindowBound.isTime(type) && interval > 0 && interval < Dates.MICROS_PER_SECOND) {
+      if (type.isPointInTime() && interval > 0 && interval < Dates.MICROS_PER_SECOND) {
         context.notice(
             Notice.warning(
                     SqlState.AMBIGUOUS_PARAMETER, "unexpected interval: smaller than one second")
@@ -86,7 +85,7 @@ public final class TimeDimension {
               "invalid interval type for %s dimension",
               name(type))
           .withHint(
-              WindowBound.isTime(type)
+              type.isPointInTime()
                   ? "Use an interval of type integer or interval."
                   : "Use an interval of type integer.");
     }
@@ -110,7 +109,7 @@ public final class TimeDimension {
 
   /** The default, which a setting may say for times. */
   private static long missing(EvaluationContext context, SqlType type) {
-    if (!WindowBound.isTime(type)) {
+    if (!type.isPointInTime()) {
       return type == BuiltinTypes.INT2 ? 10_000 : type == BuiltinTypes.INT4 ? 100_000 : 1_000_000;
     }
     String set = context.session(SessionSettings.class).text(DEFAULT_SETTING);
@@ -128,7 +127,7 @@ public final class TimeDimension {
     if (value instanceof byte[] && argument == BuiltinTypes.UNKNOWN) {
       return WindowBound.of(context, type, value, argument, 0);
     }
-    if (value instanceof Interval interval && WindowBound.isTime(type)) {
+    if (value instanceof Interval interval && type.isPointInTime()) {
       Interval back = Timestamps.negate(interval);
       long micros =
           TimeArithmetic.plus(context.transactionMicros(), back, context.format().timeZone());
@@ -141,7 +140,7 @@ public final class TimeDimension {
       if (argument == type || (argument.isInteger() && type.isInteger())) {
         return number;
       }
-      if (argument == BuiltinTypes.DATE && WindowBound.isTime(type)) {
+      if (argument == BuiltinTypes.DATE && type.isPointInTime()) {
         return Timestamps.dateToMicrosClamped(number);
       }
       boolean isCoercible = argument == BuiltinTypes.TIMESTAMP && type == BuiltinTypes.TIMESTAMPTZ;

@@ -36,7 +36,7 @@ public final class WindowBound {
       return TimeDimension.bound(context, time, interval, type);
     }
     boolean isText = type == BuiltinTypes.TEXT || type == BuiltinTypes.UNKNOWN;
-    boolean isAlike = time.isInteger() ? type.isInteger() : isTime(type);
+    boolean isAlike = time.isInteger() ? type.isInteger() : type.isPointInTime();
     boolean isRight = isText || isAlike;
     if (!isRight) {
       throw OrreryException.of(
@@ -50,12 +50,6 @@ public final class WindowBound {
       return limited(time, number);
     }
     return limited(time, parsed(context, time, text(context, value, type)));
-  }
-
-  static boolean isTime(SqlType type) {
-    return type == BuiltinTypes.TIMESTAMPTZ
-        || type == BuiltinTypes.TIMESTAMP
-        || type == BuiltinTypes.DATE;
   }
 
   /** Infinities of a type as no limit. */
