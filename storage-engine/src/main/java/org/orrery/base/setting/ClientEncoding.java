@@ -4,7 +4,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -83,8 +82,10 @@ public record ClientEncoding(String name, Charset charset) {
 
   /** The encoding of a name in any spelling; null for UTF-8 and for what cannot be converted. */
   public static @Nullable ClientEncoding of(String name) {
-    String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-    String found = CHARSETS.get(plain.replaceFirst("^windows", "win"));
+    String plain = plain(name);
+    String found =
+        CHARSETS.get(
+            plain.startsWith("windows") ? "win" + plain.substring("windows".length()) : plain);
     if (found == null) {
       return null;
     }
@@ -93,6 +94,18 @@ public record ClientEncoding(String name, Charset charset) {
     return Charset.isSupported(charset)
         ? new ClientEncoding(found.substring(0, blank), Charset.forName(charset))
         : null;
+  }
+
+  /** What counts of an encoding's name: its letters, in lower case, and its digits. */
+  public static String plain(String name) {
+    var plain = new StringBuilder(name.length());
+    for (int i = 0; i < name.length(); i++) {
+      char c = Character.toLowerCase(name.charAt(i));
+      if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) {
+        plain.append(c);
+      }
+    }
+    return plain.toString();
   }
 
   /** The error for bytes that are no character of this encoding. */

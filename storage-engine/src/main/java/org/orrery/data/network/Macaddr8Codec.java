@@ -1,5 +1,6 @@
 package org.orrery.data.network;
 
+import java.util.regex.Pattern;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -12,6 +13,12 @@ import org.orrery.data.form.TypeErrors;
 public final class Macaddr8Codec implements TypeCodec {
 
   private static final int BYTES = 8;
+  private static final Pattern SEPARATOR = Pattern.compile("[:.-]");
+
+  /** Octets with one sort of separator between some of them. */
+  private static final Pattern OCTETS =
+      Pattern.compile(
+          "(?:[0-9a-fA-F]{2})++(?:([:.-])(?:[0-9a-fA-F]{2})++(?:\\1(?:[0-9a-fA-F]{2})++)*+)?");
 
   @Override
   public void parseText(
@@ -23,11 +30,9 @@ public final class Macaddr8Codec implements TypeCodec {
       Vector target,
       int row) {
     String written = TypeErrors.string(text, offset, length).trim();
-    String digits = written.replaceAll("[:.-]", "");
+    String digits = SEPARATOR.matcher(written).replaceAll("");
     boolean isRight =
-        written.matches("([0-9a-fA-F]{2}){1,4}([:.-]?([0-9a-fA-F]{2}){1,4})*")
-            && written.replaceAll("[^:.-]", "").chars().distinct().count() <= 1
-            && (digits.length() == 12 || digits.length() == 16);
+        (digits.length() == 12 || digits.length() == 16) && OCTETS.matcher(written).matches();
     if (!isRight) {
       throw TypeErrors.invalidSyntax("macaddr8", written);
     }

@@ -1,5 +1,6 @@
 package org.orrery.data.network;
 
+import java.util.regex.Pattern;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -12,6 +13,12 @@ public final class MacaddrCodec implements TypeCodec {
 
   private static final int BYTES = 6;
 
+  /** The ways to write an address; an x stands for a hexadecimal digit. */
+  private static final Pattern FORMS =
+      Pattern.compile(
+          "x{1,2}([:-])x{1,2}(?:\\1x{1,2}){4}|x{6}[:-]?x{6}|x{4}([.-])x{4}\\2x{4}"
+              .replace("x", "[0-9a-fA-F]"));
+
   @Override
   public void parseText(
       byte[] text,
@@ -22,35 +29,20 @@ public final class MacaddrCodec implements TypeCodec {
       Vector target,
       int row) {
     String written = TypeErrors.string(text, offset, length).trim();
-    int[] groups = groups(written);
-    if (groups.length == 0) {
+    if (!FORMS.matcher(written).matches()) {
       throw TypeErrors.invalidSyntax("macaddr", written);
     }
-    String digits = written.replaceAll("[:.-]", "");
-    if (groups.length == BYTES) {
-      // Octets may be written with one digit.
-      var all = new StringBuilder();
-      for (String octet : written.split("[:-]")) {
-        all.append(octet.length() == 1 ? "0" : "").append(octet);
+    long value = 0;
+    for (int at = 0; at < written.length(); ) {
+      int first = Character.digit(written.charAt(at++), 16);
+      if (first >= 0) {
+        // Octets may be written with one digit.
+        int second = at < written.length() ? Character.digit(written.charAt(at++), 16) : -1;
+        value = value << 8 | (second < 0 ? first : first << 4 | second);
       }
-      digits = all.toString();
-    }
-    if (digits.length() != 2 * BYTES) {
-      throw TypeErrors.invalidSyntax("macaddr", written);
     }
     target.setNotNull(row);
-    ((LongVector) target).setLong(row, Long.parseLong(digits, 16));
-  }
-
-  /** Lengths of the groups of digits; none when the text is not an address. */
-  private static int[] groups(String text) {
-    boolean isRight =
-        text.matches("[0-9a-fA-F]{1,2}(:[0-9a-fA-F]{1,2}){5}")
-            || text.matches("[0-9a-fA-F]{1,2}(-[0-9a-fA-F]{1,2}){5}")
-            || text.matches("[0-9a-fA-F]{6}[:-][0-9a-fA-F]{6}")
-            || text.matches("[0-9a-fA-F]{4}([.-])[0-9a-fA-F]{4}\\1[0-9a-fA-F]{4}")
-            || text.matches("[0-9a-fA-F]{12}");
-    return isRight ? new int[text.split("[:.-]", -1).length] : new int[0];
+    ((LongVector) target).setLong(row, value);
   }
 
   @Override

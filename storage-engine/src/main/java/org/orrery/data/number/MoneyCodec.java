@@ -3,6 +3,7 @@ package org.orrery.data.number;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.regex.Pattern;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -13,6 +14,10 @@ import org.orrery.data.form.TypeErrors;
 
 /** money: {@code $1,234.56}, negative with a minus before it. In memory and binary: hundredths. */
 public final class MoneyCodec implements TypeCodec {
+  private static final Pattern BEFORE_DIGITS = Pattern.compile("^[-+(]?\\s*[$]?\\s*[-+]?\\s*");
+  private static final Pattern AFTER_DIGITS = Pattern.compile("\\s*[-+)]?$");
+  private static final Pattern MINUS_AFTER_SYMBOL = Pattern.compile("[$]\\s*-.*");
+  private static final Pattern AMOUNT = Pattern.compile("\\d+(\\.\\d*)?|\\.\\d+");
 
   @Override
   public void parseText(
@@ -28,11 +33,11 @@ public final class MoneyCodec implements TypeCodec {
     boolean isNegative =
         written.startsWith("(") || written.startsWith("-") || written.endsWith("-");
     String digits =
-        written.replaceFirst("^[-+(]?\\s*[$]?\\s*[-+]?\\s*", "").replaceFirst("\\s*[-+)]?$", "");
-    isNegative |= written.matches("[$]\\s*-.*");
+        AFTER_DIGITS.matcher(BEFORE_DIGITS.matcher(written).replaceFirst("")).replaceFirst("");
+    isNegative |= MINUS_AFTER_SYMBOL.matcher(written).matches();
     // As in PostgreSQL, an amount without digits is zero.
     String plain = digits.isEmpty() ? "0" : digits.replace(",", "");
-    if (!plain.matches("\\d+(\\.\\d*)?|\\.\\d+")) {
+    if (!AMOUNT.matcher(plain).matches()) {
       throw TypeErrors.invalidSyntax("money", given);
     }
     BigInteger hundredths =

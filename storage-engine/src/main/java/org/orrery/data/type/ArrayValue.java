@@ -77,7 +77,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
 
   /** Takes apart an array as it is in memory. */
   public static ArrayValue read(SqlType elementType, byte[] bytes, int offset, int length) {
-    ArrayValue value = readSent(elementType.stored(), bytes, offset, length);
+    ArrayValue value = read(elementType.stored(), bytes, offset, length, false);
     return new ArrayValue(elementType, value.sizes, value.lowerBounds, value.elements);
   }
 
@@ -87,6 +87,11 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
    * @throws OrreryException {@code 22P03}, {@code 42804}, or an element's error
    */
   static ArrayValue readSent(SqlType elementType, byte[] bytes, int offset, int length) {
+    return read(elementType, bytes, offset, length, true);
+  }
+
+  private static ArrayValue read(
+      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent) {
     int end = offset + length;
     int count = checkHeader(elementType, bytes, offset, length);
     int dimensions = Ascii.readInt(bytes, offset);
@@ -109,7 +114,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
       } else if (size < 0 || size > end - at) {
         throw TypeErrors.insufficientData();
       } else {
-        elementType.codec().parseBinary(bytes, at, size, Typmods.NONE, elements, i);
+        RecordValue.readStored(elementType, bytes, at, size, isSent, elements, i);
         at += size;
       }
     }

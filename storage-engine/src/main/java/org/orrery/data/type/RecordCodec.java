@@ -75,10 +75,12 @@ final class RecordCodec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-    // Takes the record apart only to check it.
-    RecordValue.read(bytes, offset, length);
+    RecordValue sent = RecordValue.read(bytes, offset, length, true);
+    var sink = new ByteSink(length);
+    RecordValue.write(sent.types(), sent.values(), 0, sink);
+    RecordValue.writeNames(sent.names(), sink);
     target.setNotNull(row);
-    ((BytesVector) target).setBytes(row, bytes, offset, length);
+    ((BytesVector) target).setBytes(row, sink);
   }
 
   @Override

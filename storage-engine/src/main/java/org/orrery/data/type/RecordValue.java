@@ -25,10 +25,11 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
 
   /** Takes apart a row of a column of records. */
   public static RecordValue read(BytesVector source, int row) {
-    return read(source.data(), source.offsets()[row], source.lengths()[row]);
+    return read(source.data(), source.offsets()[row], source.lengths()[row], false);
   }
 
-  static RecordValue read(byte[] bytes, int offset, int length) {
+  /** Takes a record apart; one that a client has sent is checked, and its fields made canonical. */
+  static RecordValue read(byte[] bytes, int offset, int length, boolean isSent) {
     if (length < 4) {
       throw TypeErrors.insufficientData();
     }
@@ -51,7 +52,7 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
       if (size < 0) {
         value.setNull(0);
       } else {
-        type.codec().parseBinary(bytes, at, size, Typmods.NONE, value, 0);
+        readStored(type, bytes, at, size, isSent, value, 0);
         at += size;
       }
       types.add(type);
@@ -123,13 +124,28 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
 
   RecordValue with(List<SqlType.Attribute> attributes) {
     var current = new ArrayList<Vector>();
-    for (int i = 0; i < attributes.size(); i++) {
-      current.add(field(i, attributes.get(i).type()));
+    var currentTypes = new ArrayList<SqlType>(attributes.size());
+    var currentNames = new ArrayList<String>(attributes.size());
+    for (SqlType.Attribute attribute : attributes) {
+      current.add(field(current.size(), attribute.type()));
+      currentTypes.add(attribute.type());
+      currentNames.add(attribute.name());
     }
-    return new RecordValue(
-        attributes.stream().map(SqlType.Attribute::type).toList(),
-        attributes.stream().map(SqlType.Attribute::name).toList(),
-        current);
+    return new RecordValue(currentTypes, currentNames, current);
+  }
+
+  /**
+   * Reads a value that another one holds. A jsonb or record that was in memory needs no parsing.
+   */
+  static void readStored(
+      SqlType type, byte[] bytes, int at, int size, boolean isSent, Vector target, int row) {
+    if (isSent || (type != BuiltinTypes.JSONB && type != BuiltinTypes.RECORD)) {
+      type.codec().parseBinary(bytes, at, size, Typmods.NONE, target, row);
+      return;
+    }
+    int versionBytes = type == BuiltinTypes.JSONB ? 1 : 0;
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, bytes, at + versionBytes, size - versionBytes);
   }
 
   /** Appends a value as other values hold it: records with the names of their fields. */

@@ -108,11 +108,15 @@ final class DatePrinter {
     }
   }
 
+  private static String twoDigits(int number) {
+    return number < 10 ? "0" + number : Integer.toString(number);
+  }
+
   private void zone(DateField field, Part part) {
     refuseInterval();
     int offset = moment.offsetSeconds();
-    String hours = String.format(Locale.ROOT, "%02d", Math.abs(offset) / 3600);
-    String minutes = String.format(Locale.ROOT, "%02d", Math.abs(offset) / 60 % 60);
+    String hours = twoDigits(Math.abs(offset) / 3600);
+    String minutes = twoDigits(Math.abs(offset) / 60 % 60);
     char sign = offset >= 0 ? '+' : '-';
     switch (field) {
       case ZONE ->

@@ -88,17 +88,20 @@ final class JsonPrinter {
   }
 
   private void writeScalar(SqlType type, Vector vector, int row, ByteSink sink) {
+    if (type.isInteger()) {
+      sink.writeDecimal(((LongVector) vector).getLong(row));
+      return;
+    }
     String text = text(type, vector, row);
-    if (isNumber(type) && isFinite(text)) {
+    if (isFraction(type) && isFinite(text)) {
       sink.writeString(text);
     } else {
       JsonWriter.writeString(text, sink);
     }
   }
 
-  private static boolean isNumber(SqlType type) {
-    return type.isInteger()
-        || type == BuiltinTypes.FLOAT4
+  private static boolean isFraction(SqlType type) {
+    return type == BuiltinTypes.FLOAT4
         || type == BuiltinTypes.FLOAT8
         || type == BuiltinTypes.NUMERIC;
   }
@@ -111,14 +114,19 @@ final class JsonPrinter {
     var sink = new ByteSink(32);
     type.codec().formatText(vector, row, type.category() == 'D' ? iso : settings, sink);
     String text = sink.toString();
-    if (type == BuiltinTypes.TIMESTAMP) {
-      return text.replaceFirst(" (?!BC)", "T");
+    boolean isTimestamp = type == BuiltinTypes.TIMESTAMP || type == BuiltinTypes.TIMESTAMPTZ;
+    int blank = isTimestamp ? text.indexOf(' ') : -1;
+    if (blank < 0) {
+      return text;
     }
-    if (type == BuiltinTypes.TIMESTAMPTZ) {
+    var changed = new StringBuilder(text);
+    changed.setCharAt(blank, 'T');
+    int end = text.endsWith(" BC") ? text.length() - 3 : text.length();
+    if (text.charAt(end - 3) == '+' || text.charAt(end - 3) == '-') {
       // ISO 8601 wants the minutes of a zone's offset, which PostgreSQL's own style leaves out.
-      return text.replaceFirst(" (?!BC)", "T").replaceFirst("([+-]\\d\\d)($| BC)", "$1:00$2");
+      changed.insert(end, ":00");
     }
-    return text;
+    return changed.toString();
   }
 
   /** Appends a value as the key of an object. */

@@ -66,8 +66,14 @@ final class JsonReader {
   /** Stores a record of one row of values. */
   static void store(List<SqlType.Attribute> columns, List<Vector> values, Vector target, int row) {
     var sink = new ByteSink(64);
-    RecordValue.write(columns.stream().map(SqlType.Attribute::type).toList(), values, 0, sink);
-    RecordValue.writeNames(columns.stream().map(SqlType.Attribute::name).toList(), sink);
+    var types = new ArrayList<SqlType>(columns.size());
+    var names = new ArrayList<String>(columns.size());
+    for (SqlType.Attribute column : columns) {
+      types.add(column.type());
+      names.add(column.name());
+    }
+    RecordValue.write(types, values, 0, sink);
+    RecordValue.writeNames(names, sink);
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, sink);
   }

@@ -6,7 +6,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnmappableCharacterException;
 import java.util.Arrays;
-import java.util.Locale;
 import org.orrery.base.setting.ClientEncoding;
 import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
@@ -53,7 +52,7 @@ final class Conversions {
   private static ClientEncoding named(Vector[] arguments, int index, int row, String role) {
     String name = Kernels.textAt(arguments, index, row);
     ClientEncoding encoding =
-        switch (name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "")) {
+        switch (ClientEncoding.plain(name)) {
           case "utf8", "unicode" -> ClientEncoding.UTF8;
           case "sqlascii" -> SQL_ASCII;
           default -> ClientEncoding.of(name);

@@ -114,7 +114,9 @@ public final class FormatString {
     }
     String text = converted(type, value(position));
     int missing = Math.max(0, width - text.codePointCount(0, text.length()));
-    HeapGuard.require(2L * missing);
+    if (missing > 0) {
+      HeapGuard.require(2L * missing);
+    }
     result.append(isLeft ? text : "").repeat(' ', missing).append(isLeft ? "" : text);
   }
 

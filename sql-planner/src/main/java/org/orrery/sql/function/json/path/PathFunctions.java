@@ -49,7 +49,8 @@ public final class PathFunctions {
           kernel(usesZone, evaluator -> new JsonArray(all(evaluator))),
           "jsonb_path_query_array" + suffix);
       to.scalar(kernel(usesZone, PathFunctions::first), "jsonb_path_query_first" + suffix);
-      to.set((context, a, _) -> query(context, a, usesZone), "jsonb_path_query" + suffix);
+      var paths = new LastPath();
+      to.set((context, a, _) -> query(context, a, paths, usesZone), "jsonb_path_query" + suffix);
     }
     to.scalar(kernel(false, PathFunctions::exists), "jsonb_path_exists_opr(jsonb,jsonpath)");
     to.scalar(kernel(false, PathFunctions::match), "jsonb_path_match_opr(jsonb,jsonpath)");
@@ -89,6 +90,7 @@ public final class PathFunctions {
 
   /** A kernel that parses its path, the second argument, when it changes: mostly once. */
   private static ScalarKernel kernel(boolean usesZone, Question question) {
+    var last = new LastPath();
     return (context, arguments, selection, count, result) -> {
       var paths = (BytesVector) arguments[1];
       int known = -1;
@@ -96,7 +98,7 @@ public final class PathFunctions {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (path == null || BytesVector.compare(paths, known, paths, row) != 0) {
-          path = JsonPath.parse(paths.getString(row));
+          path = last.of(paths.getString(row));
           known = row;
         }
         JsonValue value = value(arguments, 0, row);
@@ -108,7 +110,9 @@ public final class PathFunctions {
                     context,
                     path,
                     value,
-                    variables(value(arguments, 2, row)),
+                    isEmptyObject(arguments[2], row)
+                        ? NO_VARIABLES
+                        : variables(value(arguments, 2, row)),
                     Kernels.boolAt(arguments, 3, row),
                     usesZone);
         store(question.answer(evaluator), result, row);
@@ -120,6 +124,30 @@ public final class PathFunctions {
     var values = (BytesVector) arguments[index];
     int start = values.offsets()[row];
     return LazyJson.of(values.data(), start, start + values.lengths()[row]);
+  }
+
+  /** Parses a path once for the calls that follow each other, row by row. Any thread. */
+  private static final class LastPath {
+    /** Longer paths are not kept beyond their statement. */
+    private static final int CHARACTERS_MAX = 1_000;
+
+    private record Parsed(String text, JsonPath path) {}
+
+    private volatile @Nullable Parsed last;
+
+    JsonPath of(String text) {
+      Parsed known = last;
+      if (known == null || !known.text.equals(text)) {
+        known = new Parsed(text, JsonPath.parse(text));
+        last = text.length() <= CHARACTERS_MAX ? known : null;
+      }
+      return known.path;
+    }
+  }
+
+  private static boolean isEmptyObject(Vector values, int row) {
+    var texts = (BytesVector) values;
+    return texts.lengths()[row] == 2 && texts.data()[texts.offsets()[row]] == '{';
   }
 
   private static JsonObject variables(JsonValue value) {
@@ -141,12 +169,12 @@ public final class PathFunctions {
   }
 
   private static SetFunction.Rows query(
-      EvaluationContext context, @Nullable Object[] arguments, boolean usesZone) {
+      EvaluationContext context, @Nullable Object[] arguments, LastPath paths, boolean usesZone) {
     var document = (byte[]) Objects.requireNonNull(arguments[0]);
     var evaluator =
         new PathEvaluator(
             context,
-            JsonPath.parse(Kernels.text(arguments[1])),
+            paths.of(Kernels.text(arguments[1])),
             LazyJson.of(document, 0, document.length),
             variables(JsonParser.parse(Kernels.text(arguments[2]))),
             (Long) Objects.requireNonNull(arguments[3]) != 0,
