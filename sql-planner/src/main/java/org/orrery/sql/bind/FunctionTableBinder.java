@@ -88,7 +88,7 @@ final class FunctionTableBinder {
     for (TableRef.TableFunction function : item.functions()) {
       List<TableElement.ColumnDefinition> definitions = definitions(item, function);
       List<SqlType.Attribute> defined = defined(definitions);
-      String name = ColumnNames.of(function.call());
+      String name = columnName(item, alias, ColumnNames.of(function.call()));
       CallBinder.Resolved resolved = resolved(binder, function.call());
       boolean isExpression = resolved == null;
       if (resolved == null) {
@@ -100,12 +100,7 @@ final class FunctionTableBinder {
             && !resolved.function().isComposite()) {
           isPlain = true;
           calls.add(value.rex());
-          columns.add(
-              new Column(
-                  columnName(item, alias, name),
-                  value.type(),
-                  value.typmod(),
-                  analysis.collations.of(value)));
+          columns.add(scalar(name, value.rex(), value.type(), value.typmod()));
           continue;
         }
       }
@@ -121,13 +116,8 @@ final class FunctionTableBinder {
       calls.add(analysis.call(definition, resolved.type(), resolved.arguments()));
       if (!definition.isComposite()) {
         requireKnown(resolved.type(), function.position());
-        String column =
-            resolved.outputs().isEmpty()
-                ? columnName(item, alias, name)
-                : resolved.outputs().getFirst().name();
-        columns.add(
-            new Column(
-                column, resolved.type().base(), -1, analysis.collations.of(calls.getLast())));
+        String own = resolved.outputs().isEmpty() ? name : resolved.outputs().getFirst().name();
+        columns.add(scalar(own, calls.getLast(), resolved.type().base(), -1));
       } else {
         isComposite = true;
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();
@@ -149,6 +139,11 @@ final class FunctionTableBinder {
       named = named.withRowType(rowType);
     }
     return new Source(rel, List.of(named));
+  }
+
+  /** The one column of a call that gives no rows of fields. */
+  private Column scalar(String name, RexNode call, SqlType type, int typmod) {
+    return new Column(name, type, typmod, analysis.collations.of(call));
   }
 
   private static List<TableElement.ColumnDefinition> definitions(

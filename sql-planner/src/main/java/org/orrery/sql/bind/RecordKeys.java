@@ -42,7 +42,7 @@ final class RecordKeys {
     return type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
   }
 
-  /** The result of a subquery, with the fields of its records if their order depends on them. */
+  /** A value, with the fields of its records if their order depends on them. */
   static RexNode shaped(Analysis analysis, RexNode result, List<OutputColumn> fields) {
     return needKeys(fields)
         ? analysis.form(
