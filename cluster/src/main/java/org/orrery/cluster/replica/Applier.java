@@ -2,6 +2,7 @@ package org.orrery.cluster.replica;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class Applier implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
-  /** The files are synced after so many bytes of changes; a commit may wait for it. */
+  /** The files are synced after so many bytes of changes. */
   private static final long UNMARKED_BYTES_MAX = 16 << 20;
 
   /** And after a pause, or when there was none for this long. */
@@ -47,6 +48,7 @@ final class Applier implements Runnable {
   private final Keeping keeping;
   private final MemberNodes nodes;
   private final Clock clock;
+  private final Executor threads;
 
   /** Held while the files change. */
   private final ReentrantLock changing = new ReentrantLock(true);
@@ -73,7 +75,8 @@ final class Applier implements Runnable {
       Function<Peer, FileCopy> copies,
       Keeping keeping,
       MemberNodes nodes,
-      Clock clock) {
+      Clock clock,
+      Executor threads) {
     this.raft = raft;
     this.replica = replica;
     this.source = source;
@@ -82,6 +85,7 @@ final class Applier implements Runnable {
     this.keeping = keeping;
     this.nodes = nodes;
     this.clock = clock;
+    this.threads = threads;
     this.appliedIndex =
         replica.mark().use() == ReplicaMark.Use.REPLICA ? replica.mark().id().index() : -1;
     this.markedNanos = clock.nanos();
@@ -169,6 +173,7 @@ final class Applier implements Runnable {
   private boolean apply(List<JournalEntry> entries, boolean isMarked) {
     changing.lock();
     try {
+      replica.checkSync();
       make(entries);
       isFull = false;
       complaint = null;
@@ -205,7 +210,11 @@ final class Applier implements Runnable {
   }
 
   private void mark() throws IOException {
-    replica.sync();
+    if (raft.isStopped()) {
+      replica.sync();
+    } else {
+      replica.beginSync(threads);
+    }
     markedNanos = clock.nanos();
   }
 
@@ -214,6 +223,7 @@ final class Applier implements Runnable {
     try (FileCopy copy = copies.apply(leader)) {
       latestCopy = copy;
       Listing listing = copy.list();
+      replica.awaitMark();
       if (listing.applied().id().index() < replica.mark().id().index()) {
         // The copy would remove later files, and other nodes may count on this node's.
         throw new IOException("the leader's files are behind this node's");

@@ -109,7 +109,16 @@ public final class ClusterMember implements AutoCloseable {
     this.source = new FileSource(files, options.shared(), clock, outside.rng());
     this.replica = new Replica(files, directory.mark(), raft.lastIndex(), source::leaving);
     this.applier =
-        new Applier(raft, replica, source, options.shared(), this::copyFrom, keeping, nodes, clock);
+        new Applier(
+            raft,
+            replica,
+            source,
+            options.shared(),
+            this::copyFrom,
+            keeping,
+            nodes,
+            clock,
+            this::spawnSync);
     nodes.follow(applier);
   }
 
@@ -153,8 +162,11 @@ public final class ClusterMember implements AutoCloseable {
   }
 
   private FileCopy copyFrom(Peer peer) {
-    return new FileCopy(
-        files, calls, identity.cluster(), peer, clock, body -> scheduler.spawn("copy-sync", body));
+    return new FileCopy(files, calls, identity.cluster(), peer, clock, this::spawnSync);
+  }
+
+  private void spawnSync(Runnable body) {
+    var _ = scheduler.spawn("replica-sync", body);
   }
 
   private boolean restoreFrom(Peer peer, Path file, long bytes, int crc) throws IOException {

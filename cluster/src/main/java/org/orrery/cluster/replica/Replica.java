@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
@@ -23,7 +25,7 @@ import org.orrery.cluster.raft.TwoPlaceFile;
  * The files of one replica: makes the changes that were agreed on. The journal has them for good,
  * so files are synced now and then only. After a crash the changes since the last mark are made
  * again. That does no harm, because names never change among them: a rename stands between two
- * marks. One thread.
+ * marks. One thread; {@link #beginSync} uses another.
  */
 final class Replica implements AutoCloseable {
 
@@ -49,6 +51,9 @@ final class Replica implements AutoCloseable {
   private Members members;
   private long unmarkedBytes;
 
+  /** Null while no mark is being set on another thread. */
+  private @Nullable TrailingSyncs trailing;
+
   private static final class Written {
     private final StoredFile file;
     private boolean isSynced = true;
@@ -62,12 +67,16 @@ final class Replica implements AutoCloseable {
         try {
           file.sync();
         } catch (IOException e) {
-          // Not to be taken for a full disk and tried again: a second sync would pass, and lie.
-          throw new IOException("could not sync a replicated file", e);
+          throw syncFailure(e);
         }
         isSynced = true;
       }
     }
+  }
+
+  /** Not to be taken for a full disk and tried again: a second sync would pass, and lie. */
+  private static IOException syncFailure(IOException cause) {
+    return new IOException("could not sync a replicated file", cause);
   }
 
   /**
@@ -96,7 +105,7 @@ final class Replica implements AutoCloseable {
     return new RaftNode.Applied(last, members);
   }
 
-  /** Bytes of the changes since the mark. */
+  /** Bytes of the changes since the latest sync began. */
   long unmarkedBytes() {
     return unmarkedBytes;
   }
@@ -176,6 +185,7 @@ final class Replica implements AutoCloseable {
     var written = new Written(file);
     open.put(path, written);
     if (open.size() > OPEN_MAX) {
+      awaitSync();
       Iterator<Written> oldest = open.values().iterator();
       Written closed = oldest.next();
       closed.sync();
@@ -186,6 +196,9 @@ final class Replica implements AutoCloseable {
   }
 
   private void close(Path path) throws IOException {
+    if (open.containsKey(path)) {
+      awaitSync();
+    }
     Written gone = open.remove(path);
     if (gone != null) {
       gone.file.close();
@@ -211,6 +224,7 @@ final class Replica implements AutoCloseable {
 
   /** Makes all changes until now durable, so that nobody needs to keep them for this replica. */
   void sync() throws IOException {
+    awaitSync();
     for (Written each : open.values()) {
       each.sync();
     }
@@ -223,10 +237,67 @@ final class Replica implements AutoCloseable {
     }
   }
 
+  /**
+   * As {@link #sync}, but on another thread, so that no commit waits. Waits for the sync before.
+   */
+  void beginSync(Executor threads) throws IOException {
+    awaitSync();
+    if (last.equals(mark.id())) {
+      return;
+    }
+    List<Written> unsynced = open.values().stream().filter(each -> !each.isSynced).toList();
+    unsynced.forEach(each -> each.isSynced = true);
+    List<Path> changed = List.copyOf(directories);
+    directories.clear();
+    unmarkedBytes = 0;
+    var next = new ReplicaMark(mark.use(), last, members, mark.wholeIndex());
+    trailing = new TrailingSyncs(threads);
+    trailing.begin(
+        () -> {
+          for (Written each : unsynced) {
+            each.file.sync();
+          }
+          for (Path each : changed) {
+            files.syncDirectory(each);
+          }
+          write(next);
+        });
+  }
+
+  /** Throws the error of the sync on the other thread, if that has failed; does not wait. */
+  void checkSync() throws IOException {
+    if (trailing != null && trailing.hasEnded()) {
+      awaitSync();
+    }
+  }
+
+  /** After a failure this fails until a copy begins, so no later mark is set. */
+  private void awaitSync() throws IOException {
+    if (trailing != null) {
+      try {
+        trailing.await();
+      } catch (IOException e) {
+        throw syncFailure(e);
+      }
+      trailing = null;
+    }
+  }
+
+  /** Waits until the other thread moves the mark no more. Its failure is kept for later calls. */
+  void awaitMark() {
+    if (trailing != null) {
+      trailing.awaitEnd();
+    }
+  }
+
   private void set(ReplicaMark next) throws IOException {
+    write(next);
+    unmarkedBytes = 0;
+  }
+
+  private void write(ReplicaMark next) throws IOException {
     markFile.set(next.encode());
     mark = next;
-    unmarkedBytes = 0;
   }
 
   /** Notes that the files are about to be overwritten with another replica's. */
@@ -248,6 +319,9 @@ final class Replica implements AutoCloseable {
   }
 
   private void closeFiles() throws IOException {
+    awaitMark();
+    // A sync that has failed counts no more: the files are given up.
+    trailing = null;
     for (Path each : Set.copyOf(open.keySet())) {
       close(each);
     }

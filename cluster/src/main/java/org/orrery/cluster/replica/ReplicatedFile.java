@@ -15,7 +15,7 @@ import org.orrery.base.seam.StoredFile;
 final class ReplicatedFile implements StoredFile {
 
   /** A change is at most that long: what waits behind it waits for the network. */
-  private static final int PIECE_BYTES = 256 << 10;
+  static final int PIECE_BYTES = 256 << 10;
 
   private static final int FIRST_BYTES = 4 << 10;
 

@@ -24,12 +24,21 @@ final class ReplicatedFiles implements FileStore {
   /** Bytes on their way to the replicas. */
   private static final int UNDER_WAY_BYTES_MAX = 16 << 20;
 
+  /**
+   * Of these, the whole pieces of long writes. A commit is agreed on after all that is under way,
+   * so with more a merge would make it wait for tenths of a second.
+   */
+  static final int PIECES_UNDER_WAY_MAX = 8;
+
   /** What others of the machine may need until a change is made. */
   private static final long FREE_BYTES_MIN = 32 << 20;
 
   private final FileStore local;
   private final Agreement agreement;
   private final Semaphore room = new Semaphore(UNDER_WAY_BYTES_MAX);
+
+  /** Fair, so that a merge does not keep the log's pieces waiting. */
+  private final Semaphore pieces = new Semaphore(PIECES_UNDER_WAY_MAX, true);
 
   /** Files that are open for writing. */
   private final Map<Path, ReplicatedFile> written = new ConcurrentHashMap<>();
@@ -180,15 +189,26 @@ final class ReplicatedFiles implements FileStore {
   /** Proposes a write, first waiting while too much is under way. */
   CompletableFuture<?> propose(Change.Write write) {
     int bytes = Math.min(UNDER_WAY_BYTES_MAX, write.bytes().remaining());
+    boolean isPiece = bytes == ReplicatedFile.PIECE_BYTES;
+    if (isPiece) {
+      pieces.acquireUninterruptibly();
+    }
     room.acquireUninterruptibly(bytes);
     CompletableFuture<?> proposed;
     try {
       proposed = agreement.propose(write);
     } catch (RuntimeException e) {
-      room.release(bytes);
+      release(bytes, isPiece);
       throw e;
     }
-    return proposed.whenComplete((_, _) -> room.release(bytes));
+    return proposed.whenComplete((_, _) -> release(bytes, isPiece));
+  }
+
+  private void release(int bytes, boolean isPiece) {
+    room.release(bytes);
+    if (isPiece) {
+      pieces.release();
+    }
   }
 
   /** Waits for an agreement, also when interrupted: what was proposed cannot be taken back. */

@@ -16,7 +16,7 @@ final class TrailingSyncs implements AutoCloseable {
   private final Executor threads;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
-  private interface Step {
+  interface Step {
     void run() throws IOException;
   }
 
@@ -39,7 +39,8 @@ final class TrailingSyncs implements AutoCloseable {
         });
   }
 
-  private void begin(Step step) throws IOException {
+  /** Waits for the sync before, and begins any other step. */
+  void begin(Step step) throws IOException {
     await();
     last =
         CompletableFuture.runAsync(
@@ -51,6 +52,16 @@ final class TrailingSyncs implements AutoCloseable {
               }
             },
             threads);
+  }
+
+  /** Whether {@link #await} would not wait. */
+  boolean hasEnded() {
+    return last.isDone();
+  }
+
+  /** As {@link #await}, but leaves an error for later calls. */
+  void awaitEnd() {
+    var _ = last.handle((_, _) -> true).join();
   }
 
   /** Waits until all syncs have ended. */

@@ -11,7 +11,6 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -64,7 +63,7 @@ final class NodeChannels implements AutoCloseable {
     return NettyChannelBuilder.forAddress(peer.host(), peer.port(), credentials(peer))
         .overrideAuthority("orrery")
         .eventLoopGroup(loops)
-        .channelType(NioSocketChannel.class)
+        .channelFactory(LargeFrames::newChannel)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
         .directExecutor()
         .disableRetry()

@@ -102,6 +102,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
               .workerEventLoopGroup(loops)
               .channelType(NioServerSocketChannel.class)
               .withOption(ChannelOption.SO_REUSEADDR, true)
+              .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, LargeFrames.WRITE_BUFFER)
               .directExecutor()
               .maxInboundMessageSize(NodeChannels.MESSAGE_BYTES_MAX)
               .flowControlWindow(NodeChannels.WINDOW_BYTES)

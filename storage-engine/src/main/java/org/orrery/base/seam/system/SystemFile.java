@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
@@ -30,9 +31,6 @@ final class SystemFile implements StoredFile {
    */
   private static final int ZERO_BYTES = 32 << 10;
 
-  /** Writes past the cache begin and end at multiples of this, which suits any block size. */
-  private static final int UNCACHED_UNIT_BYTES = 64 << 10;
-
   private static final Logger LOG = LoggerFactory.getLogger(SystemFile.class);
 
   private final Path path;
@@ -43,6 +41,8 @@ final class SystemFile implements StoredFile {
 
   /** False once a write past the cache has failed. The writer's. */
   private boolean mayPassCache = true;
+
+  private volatile @Nullable UncachedWriter uncached;
 
   private SystemFile(Path path, boolean isWritable, FileChannel channel) {
     this.path = path;
@@ -136,28 +136,25 @@ final class SystemFile implements StoredFile {
     }
   }
 
-  /** Finding and filling pages of the cache takes ten times the processor time of the write. */
   @Override
   public void writeUncached(long offset, ByteBuffer source) throws IOException {
-    boolean isAligned = (offset | source.remaining()) % UNCACHED_UNIT_BYTES == 0;
     int start = source.position();
-    if (isAligned && mayPassCache && isWritable && !isClosed) {
-      try (FileChannel direct = FileChannel.open(path, StandardOpenOption.WRITE, directOption())) {
-        int _ = direct.write(source, offset);
-      } catch (IOException | UnsupportedOperationException | ReflectiveOperationException e) {
-        // Some file systems refuse. The ordinary write meets any other error again, or its sync.
+    if (mayPassCache
+        && isWritable
+        && !isClosed
+        && UncachedWriter.fits(offset, source.remaining())) {
+      try {
+        if (uncached == null) {
+          uncached = new UncachedWriter(path);
+        }
+        uncached.write(offset, source);
+      } catch (IOException e) {
+        // Some file systems refuse. Any other error comes again with the ordinary write or sync.
         LOG.debug("file.cache_not_passed", e);
         mayPassCache = false;
-        source.position(start);
       }
     }
     write(offset + source.position() - start, source);
-  }
-
-  /** By name, because the compiler's warning about this class cannot be suppressed. */
-  private static OpenOption directOption() throws ReflectiveOperationException {
-    return (OpenOption)
-        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
   }
 
   /** A full disk is told by its message, which the C library may have translated. */
@@ -205,7 +202,8 @@ final class SystemFile implements StoredFile {
   @Override
   public void close() throws IOException {
     reopening.lock();
-    try {
+    try (var _ = uncached) {
+      uncached = null;
       isClosed = true;
       channel.close();
     } finally {
