@@ -205,8 +205,7 @@ final class MemberChanges {
       throw unknown(name);
     }
     if (name.equals(node.self().name())) {
-      throw unfit("node \"%s\" leads the cluster", name)
-          .withHint("Call orrery.drain() first, and connect again.");
+      throw unfit("node \"%s\" leads the cluster", name).withHint("Call orrery.drain() first.");
     }
     Members rest = members.without(name);
     // A server that was alone may give up nodes that never came.
