@@ -10,6 +10,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
@@ -372,7 +373,9 @@ final class CallBinder {
       arguments.add(index == FunctionResolver.DEFAULT ? defaultOf(function, i) : given.get(index));
     }
     var actual = new ArrayList<SqlType>();
-    arguments.forEach(argument -> actual.add(Polymorphism.typeOf(argument)));
+    // A routine's body learns its types from its arguments, which have lost their domains by then.
+    boolean isBuiltIn = Oids.isBuiltIn(function.oid());
+    arguments.forEach(each -> actual.add(isBuiltIn ? Polymorphism.typeOf(each) : each.type()));
     List<SqlType> types =
         Polymorphism.resolve(
             analysis.coercion, actual, match.types(), function.returnType(), call.position());
