@@ -25,3 +25,27 @@ SELECT * FROM v ORDER BY 1;
 --> 2026-01-02 00:00:00+00 | a | 47
 DROP SCHEMA other CASCADE;
 --> NOTICE | 00000 | drop cascades to 3 other objects | drop cascades to function lower(text) ¶ drop cascades to function time_bucket(interval,timestamp with time zone) ¶ drop cascades to function max(integer)
+
+-- Columns that its tables get later do not change what an aggregate's query means.
+CREATE TABLE grown (at timestamptz NOT NULL, site int, level int);
+SELECT created FROM create_hypertable('grown', 'at');
+--> (created bool)
+--> t
+CREATE TABLE grown_site (site int, label text);
+INSERT INTO grown VALUES ('2024-01-01Z', 1, 5);
+--> 1 rows
+INSERT INTO grown_site VALUES (1, 'a');
+--> 1 rows
+CREATE MATERIALIZED VIEW grown_daily WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', at) AS day, label, sum(level) FROM grown NATURAL JOIN grown_site GROUP BY day, label WITH NO DATA;
+ALTER TABLE grown RENAME level TO old_level;
+ALTER TABLE grown ADD level int DEFAULT 100, ADD label text, ADD day int, ADD note int DEFAULT 1;
+ALTER TABLE grown_site ADD at int, ADD note int DEFAULT 2;
+ALTER MATERIALIZED VIEW grown_daily ADD newer int GENERATED ALWAYS AS (max(level)) STORED;
+CALL refresh_continuous_aggregate('grown_daily', NULL, NULL);
+SELECT * FROM grown_daily;
+--> (day timestamptz, label text, sum int8, newer int4)
+--> 2024-01-01 00:00:00+00 | a | 5 | 100
+
+-- time_bucket_gapfill makes no aggregate's buckets, with or without a range.
+CREATE MATERIALIZED VIEW filled WITH (timescaledb.continuous) AS SELECT time_bucket_gapfill('1 day', at), count(*) FROM grown GROUP BY 1;
+--> ERROR | 0A000 | continuous aggregate view must include a valid time bucket function

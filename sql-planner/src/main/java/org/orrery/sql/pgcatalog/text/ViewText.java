@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.text;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,7 +47,15 @@ public final class ViewText implements NamesInQuery {
   private final Catalog catalog;
   private final SearchPath path;
 
+  /** Names that a column which is newer than the query must not have in it; null for any name. */
+  private final @Nullable Set<String> taken;
+
   ViewText(Catalog catalog, SearchPath path) {
+    this(catalog, path, null);
+  }
+
+  private ViewText(Catalog catalog, SearchPath path, @Nullable Set<String> taken) {
+    this.taken = taken;
     this.catalog = catalog;
     this.path = path;
   }
@@ -103,8 +112,31 @@ public final class ViewText implements NamesInQuery {
    * @param path relations that it does not lead to are named with their schemas
    */
   public static String shown(Catalog catalog, SearchPath path, String sql) {
-    var names = new ViewText(catalog, path);
-    return names.withTypes(Deparser.query(parse(sql), names));
+    SelectStatement query = parse(sql);
+    var names = new ViewText(catalog, path, namesIn(query));
+    return names.withTypes(Deparser.query(query, names));
+  }
+
+  /** The names that a stored query uses for columns, or that its relations had for theirs. */
+  private static Set<String> namesIn(SelectStatement query) {
+    var names = new HashSet<String>();
+    var collector =
+        new NamesInQuery() {
+          @Override
+          public Expression.ColumnRef column(Expression.ColumnRef written) {
+            names.addAll(written.names());
+            return written;
+          }
+
+          @Override
+          public TableRef.Relation relation(TableRef.Relation written) {
+            TableRef.Alias alias = written.alias();
+            names.addAll(alias == null ? List.of() : alias.columns());
+            return written;
+          }
+        };
+    String _ = Deparser.query(query, collector);
+    return names;
   }
 
   /** The WHERE of a stored query of one table, which needs no name where it is alone. */
@@ -234,16 +266,24 @@ public final class ViewText implements NamesInQuery {
   }
 
   /** Names for the first columns of a relation, as many as do not have the names they had. */
-  private static List<String> names(
-      Relation relation, StoredRelation stored, List<String> formerNames) {
+  private List<String> names(Relation relation, StoredRelation stored, List<String> formerNames) {
     var names = new ArrayList<String>();
     int renamed = 0;
     for (ColumnEntry column : relation.columns()) {
       int index = stored.columns().indexOf(column.number());
-      String name = index < 0 ? column.name() : formerNames.get(index);
+      String name = index < 0 ? nameOfNewer(column) : formerNames.get(index);
       names.add(name);
       renamed = name.equals(column.name()) ? renamed : names.size();
     }
     return names.subList(0, renamed);
+  }
+
+  /** A name that neither makes one of the query's ambiguous nor widens a NATURAL JOIN. */
+  private String nameOfNewer(ColumnEntry column) {
+    String name = column.name();
+    for (int i = 1; taken != null && !taken.add(name); i++) {
+      name = "column_" + i;
+    }
+    return name;
   }
 }
