@@ -104,14 +104,11 @@ final class FunctionTableBinder {
           continue;
         }
       }
-      FunctionDef definition = resolved.function();
       if (!defined.isEmpty()) {
         checkDefinitions(resolved, definitions.getFirst().position());
-        definition = definition.withRow(resolved.type(), defined);
-        resolved =
-            new CallBinder.Resolved(
-                definition, resolved.arguments(), resolved.type(), definition.outputs());
+        resolved = withRow(resolved, defined);
       }
+      FunctionDef definition = resolved.function();
       last = resolved;
       calls.add(analysis.call(definition, resolved.type(), resolved.arguments()));
       if (!definition.isComposite()) {
@@ -133,12 +130,23 @@ final class FunctionTableBinder {
     RelNode rel =
         constrained(inlined == null ? node(item, calls, columns, isPlain) : inlined, columns);
     Namespace.Item named = FromBinder.item(name, targets(rel, columns, item), alias);
-    if (isAlone && !isComposite) {
-      named = named.asScalar();
-    } else if (isAlone && rowType != null) {
-      named = named.withRowType(rowType);
+    return new Source(rel, List.of(isAlone ? alone(named, isComposite, rowType) : named));
+  }
+
+  /** A call whose row has the fields that a column definition list gives it. */
+  private static CallBinder.Resolved withRow(
+      CallBinder.Resolved call, List<SqlType.Attribute> fields) {
+    FunctionDef definition = call.function().withRow(call.type(), fields);
+    return new CallBinder.Resolved(definition, call.arguments(), call.type(), definition.outputs());
+  }
+
+  /** An item of one call, whose whole row has the type of the call's result. */
+  private static Namespace.Item alone(
+      Namespace.Item item, boolean isComposite, @Nullable SqlType rowType) {
+    if (!isComposite) {
+      return item.asScalar();
     }
-    return new Source(rel, List.of(named));
+    return rowType == null ? item : item.withRowType(rowType);
   }
 
   /** The one column of a call that gives no rows of fields. */

@@ -2,6 +2,7 @@ package org.orrery.data.type;
 
 import java.util.List;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.form.Typmods;
 
 /**
@@ -15,7 +16,7 @@ public final class DefinedTypes {
   /** An enum. */
   public static SqlType enumeration(
       int oid, String name, EnumLabels labels, int arrayOid, String arrayName) {
-    var codec = new EnumCodec(TypeNames.quoted(name), labels);
+    var codec = new EnumCodec(QuotedNames.of(name), labels);
     return withArray(
         new SqlType(oid, name, SqlType.Variety.ENUM, 'E', false, 4, PhysicalKind.LONG, codec, null),
         arrayOid,

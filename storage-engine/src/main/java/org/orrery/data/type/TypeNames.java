@@ -2,7 +2,7 @@ package org.orrery.data.type;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.form.Ascii;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.time.IntervalTypmods;
 
@@ -67,7 +67,7 @@ public final class TypeNames {
 
   private static String scalar(SqlType type, int typmod) {
     if (type.isDefined()) {
-      return quoted(type.name());
+      return QuotedNames.of(type.name());
     }
     String spelling = SPELLINGS.getOrDefault(type.name(), type.name());
     if (typmod < 0) {
@@ -92,16 +92,6 @@ public final class TypeNames {
       case "interval" -> spelling + interval(typmod);
       default -> spelling;
     };
-  }
-
-  /** A name in double quotes unless it is plain. */
-  static String quoted(String name) {
-    boolean isPlain = !name.isEmpty() && !Ascii.isDigit(name.charAt(0));
-    for (int i = 0; isPlain && i < name.length(); i++) {
-      char c = name.charAt(i);
-      isPlain = (c >= 'a' && c <= 'z') || c == '_' || Ascii.isDigit(c);
-    }
-    return isPlain ? name : '"' + name.replace("\"", "\"\"") + '"';
   }
 
   private static String interval(int typmod) {

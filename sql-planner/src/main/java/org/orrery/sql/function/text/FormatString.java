@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.LongVector;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.kernel.Errors;
@@ -148,7 +149,7 @@ public final class FormatString {
     return switch (type) {
       case 's' -> value == null ? "" : value;
       case 'L' -> value == null ? "NULL" : Quoting.literal(value);
-      default -> Quoting.identifier(Objects.requireNonNull(value));
+      default -> QuotedNames.of(Objects.requireNonNull(value));
     };
   }
 }

@@ -12,6 +12,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.ScalarKernel;
@@ -359,7 +360,7 @@ public final class TextFunctions {
         "md5(text)",
         "md5(bytea)");
     to.scalar(
-        Kernels.toText((_, a, row) -> Quoting.identifier(textAt(a, 0, row))), "quote_ident(text)");
+        Kernels.toText((_, a, row) -> QuotedNames.of(textAt(a, 0, row))), "quote_ident(text)");
     to.scalar(
         Kernels.toText((_, a, row) -> Quoting.literal(textAt(a, 0, row))), "quote_literal(text)");
     to.scalar(

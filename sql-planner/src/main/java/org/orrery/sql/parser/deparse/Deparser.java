@@ -3,13 +3,12 @@ package org.orrery.sql.parser.deparse;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.parser.lexer.PgKeyword;
-import org.orrery.sql.parser.lexer.PgLexer;
 
 /**
  * The syntax tree as SQL again, laid out as PostgreSQL's {@code pg_get_expr} and {@code
@@ -97,16 +96,7 @@ public final class Deparser {
 
   /** An identifier, in double quotes when it would not be read back as itself. */
   public static String identifier(String name) {
-    boolean plain = !name.isEmpty() && !PgLexer.isDigit(name.charAt(0));
-    for (int i = 0; plain && i < name.length(); i++) {
-      char c = name.charAt(i);
-      plain = (c >= 'a' && c <= 'z') || c == '_' || PgLexer.isDigit(c);
-    }
-    if (plain) {
-      PgKeyword keyword = PgKeyword.of(name);
-      plain = keyword == null || keyword.category() == PgKeyword.Category.UNRESERVED;
-    }
-    return plain ? name : '"' + name.replace("\"", "\"\"") + '"';
+    return QuotedNames.of(name);
   }
 
   /**
