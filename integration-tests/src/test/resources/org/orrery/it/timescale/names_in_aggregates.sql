@@ -45,7 +45,3 @@ CALL refresh_continuous_aggregate('grown_daily', NULL, NULL);
 SELECT * FROM grown_daily;
 --> (day timestamptz, label text, sum int8, newer int4)
 --> 2024-01-01 00:00:00+00 | a | 5 | 100
-
--- time_bucket_gapfill makes no aggregate's buckets, with or without a range.
-CREATE MATERIALIZED VIEW filled WITH (timescaledb.continuous) AS SELECT time_bucket_gapfill('1 day', at), count(*) FROM grown GROUP BY 1;
---> ERROR | 0A000 | continuous aggregate view must include a valid time bucket function

@@ -36,9 +36,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.parser.ast.DdlStatement.CreateTableAs;
-import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
-import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.SqlNames;
@@ -118,15 +116,6 @@ public final class AggregateCreation {
 
   /** Mistakes of any query are told of before what only aggregates refuse. */
   private void refuseInvalid(SelectStatement select) {
-    if (select.body() instanceof QueryBody.Select body
-        && body.targets().stream()
-            .anyMatch(
-                each ->
-                    each.expression() instanceof Expression.FunctionCall call
-                        && call.name().getLast().equals("time_bucket_gapfill"))) {
-      // Planning would ask for a range to fill, which would not help.
-      throw AggregateQuery.noBucket();
-    }
     var _ = session.plan(select, List.of());
   }
 
