@@ -10,6 +10,8 @@ INSERT INTO guests VALUES ('ANN', 2) ON CONFLICT (lower(address)) WHERE times > 
 --> Ann | 3
 INSERT INTO guests VALUES ('ANN', 2) ON CONFLICT (upper(address)) WHERE times > 0 DO NOTHING;
 --> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+CREATE UNIQUE INDEX ON people ((visits IN (3, 4)));
+INSERT INTO guests AS g VALUES ('Bo', 4) ON CONFLICT ((g.times IN (3, 4))) DO NOTHING;
 
 -- LIKE copies the parameters of a key's index.
 CREATE TABLE packed (a int, b int, UNIQUE (a) INCLUDE (b) WITH (fillfactor = 40));

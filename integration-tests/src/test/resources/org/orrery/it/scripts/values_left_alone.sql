@@ -52,3 +52,26 @@ RESET ALL;
 SELECT current_setting('left_alone.other') = '' AS empty;
 --> (empty bool)
 --> t
+
+-- A query without rows empties a row variable, whatever the domains of its fields say.
+CREATE DOMAIN needed AS int NOT NULL;
+CREATE TABLE strict_rows (a needed);
+CREATE FUNCTION finds() RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+  r strict_rows := ROW(1);
+  c CURSOR FOR SELECT * FROM strict_rows;
+BEGIN
+  SELECT * INTO r FROM strict_rows;
+  FOR r IN SELECT * FROM strict_rows LOOP END LOOP;
+  OPEN c;
+  FETCH c INTO r;
+  RETURN found || ' ' || r::text;
+END $$;
+SELECT finds();
+--> (finds text)
+--> false ()
+DO $$ DECLARE n needed := 1; BEGIN SELECT a INTO n FROM strict_rows; END $$;
+--> ERROR | 23502 | domain needed does not allow null values
+--> context: PL/pgSQL function inline_code_block line 1 at SQL statement
+--> schema: public
+--> type: needed

@@ -18,11 +18,11 @@ import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TableElement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /** Binds functions in FROM. */
 final class FunctionTableBinder {

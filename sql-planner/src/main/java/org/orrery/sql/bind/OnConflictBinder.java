@@ -268,7 +268,9 @@ final class OnConflictBinder {
     }
     RexNode value = value(names, expression);
     if (!(expression instanceof Expression.ColumnRef)) {
-      return new Element(0, value, element);
+      // The catalog writes some forms in another way, such as IN as ANY.
+      String sql = StoredExpressions.ofRow(ExpressionBinder.plain(names, Clause.INDEX), expression);
+      return new Element(0, stored(names, sql), element);
     }
     if (value instanceof RexInputRef column) {
       return new Element(target.columns().get(column.getIndex()).number(), null, element);
@@ -291,9 +293,11 @@ final class OnConflictBinder {
   private boolean isOf(IndexEntry.Key key, Element element, Scope rows) {
     String sql = key.expressionSql();
     return key.column() == element.column
-        && (sql == null
-            || CatalogExpressions.ofCatalog(analysis, () -> value(rows, ExpressionSql.parse(sql)))
-                .equals(element.value));
+        && (sql == null || stored(rows, sql).equals(element.value));
+  }
+
+  private RexNode stored(Scope rows, String sql) {
+    return CatalogExpressions.ofCatalog(analysis, () -> value(rows, ExpressionSql.parse(sql)));
   }
 
   private RexNode value(Scope rows, Expression expression) {

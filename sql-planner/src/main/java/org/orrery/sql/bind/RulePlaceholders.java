@@ -10,6 +10,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
 import org.orrery.sql.catalog.StoredRelation;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.DeleteStatement;
@@ -30,7 +31,6 @@ import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.Layout;
 import org.orrery.sql.parser.deparse.NamesInQuery;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /**
  * The names in the stored text of a rule or of a routine's write. They are as in a view's text,

@@ -17,6 +17,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.TriggerEntry;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.InsertStatement;
@@ -37,7 +38,6 @@ import org.orrery.sql.parser.deparse.Layout;
 import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.RuleWording;
 import org.orrery.sql.pgcatalog.ShownQueries;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /**
  * A stored query as {@code pg_get_viewdef} shows it. The query is bound, so that its conversions

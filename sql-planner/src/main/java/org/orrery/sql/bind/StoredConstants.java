@@ -72,7 +72,9 @@ final class StoredConstants {
         : type.name();
   }
 
-  /** The name of a user's type or function becomes its OID; built-in ones keep their names. */
+  /**
+   * The name of a user's type, function or schema becomes its OID; built-in ones keep their names.
+   */
   private Expression byOid(String name, SqlType type, int position) {
     long oid = analysis.context.format().names().oidOf(type, name);
     boolean isUsers =
@@ -98,6 +100,7 @@ final class StoredConstants {
           Long.toString(analysis.context.format().names().oidOf(type, text)), position);
     }
     if (type == BuiltinTypes.REGTYPE
+        || type == BuiltinTypes.REGNAMESPACE
         || type == BuiltinTypes.REGPROC
         || type == BuiltinTypes.REGPROCEDURE) {
       return text.matches("[0-9]*|-") ? operand : byOid(text, type, position);

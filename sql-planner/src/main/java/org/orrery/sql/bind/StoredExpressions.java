@@ -46,6 +46,11 @@ public final class StoredExpressions {
     return text(written, type, false);
   }
 
+  /** An expression over one row as the catalog keeps it. */
+  static String ofRow(ExpressionBinder binder, Expression written) {
+    return new StoredExpressions(binder).text(written, null);
+  }
+
   /** A condition over several rows as the catalog keeps it: its columns keep their qualifiers. */
   static String ofRows(ExpressionBinder binder, Expression written) {
     return new StoredExpressions(binder).text(written, BuiltinTypes.BOOL, true);

@@ -26,6 +26,7 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
@@ -37,7 +38,6 @@ import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.NamesInQuery;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /**
  * What the names in a query mean, noted while it is bound, to write it as the catalog keeps it:

@@ -98,7 +98,7 @@ public final class TableExpressionBinder {
         defaults,
         computed(analysis, table),
         checks(analysis, table),
-        TreeBinder.rules(analysis, table, _ -> true));
+        TreeBinder.rules(analysis, table, _ -> true, false));
   }
 
   /**

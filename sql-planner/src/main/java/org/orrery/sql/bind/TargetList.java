@@ -6,9 +6,9 @@ import org.apache.calcite.rex.RexNode;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.bind.Namespace.Item;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TargetItem;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /** Binds select and RETURNING lists, with stars expanded. */
 final class TargetList {

@@ -255,11 +255,17 @@ final class TreeBinder {
     return RowExpressions.lower(List.of(condition), analysis.rex, analysis.catalog).getFirst();
   }
 
-  /** What rows of a table meet beside its own constraints: to be of its domains, and of it. */
+  /**
+   * What rows of a table meet beside its own constraints: to be of its domains, and of it.
+   *
+   * @param isChanged whether an update may change the column at a place
+   * @param isInBounds whether the rows go by a parent's name, so that its bounds have dealt them
+   *     out
+   */
   static List<TableTarget.Check> rules(
-      Analysis analysis, TableEntry table, IntPredicate isChanged) {
+      Analysis analysis, TableEntry table, IntPredicate isChanged, boolean isInBounds) {
     var rules = new ArrayList<>(DomainRules.ofColumns(analysis, table, isChanged));
-    String condition = Partitions.condition(analysis.catalog, table);
+    String condition = isInBounds ? null : Partitions.condition(analysis.catalog, table);
     if (condition != null) {
       rules.add(TableTarget.Check.ofPartition(condition(analysis, table, condition)));
     }

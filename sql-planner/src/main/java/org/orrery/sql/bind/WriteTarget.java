@@ -402,16 +402,9 @@ final class WriteTarget {
       types.add(column.type());
     }
     // A row that moves to a partition meets the partition's triggers for INSERT.
-    IntPredicate isChanged =
-        isPart && hasBefore(analysis, table, TriggerEntry.Event.INSERT)
-            ? _ -> true
-            : written::contains;
-    // What goes by the parent's name is dealt out by these bounds already.
-    var checks =
-        new ArrayList<>(
-            isInBounds
-                ? DomainRules.ofColumns(analysis, table, isChanged)
-                : TreeBinder.rules(analysis, table, isChanged));
+    boolean mayChangeAll = isPart && hasBefore(analysis, table, TriggerEntry.Event.INSERT);
+    IntPredicate isChanged = mayChangeAll ? _ -> true : written::contains;
+    var checks = new ArrayList<>(TreeBinder.rules(analysis, table, isChanged, isInBounds));
     if (view != null) {
       checks.addAll(view.checks());
     }

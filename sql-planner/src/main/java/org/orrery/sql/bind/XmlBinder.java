@@ -19,12 +19,12 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.xml.XmlForms;
 import org.orrery.sql.function.xml.XmlRows;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.Xml;
 import org.orrery.sql.parser.ast.Expression.XmlColumn;
 import org.orrery.sql.parser.ast.TableElement;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.pgcatalog.text.ColumnNames;
 
 /** The forms of SQL/XML, as calls of the kernels of {@link XmlForms} and {@link XmlRows}. */
 final class XmlBinder {

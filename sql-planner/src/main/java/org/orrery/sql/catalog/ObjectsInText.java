@@ -32,6 +32,7 @@ final class ObjectsInText {
       int number = (int) Long.parseLong(oid);
       switch (cast.type().name()) {
         case "regclass" -> found.add(ObjectAddress.relation(number));
+        case "regnamespace" -> found.add(ObjectAddress.of(SystemClasses.PG_NAMESPACE, number));
         case "regtype" -> found.add(ObjectAddress.type(number));
         case "regproc", "regprocedure" -> found.add(ObjectAddress.function(number));
         default -> {

@@ -44,6 +44,8 @@ public record RuleEntry(
   private static final Pattern QUOTED =
       Pattern.compile("'[^']*'|\"#(\\d{1,10})\\.(-?\\d{1,4})\"|\"[^\"]*\"");
 
+  private static final Pattern COLUMN = Pattern.compile("#(\\d{1,10})\\.([1-9]\\d{0,3})");
+
   public RuleEntry {
     actions = List.copyOf(actions);
   }
@@ -51,6 +53,15 @@ public record RuleEntry(
   /** The identifier that stands for a column of a relation, or for the relation's name. */
   public static String placeholder(Relation relation, int number) {
     return "#" + Integer.toUnsignedString(relation.oid()) + "." + number;
+  }
+
+  /** The column that an identifier stands for; null unless it is a column's placeholder. */
+  static @Nullable ObjectAddress columnOf(String identifier) {
+    Matcher match = COLUMN.matcher(identifier);
+    return match.matches()
+        ? ObjectAddress.column(
+            (int) Long.parseLong(match.group(1)), Integer.parseInt(match.group(2)))
+        : null;
   }
 
   /** A stored text with names in the places of placeholders. */

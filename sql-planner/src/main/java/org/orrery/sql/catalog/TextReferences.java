@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.Assignment;
 import org.orrery.sql.parser.ast.AssignmentTarget;
+import org.orrery.sql.parser.ast.AstNode;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
@@ -30,6 +32,7 @@ import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.TableElement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.ast.TypeName;
@@ -43,32 +46,6 @@ import org.orrery.sql.parser.ast.WithClause;
  */
 public final class TextReferences {
 
-  /**
-   * A column of an item of FROM.
-   *
-   * @param origin the relation's column; null for a column that a query or function computes
-   * @param isField whether the name is a type's field, not an alias
-   * @param source the relation's column whose values it passes on, also through queries
-   * @param type null where {@link TextTypes} cannot tell it
-   */
-  private record Column(
-      String name,
-      @Nullable ObjectAddress origin,
-      boolean isField,
-      @Nullable ObjectAddress source,
-      @Nullable SqlType type) {
-
-    /** A field of a row type. */
-    Column(String name, ObjectAddress origin, @Nullable SqlType type) {
-      this(name, origin, true, origin, type);
-    }
-
-    /** A computed column. */
-    Column(String name, @Nullable SqlType type) {
-      this(name, null, false, null, type);
-    }
-  }
-
   /** The type of {@code VALUE} in a domain's text; null in other texts. */
   private @Nullable SqlType valueType;
 
@@ -76,10 +53,11 @@ public final class TextReferences {
   private List<RoutineEntry.Parameter> parameters = List.of();
 
   /** An item of FROM, with the type of its whole row. */
-  private record Item(String alias, List<Column> columns, @Nullable SqlType type) {}
+  private record Item(String alias, List<TextColumn> columns, @Nullable SqlType type) {}
 
   /** The names that one level of a statement can use. */
-  private record Scope(@Nullable Scope outer, List<Item> items, Map<String, List<Column>> queries) {
+  private record Scope(
+      @Nullable Scope outer, List<Item> items, Map<String, List<TextColumn>> queries) {
     Scope(@Nullable Scope outer) {
       this(outer, new ArrayList<>(), new HashMap<>());
     }
@@ -93,8 +71,10 @@ public final class TextReferences {
   /** The columns that were met outside the arguments of aggregates, in order. */
   private final List<ObjectAddress> ungrouped = new ArrayList<>();
 
-  /** The expressions that name a field of a type by the field's own name. */
-  private final IdentityHashMap<Expression, ObjectAddress> fieldNames = new IdentityHashMap<>();
+  /**
+   * The expressions and steps of assignments that name a field of a type by the field's own name.
+   */
+  private final IdentityHashMap<AstNode, ObjectAddress> fieldNames = new IdentityHashMap<>();
 
   /** The type of the first column of each subquery that was searched. */
   private final IdentityHashMap<SelectStatement, @Nullable SqlType> subqueryTypes =
@@ -104,7 +84,7 @@ public final class TextReferences {
     this.catalog = catalog;
     this.objects = new ObjectsInText(catalog, found);
     if (over != null) {
-      List<Column> columns = columns(over);
+      List<TextColumn> columns = TextColumn.of(over);
       for (String alias : List.of(over.name(), "old", "new")) {
         outermost.items().add(new Item(alias, columns, catalog.type(RowTypes.oid(over))));
       }
@@ -118,11 +98,9 @@ public final class TextReferences {
     return result;
   }
 
-  /**
-   * Whether a searched expression names a field, so that it must change when the field's name does.
-   */
-  public boolean names(Expression expression, ObjectAddress field) {
-    return field.equals(fieldNames.get(expression));
+  /** Whether a searched node names a field, so that it must change when the field's name does. */
+  public boolean names(AstNode node, ObjectAddress field) {
+    return field.equals(fieldNames.get(node));
   }
 
   /** For each result of a stored query, the relation's column that it passes on, if any. */
@@ -162,12 +140,12 @@ public final class TextReferences {
 
   /** Searches a statement and returns the columns of its result. */
   @CanIgnoreReturnValue
-  private List<Column> statement(Statement statement, Scope outer) {
+  private List<TextColumn> statement(Statement statement, Scope outer) {
     var scope = new Scope(outer);
     switch (statement) {
       case SelectStatement query -> {
         with(query.with(), scope);
-        List<Column> result = body(query.body(), query.orderBy(), scope);
+        List<TextColumn> result = body(query.body(), query.orderBy(), scope);
         visit(query.limit(), scope);
         visit(query.offset(), scope);
         return result;
@@ -179,7 +157,7 @@ public final class TextReferences {
       }
       case UpdateStatement update -> {
         with(update.with(), scope);
-        List<Column> own = from(update.table(), scope);
+        List<TextColumn> own = from(update.table(), scope);
         update.from().forEach(each -> from(each, scope));
         assign(own, update.assignments(), scope);
         visit(update.where(), scope);
@@ -203,13 +181,14 @@ public final class TextReferences {
   private void insert(InsertStatement insert, Scope scope) {
     int count = insert.source() == null ? 0 : statement(insert.source(), scope).size();
     var alias = insert.alias() == null ? null : new TableRef.Alias(insert.alias(), List.of(), 0);
-    List<Column> own = from(new TableRef.Relation(insert.table(), false, alias, null, 0), scope);
+    List<TextColumn> own =
+        from(new TableRef.Relation(insert.table(), false, alias, null, 0), scope);
     fill(own, insert.columns(), count, scope);
     InsertStatement.OnConflict conflict = insert.onConflict();
     if (conflict != null) {
       if (conflict.target() != null) {
         for (IndexElement element : conflict.target().elements()) {
-          use(element.column() == null ? List.of() : named(own, element.column()));
+          use(element.column() == null ? List.of() : TextColumn.named(own, element.column()));
           visit(element.expression(), scope);
         }
         visit(conflict.target().where(), scope);
@@ -223,7 +202,7 @@ public final class TextReferences {
 
   private void merge(MergeStatement merge, Scope scope) {
     with(merge.with(), scope);
-    List<Column> own = from(merge.table(), scope);
+    List<TextColumn> own = from(merge.table(), scope);
     from(merge.source(), scope);
     visit(merge.condition(), scope);
     for (MergeStatement.MergeWhen when : merge.whens()) {
@@ -239,20 +218,30 @@ public final class TextReferences {
   }
 
   /** Notes the columns that get values: the listed ones, or else the first {@code count}. */
-  private void fill(List<Column> own, List<AssignmentTarget> listed, int count, Scope scope) {
+  private void fill(List<TextColumn> own, List<AssignmentTarget> listed, int count, Scope scope) {
     for (AssignmentTarget target : listed) {
-      use(named(own, target.column()));
+      List<TextColumn> column =
+          heldBy(target.column()).orElseGet(() -> TextColumn.named(own, target.column()));
+      use(column);
+      SqlType type = TextColumn.typeOf(column);
       for (AssignmentTarget.Indirection step : target.indirection()) {
-        if (step.index() != null) {
+        if (step.index() == null) {
+          List<TextColumn> field =
+              TextColumn.named(
+                  TextColumn.fields(catalog, type), Objects.requireNonNull(step.field()));
+          use(step, field);
+          type = TextColumn.typeOf(field);
+        } else {
           visit(step.index().lower(), scope);
           visit(step.index().upper(), scope);
+          type = type == null ? null : Objects.requireNonNullElse(type.element(), type).base();
         }
       }
     }
     use(own.subList(0, listed.isEmpty() ? Math.min(count, own.size()) : 0));
   }
 
-  private void assign(List<Column> own, List<Assignment> assignments, Scope scope) {
+  private void assign(List<TextColumn> own, List<Assignment> assignments, Scope scope) {
     for (Assignment assignment : assignments) {
       fill(own, assignment.targets(), 0, scope);
       visit(assignment.value(), scope);
@@ -265,29 +254,32 @@ public final class TextReferences {
     }
     if (with.recursive()) {
       with.ctes()
-          .forEach(cte -> scope.queries().put(cte.name(), renamed(List.of(), cte.columns())));
+          .forEach(
+              cte -> scope.queries().put(cte.name(), TextColumn.renamed(List.of(), cte.columns())));
     }
     for (WithClause.CommonTableExpression cte : with.ctes()) {
-      scope.queries().put(cte.name(), renamed(statement(cte.statement(), scope), cte.columns()));
+      scope
+          .queries()
+          .put(cte.name(), TextColumn.renamed(statement(cte.statement(), scope), cte.columns()));
     }
   }
 
   @CanIgnoreReturnValue
-  private List<Column> body(QueryBody body, List<SortItem> orderBy, Scope scope) {
+  private List<TextColumn> body(QueryBody body, List<SortItem> orderBy, Scope scope) {
     return switch (body) {
       case QueryBody.Select select -> select(select, orderBy, new Scope(scope));
       case QueryBody.Nested nested -> statement(nested.query(), scope);
       case QueryBody.SetOperation operation -> {
-        List<Column> result = body(operation.left(), List.of(), scope);
+        List<TextColumn> result = body(operation.left(), List.of(), scope);
         body(operation.right(), List.of(), scope);
-        yield result.stream().map(each -> new Column(each.name(), each.type())).toList();
+        yield result.stream().map(each -> new TextColumn(each.name(), each.type())).toList();
       }
       case QueryBody.Values values -> {
         values.rows().forEach(row -> row.forEach(value -> visit(value, scope)));
         List<Expression> first = values.rows().getFirst();
-        List<Column> result =
+        List<TextColumn> result =
             IntStream.range(0, first.size())
-                .mapToObj(i -> new Column("column" + (i + 1), type(first.get(i), scope)))
+                .mapToObj(i -> new TextColumn("column" + (i + 1), type(first.get(i), scope)))
                 .toList();
         var sorting = new Scope(scope);
         sorting.items().add(new Item("", result, null));
@@ -297,11 +289,11 @@ public final class TextReferences {
     };
   }
 
-  private List<Column> select(QueryBody.Select select, List<SortItem> orderBy, Scope scope) {
+  private List<TextColumn> select(QueryBody.Select select, List<SortItem> orderBy, Scope scope) {
     select.from().forEach(each -> from(each, scope));
     visit(select.where(), scope);
     int first = ungrouped.size();
-    List<Column> result = targets(select.targets(), scope);
+    List<TextColumn> result = targets(select.targets(), scope);
     visit(select.having(), scope);
     select.windows().forEach(window -> Operands.of(window).forEach(each -> visit(each, scope)));
     var keys = new ArrayList<>(select.distinct().on());
@@ -310,7 +302,7 @@ public final class TextReferences {
       boolean isOutput =
           key instanceof Expression.ColumnRef column
               && column.names().size() == 1
-              && !named(result, column.names().getFirst()).isEmpty();
+              && !TextColumn.named(result, column.names().getFirst()).isEmpty();
       visit(isOutput ? null : key, scope);
     }
     if (select.groupBy() != null) {
@@ -347,33 +339,35 @@ public final class TextReferences {
     }
   }
 
-  private List<Column> targets(List<TargetItem> targets, Scope scope) {
-    var result = new ArrayList<Column>();
+  private List<TextColumn> targets(List<TargetItem> targets, Scope scope) {
+    var result = new ArrayList<TextColumn>();
     for (TargetItem target : targets) {
-      String name = target.alias();
+
       if (target.expression() instanceof Expression.ColumnRef column && column.star()) {
-        List<Column> all = all(column.names(), scope);
+        List<TextColumn> all = all(column.names(), scope);
         use(all);
         all.forEach(
-            each -> result.add(new Column(each.name(), null, false, each.source(), each.type())));
+            each ->
+                result.add(new TextColumn(each.name(), null, false, each.source(), each.type())));
         continue;
       }
       ObjectAddress source = null;
       if (target.expression() instanceof Expression.ColumnRef column) {
-        name = name == null ? column.names().getLast() : name;
-        source = meant(column.names(), scope).stream().findFirst().map(Column::source).orElse(null);
+
+        source =
+            meant(column.names(), scope).stream().findFirst().map(TextColumn::source).orElse(null);
       }
       visit(target.expression(), scope);
       result.add(
-          new Column(
-              name == null ? "" : name, null, false, source, type(target.expression(), scope)));
+          new TextColumn(
+              ColumnNames.of(target), null, false, source, type(target.expression(), scope)));
     }
     return result;
   }
 
   /** Adds an item of FROM to a scope and returns its columns. */
   @CanIgnoreReturnValue
-  private List<Column> from(TableRef item, Scope scope) {
+  private List<TextColumn> from(TableRef item, Scope scope) {
     return switch (item) {
       case TableRef.Relation table -> {
         if (table.sample() != null) {
@@ -381,7 +375,7 @@ public final class TextReferences {
           table.sample().arguments().forEach(each -> visit(each, scope));
           visit(table.sample().repeatable(), scope);
         }
-        List<Column> columns = columns(table.name(), scope);
+        List<TextColumn> columns = columns(table.name(), scope);
         ObjectAddress first = columns.isEmpty() ? null : columns.getFirst().origin();
         Relation relation = first == null ? null : catalog.relation(first.oid());
         SqlType type = relation == null ? null : catalog.type(RowTypes.oid(relation));
@@ -390,13 +384,13 @@ public final class TextReferences {
       case TableRef.Subquery query ->
           add(new Item("", statement(query.query(), scope), null), query.alias(), scope);
       case TableRef.Function functions -> {
-        var columns = new ArrayList<Column>();
+        var columns = new ArrayList<TextColumn>();
         String name = "";
         SqlType type = null;
-        functions.columnDefinitions().forEach(each -> objects.type(each.type()));
+        columns.addAll(defined(functions.columnDefinitions()));
         for (TableRef.TableFunction function : functions.functions()) {
           visit(function.call(), scope);
-          function.columnDefinitions().forEach(each -> objects.type(each.type()));
+          columns.addAll(defined(function.columnDefinitions()));
           columns.addAll(fields(function.call(), scope));
           type = functions.functions().size() == 1 ? type(function.call(), scope) : null;
           name = function.call() instanceof Expression.FunctionCall c ? c.name().getLast() : name;
@@ -407,19 +401,30 @@ public final class TextReferences {
     };
   }
 
-  private List<Column> join(TableRef.Join join, Scope scope) {
+  /** The columns that FROM lists for a function of records; notes their types. */
+  private List<TextColumn> defined(List<TableElement.ColumnDefinition> definitions) {
+    var columns = new ArrayList<TextColumn>();
+    for (TableElement.ColumnDefinition each : definitions) {
+      TypeName type = Objects.requireNonNull(each.type());
+      objects.type(type);
+      columns.add(new TextColumn(each.name(), typeNamed(catalog, type)));
+    }
+    return columns;
+  }
+
+  private List<TextColumn> join(TableRef.Join join, Scope scope) {
     int first = scope.items().size();
-    List<Column> left = from(join.left(), scope);
-    List<Column> right = from(join.right(), scope);
+    List<TextColumn> left = from(join.left(), scope);
+    List<TextColumn> right = from(join.right(), scope);
     visit(join.condition(), scope);
     var common = new ArrayList<>(join.using());
-    for (Column column : join.natural() ? left : List.<Column>of()) {
-      if (!named(right, column.name()).isEmpty()) {
+    for (TextColumn column : join.natural() ? left : List.<TextColumn>of()) {
+      if (!TextColumn.named(right, column.name()).isEmpty()) {
         common.add(column.name());
       }
     }
-    var columns = new ArrayList<>(renamed(List.of(), common));
-    for (Column column : Stream.concat(left.stream(), right.stream()).toList()) {
+    var columns = new ArrayList<>(TextColumn.renamed(List.of(), common));
+    for (TextColumn column : Stream.concat(left.stream(), right.stream()).toList()) {
       if (common.contains(column.name())) {
         use(List.of(column));
       } else {
@@ -433,30 +438,18 @@ public final class TextReferences {
     return add(new Item("", columns, null), join.alias(), scope);
   }
 
-  private static List<Column> add(Item own, TableRef.@Nullable Alias alias, Scope scope) {
+  private static List<TextColumn> add(Item own, TableRef.@Nullable Alias alias, Scope scope) {
     Item item =
         alias == null
             ? own
-            : new Item(alias.name(), renamed(own.columns(), alias.columns()), own.type());
+            : new Item(
+                alias.name(), TextColumn.renamed(own.columns(), alias.columns()), own.type());
     scope.items().add(item);
     return item.columns();
   }
 
-  /** Columns of which the first have other names. */
-  private static List<Column> renamed(List<Column> columns, List<String> names) {
-    var result = new ArrayList<Column>();
-    for (int i = 0; i < Math.max(columns.size(), names.size()); i++) {
-      Column own = i < columns.size() ? columns.get(i) : new Column("", null);
-      result.add(
-          i < names.size()
-              ? new Column(names.get(i), own.origin(), false, own.source(), own.type())
-              : own);
-    }
-    return result;
-  }
-
   /** The columns of a relation or WITH query by its name; notes the relation. */
-  private List<Column> columns(QualifiedName name, Scope scope) {
+  private List<TextColumn> columns(QualifiedName name, Scope scope) {
     StoredRelation stored = StoredRelation.of(name);
     if (stored != null) {
       found.add(ObjectAddress.relation(stored.oid()));
@@ -468,11 +461,11 @@ public final class TextReferences {
       return stored.columns().stream()
           .map(
               number ->
-                  new Column("", ObjectAddress.column(stored.oid(), number), types.get(number)))
+                  new TextColumn("", ObjectAddress.column(stored.oid(), number), types.get(number)))
           .toList();
     }
     for (Scope each = scope; each != null && name.schema() == null; each = each.outer()) {
-      List<Column> query = each.queries().get(name.name());
+      List<TextColumn> query = each.queries().get(name.name());
       if (query != null) {
         return query;
       }
@@ -483,44 +476,20 @@ public final class TextReferences {
       return List.of();
     }
     found.add(ObjectAddress.relation(relation.oid()));
-    return columns(relation);
-  }
-
-  private static List<Column> columns(Relation relation) {
-    return relation.columns().stream()
-        .map(
-            each ->
-                new Column(
-                    each.name(), ObjectAddress.column(relation.oid(), each.number()), each.type()))
-        .toList();
+    return TextColumn.of(relation);
   }
 
   /** The columns of a value that is a whole row of FROM, or the fields of its composite type. */
-  private List<Column> fields(Expression row, Scope scope) {
-    List<Column> whole =
+  private List<TextColumn> fields(Expression row, Scope scope) {
+    List<RoutineEntry.Parameter> outputs = TextTypes.outputs(catalog, row);
+    if (!outputs.isEmpty()) {
+      return outputs.stream().map(each -> new TextColumn(each.name(), each.type())).toList();
+    }
+    List<TextColumn> whole =
         row instanceof Expression.ColumnRef item && !item.names().isEmpty()
             ? all(item.names(), scope)
             : List.of();
-    return whole.isEmpty() ? fields(type(row, scope)) : whole;
-  }
-
-  private List<Column> fields(@Nullable SqlType type) {
-    if (type == null) {
-      return List.of();
-    }
-    TypeEntry entry = catalog.definedType(type.oid());
-    if (entry != null && entry.definition() instanceof TypeEntry.Composite composite) {
-      return composite.fields().stream()
-          .map(
-              each ->
-                  new Column(
-                      each.name(),
-                      ObjectAddress.column(composite.relationOid(), each.number()),
-                      catalog.type(each.typeOid())))
-          .toList();
-    }
-    Relation relation = RowTypes.relation(catalog, type);
-    return relation == null ? List.of() : columns(relation);
+    return whole.isEmpty() ? TextColumn.fields(catalog, type(row, scope)) : whole;
   }
 
   private @Nullable SqlType type(Expression value, Scope scope) {
@@ -538,7 +507,7 @@ public final class TextReferences {
 
   /** The type of a column, or else of the whole row that has the name. */
   private @Nullable SqlType typeOf(Expression.ColumnRef column, Scope scope) {
-    List<Column> meant = column.star() ? List.of() : meant(column.names(), scope);
+    List<TextColumn> meant = column.star() ? List.of() : meant(column.names(), scope);
     if (!meant.isEmpty()) {
       return meant.getFirst().type();
     }
@@ -578,16 +547,12 @@ public final class TextReferences {
     return List.of();
   }
 
-  private static List<Column> all(List<String> qualifier, Scope scope) {
+  private static List<TextColumn> all(List<String> qualifier, Scope scope) {
     return items(qualifier, scope).stream().flatMap(item -> item.columns().stream()).toList();
   }
 
-  private static List<Column> named(List<Column> columns, String name) {
-    return columns.stream().filter(each -> each.name().equals(name)).toList();
-  }
-
-  private void use(List<Column> columns) {
-    for (Column column : columns) {
+  private void use(List<TextColumn> columns) {
+    for (TextColumn column : columns) {
       if (column.origin() != null) {
         found.add(column.origin());
         ungrouped.add(column.origin());
@@ -603,7 +568,7 @@ public final class TextReferences {
     Operands.of(expression).forEach(operand -> visit(operand, scope));
     SelectStatement subquery = Operands.subquery(expression);
     if (subquery != null) {
-      List<Column> result = statement(subquery, scope);
+      List<TextColumn> result = statement(subquery, scope);
       subqueryTypes.put(subquery, result.isEmpty() ? null : result.getFirst().type());
     }
     switch (expression) {
@@ -614,11 +579,11 @@ public final class TextReferences {
               .filter(each -> each instanceof Expression.ColumnRef column && column.star())
               .forEach(each -> use(fields(each, scope)));
       case Expression.FieldSelection selection -> {
-        List<Column> fields = fields(selection.operand(), scope);
+        List<TextColumn> fields = fields(selection.operand(), scope);
         if (selection.field() == null) {
           use(fields);
         } else {
-          use(selection, named(fields, selection.field()));
+          use(selection, TextColumn.named(fields, selection.field()));
         }
       }
       case Expression.TypeCast cast -> objects.cast(cast);
@@ -638,20 +603,35 @@ public final class TextReferences {
     }
   }
 
-  private void use(Expression name, List<Column> meant) {
+  private void use(AstNode name, List<TextColumn> meant) {
     use(meant);
-    meant.stream().filter(Column::isField).forEach(each -> fieldNames.put(name, each.origin()));
+    meant.stream().filter(TextColumn::isField).forEach(each -> fieldNames.put(name, each.origin()));
   }
 
-  private List<Column> meant(List<String> names, Scope scope) {
+  /** The column that a placeholder stands for. A placeholder follows new names by itself. */
+  private Optional<List<TextColumn>> heldBy(String name) {
+    ObjectAddress address = RuleEntry.columnOf(name);
+    Relation relation = address == null ? null : catalog.relation(address.oid());
+    ColumnEntry column =
+        address == null || relation == null ? null : relation.columnNumbered(address.part());
+    return Optional.ofNullable(column)
+        .map(each -> List.of(new TextColumn(name, address, false, address, each.type())));
+  }
+
+  private List<TextColumn> meant(List<String> names, Scope scope) {
+    Optional<List<TextColumn>> held = heldBy(names.getLast());
+    if (held.isPresent()) {
+      return held.get();
+    }
     List<String> qualifier = names.subList(0, names.size() - 1);
     for (Scope each = scope; each != null; each = each.outer()) {
-      List<Column> meant = named(all(qualifier, each), names.getLast());
+      List<TextColumn> meant = TextColumn.named(all(qualifier, each), names.getLast());
       if (!meant.isEmpty()) {
         return meant;
       }
     }
-    return named(fields(parameterType(qualifier).orElse(null)), names.getLast());
+    return TextColumn.named(
+        TextColumn.fields(catalog, parameterType(qualifier).orElse(null)), names.getLast());
   }
 
   /** The type that stored text names; null for a built-in type without a schema. */

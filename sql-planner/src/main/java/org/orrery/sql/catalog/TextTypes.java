@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.OperatorName;
 
 /**
  * Tells the types of values in stored text as far as {@link TextReferences} needs them: to know
@@ -36,8 +38,8 @@ final class TextTypes {
               ofNamed.apply(value);
           case Expression.ArraySubquery _ -> arrayOf(ofNamed.apply(value));
           case Expression.ArrayConstructor array -> arrayOf(common(array.elements()));
-          case Expression.FieldSelection selection ->
-              field(of(selection.operand()), selection.field());
+          case Expression.FieldSelection selection -> field(selection);
+          case Expression.OperatorCall call -> result(call);
           case Expression.Subscript(Expression array, List<Expression.Index> indexes, int _) ->
               indexes.stream().anyMatch(Expression.Index::slice) ? of(array) : elementOf(of(array));
           case Expression.TypeCast cast -> TextReferences.typeNamed(catalog, cast.type());
@@ -60,7 +62,23 @@ final class TextTypes {
     return values.stream().map(this::of).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
-  private static @Nullable SqlType field(@Nullable SqlType row, @Nullable String name) {
+  /** The fields of the record that a call of a routine gives; none for other values. */
+  static List<RoutineEntry.Parameter> outputs(Catalog catalog, Expression value) {
+    RoutineEntry routine =
+        value instanceof Expression.FunctionCall call
+            ? catalog.routine(StoredFunction.oid(call.name()))
+            : null;
+    return routine == null || routine.outputs().size() < 2 ? List.of() : routine.outputs();
+  }
+
+  private @Nullable SqlType field(Expression.FieldSelection selection) {
+    String name = selection.field();
+    for (RoutineEntry.Parameter output : outputs(catalog, selection.operand())) {
+      if (output.name().equals(name)) {
+        return output.type();
+      }
+    }
+    SqlType row = of(selection.operand());
     return row == null
         ? null
         : row.attributes().stream()
@@ -76,6 +94,23 @@ final class TextTypes {
 
   private static @Nullable SqlType elementOf(@Nullable SqlType type) {
     return type == null ? null : type.element();
+  }
+
+  /** Of the built-in operators, only the one that joins arrays gives rows. */
+  private @Nullable SqlType result(Expression.OperatorCall call) {
+    OperatorName name = call.operator();
+    int oid =
+        name.schema().isEmpty()
+            ? 0
+            : StoredFunction.oid(List.of(name.schema().getLast(), name.symbol()));
+    OperatorDef users = catalog.functions().operator(oid);
+    if (users != null) {
+      return users.function().returnType();
+    }
+    Expression left = call.left();
+    return left != null && name.symbol().equals("||")
+        ? arrayOf(common(List.of(left, call.right())))
+        : null;
   }
 
   private @Nullable SqlType result(Expression.FunctionCall call) {

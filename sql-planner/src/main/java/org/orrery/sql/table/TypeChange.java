@@ -33,6 +33,8 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.parser.ColumnNames;
+import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.parser.deparse.NamesInQuery;
@@ -274,19 +276,25 @@ public final class TypeChange {
     }
 
     @Override
+    public String field(AssignmentTarget.Indirection written) {
+      return meanings.names(written, field) ? name : NamesInQuery.super.field(written);
+    }
+
+    @Override
     public List<TargetItem> targets(TargetItem written) {
-      Expression value = written.expression();
-      while (value instanceof Expression.TypeCast cast) {
-        value = cast.operand();
-      }
-      if (written.alias() != null || !meanings.names(value, field)) {
-        return List.of(written);
-      }
-      String former =
-          value instanceof Expression.FieldSelection selection
-              ? selection.field()
-              : ((Expression.ColumnRef) value).names().getLast();
-      return List.of(new TargetItem(written.expression(), former, written.position()));
+      return List.of(
+          written.alias() == null && givesName(written.expression())
+              ? new TargetItem(written.expression(), ColumnNames.of(written), written.position())
+              : written);
+    }
+
+    private boolean givesName(Expression value) {
+      return switch (value) {
+        case Expression.TypeCast cast -> givesName(cast.operand());
+        case Expression.Subscript subscript -> givesName(subscript.operand());
+        case Expression.Collate collate -> givesName(collate.operand());
+        default -> meanings.names(value, field);
+      };
     }
   }
 }

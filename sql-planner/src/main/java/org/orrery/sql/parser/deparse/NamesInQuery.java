@@ -1,6 +1,8 @@
 package org.orrery.sql.parser.deparse;
 
 import java.util.List;
+import java.util.Objects;
+import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -58,6 +60,11 @@ public interface NamesInQuery {
   /** The name of the function in a call. */
   default List<String> function(Expression.FunctionCall written) {
     return written.name();
+  }
+
+  /** The name of a field that is assigned to. */
+  default String field(AssignmentTarget.Indirection written) {
+    return Objects.requireNonNull(written.field());
   }
 
   /** The name of a collation. */

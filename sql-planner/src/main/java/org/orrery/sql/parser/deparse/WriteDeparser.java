@@ -224,7 +224,7 @@ final class WriteDeparser {
     for (AssignmentTarget.Indirection part : target.indirection()) {
       Expression.Index index = part.index();
       if (index == null) {
-        out.append("." + Deparser.identifier(Objects.requireNonNull(part.field())));
+        out.append("." + Deparser.identifier(expressions.names.field(part)));
         continue;
       }
       out.append('[');

@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.parser.ColumnNames;
 
 /** The columns of an index, as relations of their own see them. */
 public final class IndexColumns {

@@ -108,6 +108,10 @@ public final class StoredText {
     }
     return switch (type) {
       case "regclass" -> SqlNames.ofClass(catalog, path, oid);
+      case "regnamespace" -> {
+        SchemaEntry schema = catalog.schema(oid);
+        yield schema == null ? null : Deparser.identifier(schema.name());
+      }
       case "regtype" -> {
         SqlType named = catalog.type(oid);
         yield named == null ? null : SqlNames.type(catalog, path, named);

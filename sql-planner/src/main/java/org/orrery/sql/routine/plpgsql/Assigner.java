@@ -32,9 +32,8 @@ final class Assigner {
 
   /** Assigns a row to one row variable, or its fields to several targets. */
   void assignRow(List<Target> targets, Row row) {
-    Target first = targets.getFirst();
-    if (targets.size() == 1 && first.field() == null && frame.variable(first.variable()).isRow()) {
-      frame.assignRow(first.variable(), row);
+    if (isOneRow(targets)) {
+      frame.assignRow(targets.getFirst().variable(), row);
       return;
     }
     if (row.values().length != targets.size()) {
@@ -47,6 +46,22 @@ final class Assigner {
           isThere ? row.values()[i] : null,
           isThere ? row.types().get(i) : BuiltinTypes.TEXT);
     }
+  }
+
+  /** Assigns NULLs for a query without rows. The domains of a row variable's fields allow that. */
+  void assignNoRow(List<Target> targets, List<String> names, List<SqlType> types) {
+    int first = targets.getFirst().variable();
+    SqlType type = frame.variable(first).type();
+    if (isOneRow(targets) && type.variety() == SqlType.Variety.COMPOSITE) {
+      frame.clearRow(first);
+    } else {
+      assignRow(targets, Row.ofNulls(names, types));
+    }
+  }
+
+  private boolean isOneRow(List<Target> targets) {
+    Target first = targets.getFirst();
+    return targets.size() == 1 && first.field() == null && frame.variable(first.variable()).isRow();
   }
 
   /** Assigns an element of an array to one target, or its fields to several. */

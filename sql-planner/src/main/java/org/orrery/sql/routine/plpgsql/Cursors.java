@@ -196,9 +196,11 @@ final class Cursors {
     if (fetch.targets() != null) {
       List<String> names = Queries.names(result.columns());
       List<SqlType> types = result.rows().types();
-      assigner.assignRow(
-          fetch.targets(),
-          batch == null ? Row.ofNulls(names, types) : Row.of(names, types, batch, 0));
+      if (batch == null) {
+        assigner.assignNoRow(fetch.targets(), names, types);
+      } else {
+        assigner.assignRow(fetch.targets(), Row.of(names, types, batch, 0));
+      }
     }
   }
 

@@ -399,6 +399,12 @@ final class Frame {
     values[number] = fitted;
   }
 
+  /** Makes all fields of a variable of a composite type NULL. */
+  void clearRow(int number) {
+    endStretch();
+    values[number] = Row.ofNulls(variable(number).type());
+  }
+
   /** Assigns to a field of a row. */
   private void assignField(int number, String field, @Nullable Object value, SqlType type) {
     int index = field(number, field);

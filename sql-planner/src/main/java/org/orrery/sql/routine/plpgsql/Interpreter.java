@@ -419,7 +419,7 @@ final class Interpreter {
       } else {
         goesOn = false;
         if (!isAny) {
-          assigner.assignRow(loop.targets(), Row.ofNulls(names, types));
+          assigner.assignNoRow(loop.targets(), names, types);
         }
       }
     }
@@ -447,7 +447,7 @@ final class Interpreter {
       }
     }
     if (!isAny) {
-      assigner.assignRow(loop.targets(), Row.ofNulls(names, types));
+      assigner.assignNoRow(loop.targets(), names, types);
     }
     frame.setFound(isAny);
     return end[0];
@@ -586,11 +586,11 @@ final class Interpreter {
     }
     List<SqlType> types = result.rows().types();
     Batch batch = result.rows().reader().next();
-    assigner.assignRow(
-        into.targets(),
-        batch == null
-            ? Row.ofNulls(result.names(), types)
-            : Row.of(result.names(), types, batch, 0));
+    if (batch == null) {
+      assigner.assignNoRow(into.targets(), result.names(), types);
+    } else {
+      assigner.assignRow(into.targets(), Row.of(result.names(), types, batch, 0));
+    }
   }
 
   private void call(PlpgsqlStatement.Call call) {

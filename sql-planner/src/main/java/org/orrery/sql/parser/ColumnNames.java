@@ -1,9 +1,8 @@
-package org.orrery.sql.pgcatalog.text;
+package org.orrery.sql.parser;
 
 import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -37,7 +36,7 @@ public final class ColumnNames {
   }
 
   /** The name that an expression kept in the catalog has as a column. */
-  static String ofStored(String sql) {
+  public static String ofStored(String sql) {
     return of(ExpressionSql.parse(sql));
   }
 

@@ -1,0 +1,64 @@
+-- Stored text follows a renamed field, however it came by the row.
+CREATE TYPE pair AS (x int, y text, list int[]);
+CREATE TABLE pairs (one pair, many pair[]);
+INSERT INTO pairs VALUES ((1, 'a', '{7}'), ARRAY[(2, 'b', NULL)::pair]);
+--> 1 row
+CREATE FUNCTION both_of(OUT found pair, OUT n int) LANGUAGE sql AS $$ SELECT (3, 'c', NULL)::pair, 1 $$;
+CREATE FUNCTION second_of(pair, pair) RETURNS pair LANGUAGE sql RETURN $2;
+CREATE OPERATOR ## (LEFTARG = pair, RIGHTARG = pair, FUNCTION = second_of);
+CREATE VIEW ways (way, y) AS
+  SELECT 'joined arrays', ((many || one)[2]).y FROM pairs
+  UNION ALL SELECT 'operator', (one ## many[1]).y FROM pairs
+  UNION ALL SELECT 'cast', (s.one).y FROM (SELECT one::pair FROM pairs) s
+  UNION ALL SELECT 'call', (s.unnest).y FROM (SELECT unnest(many) FROM pairs) s
+  UNION ALL SELECT 'field', (s.one).y FROM (SELECT (p).one FROM (SELECT p FROM pairs p) whole) s
+  UNION ALL SELECT 'output', (found).y FROM both_of()
+  UNION ALL SELECT 'output of a call', ((both_of()).found).y
+  UNION ALL SELECT 'defined', (k).y FROM jsonb_to_record('{"k": null}') AS r (k pair)
+  UNION ALL SELECT 'element', s.list::text FROM (SELECT (one).list[1] FROM pairs) s;
+CREATE FUNCTION overwrite() RETURNS void LANGUAGE sql BEGIN ATOMIC UPDATE pairs SET one.y = 'w', many[1].y = 'w'; END;
+CREATE TABLE arrivals (y text);
+CREATE RULE pairing AS ON INSERT TO arrivals DO ALSO INSERT INTO pairs (one.y) VALUES (new.y);
+CREATE RULE leaving AS ON DELETE TO pairs WHERE (old.one).y = 'r' DO INSTEAD DELETE FROM arrivals WHERE y = (old.one).y;
+ALTER TYPE pair RENAME ATTRIBUTE y TO label;
+ALTER TYPE pair RENAME ATTRIBUTE list TO numbers;
+SELECT * FROM ways ORDER BY way;
+--> (way text, y text)
+--> call | b
+--> cast | a
+--> defined | NULL
+--> element | 7
+--> field | a
+--> joined arrays | a
+--> operator | b
+--> output | c
+--> output of a call | c
+SELECT overwrite();
+--> (overwrite void)
+--> NULL
+INSERT INTO arrivals VALUES ('r');
+--> 1 row
+DELETE FROM pairs WHERE many IS NULL;
+SELECT count(*) FROM arrivals;
+--> (count int8)
+--> 0
+SELECT * FROM pairs ORDER BY one;
+--> (one pair, many _pair)
+--> (1,w,{7}) | {"(2,w,)"}
+--> (,r,) | NULL
+ALTER TYPE pair DROP ATTRIBUTE label;
+--> ERROR | 2BP01 | cannot drop column label of composite type pair because other objects depend on it
+--> detail: view ways depends on column label of composite type pair¶function overwrite() depends on column label of composite type pair¶rule pairing on table arrivals depends on column label of composite type pair¶rule leaving on table pairs depends on column label of composite type pair
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- So does a constant that names a schema.
+CREATE SCHEMA before_renaming;
+CREATE VIEW home AS SELECT 'before_renaming'::regnamespace AS name;
+ALTER SCHEMA before_renaming RENAME TO after_renaming;
+SELECT name, pg_get_viewdef('home') FROM home;
+--> (name regnamespace, pg_get_viewdef text)
+--> after_renaming | « SELECT 'after_renaming'::regnamespace AS name;»
+DROP SCHEMA after_renaming;
+--> ERROR | 2BP01 | cannot drop schema after_renaming because other objects depend on it
+--> detail: view home depends on schema after_renaming
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
