@@ -2,12 +2,16 @@ package org.orrery.base.seam.system;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("restricted")
 final class TimeSlices {
 
-  /** A property of the JVM; {@code false} for a sandbox that ends a process for these calls. */
+  /** A property of the JVM: whether to make the calls. By default, unless calls are filtered. */
   private static final String PROPERTY = "orrery.slices";
 
   /** The number of {@code sched_setattr}, which older C libraries lack; 0 when it is not used. */
@@ -45,8 +49,7 @@ final class TimeSlices {
   private TimeSlices() {}
 
   private static long numberOfSet() {
-    if (!"Linux".equals(System.getProperty("os.name"))
-        || "false".equals(System.getProperty(PROPERTY))) {
+    if (!"Linux".equals(System.getProperty("os.name")) || !isWanted()) {
       return 0;
     }
     return switch (System.getProperty("os.arch", "")) {
@@ -54,6 +57,21 @@ final class TimeSlices {
       case "aarch64" -> 274;
       default -> 0;
     };
+  }
+
+  private static boolean isWanted() {
+    String choice = System.getProperty(PROPERTY);
+    return choice == null ? !mayBeFiltered() : Boolean.parseBoolean(choice);
+  }
+
+  /** A filter of system calls may end the process for a call that it does not allow. */
+  private static boolean mayBeFiltered() {
+    try {
+      return Files.readAllLines(Path.of("/proc/self/status"), ISO_8859_1).stream()
+          .anyMatch(line -> line.startsWith("Seccomp:") && !line.endsWith("0"));
+    } catch (IOException _) {
+      return true;
+    }
   }
 
   private static @Nullable MethodHandle link() {
