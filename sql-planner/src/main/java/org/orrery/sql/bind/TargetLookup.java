@@ -1,6 +1,5 @@
 package org.orrery.sql.bind;
 
-
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;

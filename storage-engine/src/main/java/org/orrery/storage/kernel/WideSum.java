@@ -1,6 +1,5 @@
 package org.orrery.storage.kernel;
 
-
 /** An exact sum of longs in 128 bits: enough for 2^64 of them. Not thread-safe. */
 public final class WideSum {
 

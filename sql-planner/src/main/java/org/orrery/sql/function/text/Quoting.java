@@ -1,6 +1,5 @@
 package org.orrery.sql.function.text;
 
-
 /** Literals as {@code quote_literal} writes them. */
 public final class Quoting {
 
