@@ -95,13 +95,21 @@ DO 'BEGIN CALL _timescaledb_functions.rebuild_columnstore((SELECT min(each::oid)
 CREATE MATERIALIZED VIEW tens WITH (timescaledb.continuous) AS SELECT time_bucket(10::bigint, at) AS ten, count(*) FROM counted GROUP BY 1;
 --> NOTICE | 00000 | refreshing continuous aggregate "tens" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
 SELECT i.* FROM _timescaledb_catalog.continuous_agg AS a, _timescaledb_functions.cagg_get_bucket_function_info(a.mat_hypertable_id) AS i WHERE user_view_name = 'tens';
---> (bucket_func regprocedure, bucket_width text, bucket_origin text, bucket_offset text, bucket_timezone text, bucket_fixed_width bool)
---> time_bucket(bigint,bigint) | 10 | null | null | null | t
+--> (bucket_func text, bucket_width text, bucket_origin text, bucket_offset text, bucket_timezone text, bucket_fixed_width bool)
+--> public.time_bucket(bigint,bigint) | 10 | null | null | null | t
 
--- Functions with OUT parameters return no sets.
-SELECT CASE WHEN true THEN (_timescaledb_functions.cagg_validate_query('SELECT 1')).is_valid END AS is_valid
+-- Stored views rely on these two being sets.
+SELECT count(*) FROM _timescaledb_functions.cagg_get_bucket_function_info(-1);
+--> (count int8)
+--> 0
+SELECT proretset FROM pg_proc WHERE proname = 'cagg_validate_query';
+--> (proretset bool)
+--> t
+
+-- Other functions with OUT parameters return no sets.
+SELECT CASE WHEN true THEN (_timescaledb_functions.get_hypertable_info('counted')).is_cagg END AS is_cagg
 WHERE NOT (_timescaledb_functions.get_hypertable_info('counted')).is_cagg;
---> (is_valid bool)
+--> (is_cagg bool)
 --> f
 
 -- A converted chunk takes the sparse indexes of its hypertable.

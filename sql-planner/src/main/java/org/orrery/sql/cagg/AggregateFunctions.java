@@ -52,7 +52,7 @@ public final class AggregateFunctions {
 
   private static final List<OutputColumn> BUCKET_FUNCTION =
       List.of(
-          new OutputColumn("bucket_func", BuiltinTypes.REGPROCEDURE),
+          new OutputColumn("bucket_func", TEXT),
           new OutputColumn("bucket_width", TEXT),
           new OutputColumn("bucket_origin", TEXT),
           new OutputColumn("bucket_offset", TEXT),
@@ -90,14 +90,11 @@ public final class AggregateFunctions {
     conversion(internal.strictly(), "to_date", INT8, "unixtime_us", DATE);
     conversion(internal.strictly(), "to_unix_microseconds", TIMESTAMPTZ, "ts", INT8);
     AggregateValidation.declare(internal);
-    internal
-        .strictly()
-        .row(
-            "cagg_get_bucket_function_info",
-            List.of(required("mat_hypertable_id", INT4)),
-            BUCKET_FUNCTION,
-            Volatility.VOLATILE,
-            (context, a, _) -> bucketFunction(SessionAccess.of(context), a[0]));
+    internal.table(
+        "cagg_get_bucket_function_info",
+        List.of(required("mat_hypertable_id", INT4)),
+        BUCKET_FUNCTION,
+        (context, a, _) -> bucketFunction(SessionAccess.of(context), a[0]));
     internal
         .strictly()
         .scalar(
@@ -134,7 +131,7 @@ public final class AggregateFunctions {
           && Long.valueOf(ContinuousAggregate.idOf(table)).equals(id)) {
         BucketFunction bucket = each.bucket();
         rows.add(
-            ContinuousAggregate.of(session, each.oid()).query().buckets().functionOid(),
+            bucket.signature(),
             bucket.width(),
             bucket.origin(),
             bucket.offset(),

@@ -4,13 +4,13 @@ import static org.orrery.data.type.BuiltinTypes.BOOL;
 import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.sql.function.FunctionList.required;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
-import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -23,24 +23,23 @@ final class AggregateValidation {
   private AggregateValidation() {}
 
   static void declare(FunctionList list) {
-    list.strictly()
-        .row(
-            "cagg_validate_query",
-            List.of(required("query", TEXT)),
-            List.of(
-                new OutputColumn("is_valid", BOOL),
-                new OutputColumn("error_level", TEXT),
-                new OutputColumn("error_code", TEXT),
-                new OutputColumn("error_message", TEXT),
-                new OutputColumn("error_detail", TEXT),
-                new OutputColumn("error_hint", TEXT)),
-            Volatility.VOLATILE,
-            (context, a, _) ->
-                validated(
-                        SessionAccess.of(context),
-                        Kernels.text(a[0]),
-                        new RowsOf(List.of(BOOL, TEXT, TEXT, TEXT, TEXT, TEXT)))
-                    .rows());
+    list.table(
+        "cagg_validate_query",
+        List.of(required("query", TEXT)),
+        List.of(
+            new OutputColumn("is_valid", BOOL),
+            new OutputColumn("error_level", TEXT),
+            new OutputColumn("error_code", TEXT),
+            new OutputColumn("error_message", TEXT),
+            new OutputColumn("error_detail", TEXT),
+            new OutputColumn("error_hint", TEXT)),
+        (context, a, _) -> {
+          var rows = new RowsOf(List.of(BOOL, TEXT, TEXT, TEXT, TEXT, TEXT));
+          return a[0] instanceof byte[] text
+              ? validated(SessionAccess.of(context), new String(text, StandardCharsets.UTF_8), rows)
+                  .rows()
+              : rows.add(new @Nullable Object[6]).rows();
+        });
   }
 
   private static RowsOf validated(SessionAccess session, String sql, RowsOf rows) {

@@ -351,11 +351,6 @@ final class Buckets {
         : null;
   }
 
-  /** Which of the functions named {@code time_bucket} is called. */
-  int functionOid() {
-    return call.function().oid();
-  }
-
   /** The call as the catalog keeps it. */
   BucketFunction function() {
     if (constant("origin") != null && constant("offset") != null) {
