@@ -104,11 +104,14 @@ class ManyChunksTest {
     return LocalNode.open(store, new SystemScheduler(), clock, NodeOptions.DEFAULT, _ -> {});
   }
 
+  /** The serial collector leaves garbage in place, except in every fourth full collection. */
   private static long heapBytes() {
-    for (int i = 0; i < 3; i++) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 4; i++) {
       System.gc();
+      least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
     }
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    return least;
   }
 
   /** What finding the chunks of one day allocates, which grows with the chunks it looks at. */
