@@ -2,7 +2,9 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -37,6 +39,7 @@ final class FragmentWriter {
   private final ExpressionCompiler expressions;
   private final FunctionRegistry builtins;
   private final List<@Nullable Object> parameters = new ArrayList<>();
+  private final Map<Expr, Expr> parameterOf = new HashMap<>();
   private final byte[] head;
   private final int planHash;
 
@@ -131,7 +134,8 @@ final class FragmentWriter {
 
   /**
    * Puts a parameter of the fragment in the place of what the session says for all rows, such as
-   * {@code current_user}. So each run of a plan sends the same fragment.
+   * {@code current_user}. So each run of a plan sends the same fragment. Equal expressions get one
+   * parameter, for a scan must still see that a bound says what a condition says.
    */
   private Expr known(Expr expression) {
     boolean isOfSession =
@@ -139,9 +143,10 @@ final class FragmentWriter {
             || (expression instanceof Expr.Call call
                 && call.function().volatility() == FunctionDef.Volatility.STABLE
                 && isOfConstants(call));
-    if (!isOfSession) {
-      return expression;
-    }
+    return isOfSession ? parameterOf.computeIfAbsent(expression, this::parameter) : expression;
+  }
+
+  private Expr parameter(Expr expression) {
     try {
       parameters.add(ExpressionCompiler.evaluateOnce(expressions.compile(expression)));
       return new Expr.Parameter(parameters.size() - 1, expression.type());

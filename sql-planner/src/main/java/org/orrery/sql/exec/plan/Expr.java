@@ -1,6 +1,8 @@
 package org.orrery.sql.exec.plan;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -16,7 +18,20 @@ public sealed interface Expr {
   record Input(int index, SqlType type) implements Expr {}
 
   /** A value as given by {@link org.orrery.data.Vector#get}. */
-  record Constant(@Nullable Object value, SqlType type) implements Expr {}
+  record Constant(@Nullable Object value, SqlType type) implements Expr {
+    /** Bytes are compared too, so expressions that were equal stay so on another node. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Constant that
+          && Objects.deepEquals(value, that.value)
+          && type.equals(that.type);
+    }
+
+    @Override
+    public int hashCode() {
+      return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+    }
+  }
 
   /** The statement's parameter {@code $index+1}. */
   record Parameter(int index, SqlType type) implements Expr {}
