@@ -13,6 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.system.SystemRng;
@@ -21,9 +23,11 @@ import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.FrontendDecoder;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.TlsOffer;
+import org.orrery.pgwire.codec.ValuesOffer;
 import org.orrery.pgwire.relay.RelayedSession;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.Encryption;
+import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.pgwire.tls.PemPair;
 import org.orrery.pgwire.tls.SelfSigned;
 import org.orrery.pgwire.tls.ServerTls;
@@ -159,6 +163,50 @@ class PackedCopyTest {
   @Test
   void anOfferIsStaleOnceAnotherMessageIsOnItsWay() {
     assertThat(relayed(join(query("copy in"), data("a\n"), DONE), 7)).isEqualTo("<Q>a\n<c>");
+  }
+
+  /** Packs a text as its last character, unless that is an exclamation mark. */
+  private static final class LastCharacter implements CopyPacker {
+    @Override
+    public byte[] pack(byte[] recipe, ResultSink.CopyInput data, Consumer<byte[]> batches) {
+      return new byte[0];
+    }
+
+    @Override
+    public byte @Nullable [] packValues(byte[] recipe, String sql) {
+      return sql.endsWith("!") ? null : sql.substring(sql.length() - 1).getBytes(UTF_8);
+    }
+  }
+
+  @Test
+  void longInsertsPassUnchangedBehindTheirRows() {
+    var offer = new ByteSink(64);
+    new BackendEncoder(offer)
+        .packingOffer(new ValuesOffer(KEY, "INSERT".getBytes(UTF_8), new byte[] {7}).wrapped());
+    String text = "INSERT" + " ".repeat(9_000);
+    byte[] parsed = ("name\0" + text + "b\0\0\0").getBytes(UTF_8);
+    byte[] first = query(text + "a");
+    byte[] second = message('P', sink -> sink.writeBytes(parsed, 0, parsed.length));
+    byte[] others =
+        join(query("INSERT c"), query(" " + text), query(text + "!"), query(text + "d"));
+    byte[] cut = Arrays.copyOf(first, 5_000);
+    for (byte[] last : List.of(others, cut)) {
+      for (int pieceBytes : new int[] {100, 4_096, 1 << 20}) {
+        var relay = new RelayedSession(new LastCharacter(), _ -> {});
+        assertThat(toClient(relay, join(message('R'), offer.toByteArray()), pieceBytes))
+            .isEqualTo(message('R'));
+
+        assertThat(toSession(relay, join(LOGIN, first, second, last), pieceBytes))
+            .isEqualTo(
+                join(
+                    LOGIN,
+                    data(join(KEY, new byte[] {'a'})),
+                    first,
+                    data(join(KEY, new byte[] {'b'})),
+                    second,
+                    last));
+      }
+    }
   }
 
   @Test

@@ -136,8 +136,9 @@ public final class TestEngine implements AutoCloseable {
     }
   }
 
-  private static final class Lines extends NoRows {
-    private final List<String> lines = new ArrayList<>();
+  /** Gathers a line for each row. */
+  static final class Lines extends NoRows {
+    final List<String> lines = new ArrayList<>();
     private List<ResultColumn> columns = List.of();
 
     @Override

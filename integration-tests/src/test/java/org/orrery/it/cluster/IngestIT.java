@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,10 +69,33 @@ class IngestIT {
       errorsAreTheLeaders(cluster, leader, follower);
       interruptedCopiesLeaveNothing(cluster, follower);
       triggersAndSettingsCount(cluster, follower);
+      longInsertsArePacked(cluster, follower);
       encryptedCopiesArePackedWhereTlsIsTheLeaders(cluster, leader, follower);
       followersSealAndMerge(cluster, leader, follower);
       aKilledNodeEndsOnlyTheOpenCopy(cluster, leader, follower);
     }
+  }
+
+  /** The first statement brings the offer. BEGIN and the next one leave the driver together. */
+  private static void longInsertsArePacked(OrreryCluster cluster, String follower)
+      throws SQLException {
+    String insert =
+        IntStream.range(0, 1_500)
+            .mapToObj("('2024-01-02', %d)"::formatted)
+            .collect(Collectors.joining(",", "INSERT INTO readings (time, n) VALUES ", ""));
+    double before = metric(cluster, follower, PACKED);
+    try (Connection session = cluster.connect(follower);
+        Statement statement = session.createStatement()) {
+      assertThat(statement.executeUpdate(insert)).isEqualTo(1_500);
+      session.setAutoCommit(false);
+      assertThat(statement.executeUpdate(insert)).isEqualTo(1_500);
+      session.commit();
+      assertThat(statement.executeUpdate(insert)).isEqualTo(1_500);
+      session.rollback();
+    }
+    assertThat(metric(cluster, follower, PACKED)).isEqualTo(before + 3_000);
+    assertThat(cluster.ask(follower, "SELECT sum(n) FROM readings")).containsExactly("2248500");
+    var _ = cluster.ask(follower, "TRUNCATE readings");
   }
 
   /** The options with which all nodes show clients the same certificate. */

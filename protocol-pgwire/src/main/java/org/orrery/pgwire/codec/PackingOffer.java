@@ -42,6 +42,11 @@ public record PackingOffer(long messageCount, byte[] key, byte[] recipe) {
 
   /** The batch in the body of a CopyData; null when a client made the body. */
   public byte @Nullable [] batchOf(byte[] body) {
+    return behindKey(key, body);
+  }
+
+  /** What follows a key in the body of a CopyData; null when the body begins otherwise. */
+  public static byte @Nullable [] behindKey(byte[] key, byte[] body) {
     return body.length >= KEY_BYTES && MessageDigest.isEqual(key, Arrays.copyOf(body, KEY_BYTES))
         ? Arrays.copyOfRange(body, KEY_BYTES, body.length)
         : null;

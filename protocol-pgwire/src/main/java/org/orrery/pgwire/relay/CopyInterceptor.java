@@ -8,8 +8,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.PackingOffer;
+import org.orrery.pgwire.codec.ValuesOffer;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink;
 
@@ -28,6 +30,8 @@ import org.orrery.pgwire.spi.ResultSink;
  *     CopyDone         ------------------------------------->
  * </pre>
  *
+ * <p>After a {@link ValuesOffer}, a long INSERT passes unchanged too, behind its packed rows.
+ *
  * <p>Threads: one for {@link #offer}, another for {@link #run}.
  */
 final class CopyInterceptor {
@@ -43,15 +47,22 @@ final class CopyInterceptor {
   private static final int HELD_DIVISOR = 16;
 
   private final CopyPacker packer;
+  private final StandingOffers standing;
   private volatile @Nullable PackingOffer offer;
 
   CopyInterceptor(CopyPacker packer) {
     this.packer = packer;
+    this.standing = new StandingOffers(packer);
   }
 
   /** The session has made an offer. */
   void offer(PackingOffer made) {
-    offer = made;
+    ValuesOffer values = ValuesOffer.of(made);
+    if (values == null) {
+      offer = made;
+    } else {
+      standing.add(values);
+    }
   }
 
   /**
@@ -88,7 +99,7 @@ final class CopyInterceptor {
     /** Unread bytes of the CopyData that the packer reads. */
     private int bodyBytesLeft;
 
-    /** The parts of whole CopyData messages that the session has not got yet. */
+    /** The parts of messages that the session has not got yet. */
     private final List<byte[]> held = new ArrayList<>();
 
     private int heldBytes;
@@ -103,13 +114,20 @@ final class CopyInterceptor {
       while (hasInput()) {
         PackingOffer open = offer;
         int from = input.position();
+        boolean isLongText = false;
         while (input.hasRemaining() && !beginsData(open)) {
+          isLongText = sent.isAtType() && standing.mayPack(input);
+          if (isLongText) {
+            break;
+          }
           sent.pass(input);
         }
         if (input.position() > from) {
           target.accept(input.slice(from, input.position() - from));
         }
-        if (open != null && input.hasRemaining()) {
+        if (isLongText) {
+          packText();
+        } else if (open != null && input.hasRemaining()) {
           pack(open);
         }
       }
@@ -133,6 +151,24 @@ final class CopyInterceptor {
           && sent.isAtType()
           && sent.messageCount() == open.messageCount()
           && input.get(input.position()) == COPY_DATA;
+    }
+
+    /** Holds a Query or Parse until it is whole, and sends it behind its packed rows. */
+    private void packText() {
+      int length = 1 + input.getInt(input.position() + 1);
+      var message = new ByteSink(Math.min(length, input.remaining()));
+      while (message.length() < length && hasInput()) {
+        int count = Math.min(length - message.length(), input.remaining());
+        message.ensure(count);
+        input.get(message.array(), message.length(), count);
+        message.advance(count);
+      }
+      if (message.length() == length) {
+        standing.pack(message, this::hold);
+      }
+      held.add(message.toByteArray());
+      heldBytes += message.length();
+      sendHeld();
     }
 
     private void pack(PackingOffer taken) {

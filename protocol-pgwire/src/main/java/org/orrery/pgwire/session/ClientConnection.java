@@ -30,6 +30,7 @@ import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.Encryption;
 import org.orrery.pgwire.spi.Origin;
+import org.orrery.pgwire.spi.ValuesPacking;
 import org.orrery.pgwire.tls.ServerTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +75,9 @@ public final class ClientConnection implements Runnable {
 
   /** Null unless the node that relays the client can bring its session to another leader. */
   private volatile @Nullable SessionNotes notes;
+
+  /** Null until the session has had a long text that the client's node can read. */
+  private @Nullable RelayedPacking packing;
 
   /** Null until the client has logged in here. */
   private volatile @Nullable Login login;
@@ -523,7 +527,7 @@ public final class ClientConnection implements Runnable {
   /** The next message, or null when the client has gone. A broken stream ends the session. */
   FrameReader.@Nullable Frame nextFrame(int bytesMax) {
     try {
-      return frames.next(bytesMax);
+      return packing == null ? frames.next(bytesMax) : packing.next(frames, bytesMax);
     } catch (OrreryException broken) {
       inbound.terminate(broken);
       throw broken;
@@ -567,20 +571,37 @@ public final class ClientConnection implements Runnable {
     return peer != null ? peer.getAddress().getHostAddress() + ":" + peer.getPort() : "[local]";
   }
 
-  /**
-   * Asks the client's node to pack the data of the COPY that begins; null when it is not asked.
-   * That node cannot read a connection whose TLS ends here.
-   */
+  /** Asks the client's node to pack the data of the COPY that begins; null when it is not asked. */
   @Nullable PackingOffer offerPacking(Supplier<byte @Nullable []> recipes) {
-    byte[] recipe = arrival.canPack() && !encryptsHere() ? recipes.get() : null;
+    byte[] recipe = canPack() ? recipes.get() : null;
     if (recipe == null) {
       return null;
     }
-    var key = new byte[PackingOffer.KEY_BYTES];
-    server.rng().secretBytes(key);
-    var offer = new PackingOffer(frames.messageCount(), key, recipe);
+    var offer = new PackingOffer(frames.messageCount(), packingKey(), recipe);
     encoder.packingOffer(offer);
     return offer;
+  }
+
+  /** Null when the client's node cannot pack. */
+  @Nullable ValuesPacking valuesPacking() {
+    if (!canPack()) {
+      return null;
+    }
+    if (packing == null) {
+      packing = new RelayedPacking(packingKey(), encoder);
+    }
+    return packing;
+  }
+
+  /** The client's node reads only UTF-8, and no connection whose TLS ends here. */
+  private boolean canPack() {
+    return arrival.canPack() && !encryptsHere() && text == null;
+  }
+
+  private byte[] packingKey() {
+    var key = new byte[PackingOffer.KEY_BYTES];
+    server.rng().secretBytes(key);
+    return key;
   }
 
   /** Where the client is. */

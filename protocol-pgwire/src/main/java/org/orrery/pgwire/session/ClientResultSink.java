@@ -92,7 +92,7 @@ final class ClientResultSink implements ResultSink {
 
   @Override
   public CopyInput copyIn(boolean isBinary, int columnCount, Supplier<byte @Nullable []> recipe) {
-    PackingOffer offer = connection.text() == null ? connection.offerPacking(recipe) : null;
+    PackingOffer offer = connection.offerPacking(recipe);
     CopyInput plain = copyIn(isBinary, columnCount);
     return offer == null ? plain : new PackedInput(offer, plain);
   }

@@ -6,6 +6,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.pgwire.spi.Encryption;
+import org.orrery.pgwire.spi.ValuesPacking;
 
 /** A session's way to its client outside of results. */
 final class SessionClient implements ClientChannel {
@@ -58,6 +59,11 @@ final class SessionClient implements ClientChannel {
   @Override
   public @Nullable Encryption encryption() {
     return connection.encryption();
+  }
+
+  @Override
+  public @Nullable ValuesPacking valuesPacking() {
+    return connection.valuesPacking();
   }
 
   @Override

@@ -34,6 +34,11 @@ public interface ClientChannel {
     return false;
   }
 
+  /** Null unless another node relays the client, and can read its present message. */
+  default @Nullable ValuesPacking valuesPacking() {
+    return null;
+  }
+
   /** The client's address; null when it has hung up. */
   @Nullable InetSocketAddress peer();
 

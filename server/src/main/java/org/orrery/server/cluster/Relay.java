@@ -342,7 +342,7 @@ final class Relay implements ClientPort.Receiver {
     }
   }
 
-  /** Rows of COPY that this node has parsed for leaders. */
+  /** Rows of COPY and INSERT that this node has parsed for leaders. */
   long packedRows() {
     return packedRows.sum();
   }

@@ -63,7 +63,7 @@ final class Scrape {
     flag("server_ready", "Whether queries are answered", probe.isReady());
     flag("cluster_leader", "Whether this node leads or is alone", probe.leads());
     gauge("cluster_term", "Grows with each election", self.progress().term());
-    counter("cluster_parsed_rows_total", "Rows of COPY parsed for leaders", probe.parsedRows());
+    counter("cluster_parsed_rows_total", "Rows parsed for leaders", probe.parsedRows());
     counter(
         "cluster_written_segments_total",
         "Segments sealed or merged for leaders",

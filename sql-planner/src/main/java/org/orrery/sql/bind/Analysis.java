@@ -22,7 +22,6 @@ import org.apache.calcite.sql.SqlOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
-import org.orrery.data.time.DatetimeWords;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
@@ -338,9 +337,7 @@ final class Analysis {
   void parse(String text, SqlType type, int typmod, Vector target, int row) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     type.codec().parseText(bytes, 0, bytes.length, typmod, context.format(), target, row);
-    // Arrays, ranges and rows may have dates and times in them.
-    boolean mayHoldTime = "DARC".indexOf(type.category()) >= 0;
-    namesPresent = namesPresent || (mayHoldTime && DatetimeWords.mayNamePresent(text));
+    namesPresent = namesPresent || ConstantColumn.mayNamePresent(text, type);
   }
 
   RexNode form(PgForm.Form form, SqlType type, List<RexNode> operands) {

@@ -166,34 +166,59 @@ final class InsertBinder {
     others.removeAll(given);
     var plain = new BitSet();
     given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
+    RelayedRows relayed = values.rows() instanceof RelayedRows some ? some : null;
+    // Another node can read rows only if all their values are constants of the first row's shapes.
+    List<ConstantColumn.Shape> shapes = null;
+    boolean isTaken = false;
     for (int row = 0; row < values.rows().size(); row++) {
-      List<Expression> expressions = VariableBinder.expanded(scope, values.rows().get(row));
-      if (expressions.size() != width) {
-        throw ValuesBinder.differentLengths(expressions);
-      }
-      if (hasParts) {
-        add(
-            rows,
-            row,
-            row(target, given, given(target, insert.columns(), given, expressions, binder)));
-        continue;
-      }
-      for (int i = 0; i < width; i++) {
-        int column = given.get(i);
-        Expression value = expressions.get(i);
-        int typmod = target.columns().get(column).typmod();
-        if (!plain.get(column) || !rows.read(row, column, value, typmod)) {
-          rows.set(
-              row, column, value(target, insert.columns(), given, i, List.of(), value, binder));
+      if (!isTaken) {
+        List<Expression> expressions = VariableBinder.expanded(scope, values.rows().get(row));
+        if (expressions.size() != width) {
+          throw ValuesBinder.differentLengths(expressions);
+        }
+        if (hasParts) {
+          add(
+              rows,
+              row,
+              row(target, given, given(target, insert.columns(), given, expressions, binder)));
+          continue;
+        }
+        for (int i = 0; i < width; i++) {
+          int column = given.get(i);
+          Expression value = expressions.get(i);
+          int typmod = target.columns().get(column).typmod();
+          if (!plain.get(column) || !rows.read(row, column, value, typmod)) {
+            relayed = null;
+            rows.set(
+                row, column, value(target, insert.columns(), given, i, List.of(), value, binder));
+          }
+        }
+        if (row == 0 && relayed != null) {
+          shapes = shapes(rows, target, given);
+          isTaken = rows.take(relayed, given, shapes);
         }
       }
       for (int column : others) {
         rows.set(row, column, target.defaultOf(column));
       }
     }
+    if (relayed != null
+        && shapes != null
+        && !isTaken
+        && !analysis.namesPresent
+        && shapes.equals(shapes(rows, target, given))) {
+      relayed.wereConstants(shapes, analysis.context.format());
+    }
     return sets.isEmpty()
         ? build(rows, target, column -> values.rows().size() == 1 || others.contains(column))
         : rows.expanded(sets, names(target));
+  }
+
+  private static List<ConstantColumn.Shape> shapes(
+      ValuesBinder.Rows rows, WriteTarget target, List<Integer> given) {
+    return given.stream()
+        .map(column -> rows.shape(column, target.columns().get(column).typmod()))
+        .toList();
   }
 
   /** As in PostgreSQL, a rule computes a {@code late} column only if it reads the column. */

@@ -16,8 +16,6 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -34,16 +32,6 @@ import org.orrery.sql.parser.ast.TypeName;
 final class ValuesBinder {
 
   private static final String CONSTRUCT = "VALUES";
-
-  /** Types that read a number's text as the value that the number becomes in a column of them. */
-  private static final Set<SqlType> NUMBERS =
-      Set.of(
-          BuiltinTypes.INT2,
-          BuiltinTypes.INT4,
-          BuiltinTypes.INT8,
-          BuiltinTypes.FLOAT4,
-          BuiltinTypes.FLOAT8,
-          BuiltinTypes.NUMERIC);
 
   private final Analysis analysis;
   private final Scope scope;
@@ -175,112 +163,61 @@ final class ValuesBinder {
   }
 
   /** Collects the values of literal rows. */
-  static final class Rows {
+  static final class Rows implements ConstantColumn.Meanings {
     private final Analysis analysis;
     private final int rowCount;
     private final ValueRows.Builder<RexNode> values;
 
     /** The columns whose constants may be read as they are written. */
-    private final @Nullable SqlType[] read;
-
-    /** For each column, the name by which a cast has last meant the column's type. */
-    private final Map<Integer, List<String>> castNames = new HashMap<>();
+    private final @Nullable ConstantColumn[] read;
 
     private boolean hasSubquery;
 
     Rows(Analysis analysis, List<SqlType> types, int rowCount) {
       this.analysis = analysis;
       this.rowCount = rowCount;
-      this.read = new SqlType[types.size()];
+      this.read = new ConstantColumn[types.size()];
       for (int i = 0; i < read.length; i++) {
         SqlType type = types.get(i);
         boolean isPlain =
             !type.isConstrained()
                 && type.variety() != SqlType.Variety.COMPOSITE
                 && analysis.storedNames == null;
-        read[i] = isPlain ? type : null;
+        read[i] = isPlain ? new ConstantColumn(type, List.of(), this) : null;
       }
       this.values = new ValueRows.Builder<>(types, rowCount);
     }
 
-    /**
-     * Sets a value to a constant as its text says, without making an expression of it.
-     *
-     * @return false when the value has to be bound: it is something else, or the type does not take
-     *     the text as it is
-     */
+    /** See {@link ConstantColumn#read}. */
     boolean read(int row, int column, Expression value, int typmod) {
-      SqlType type = read[column];
-      if (type == null) {
-        return false;
-      }
-      Vector target = values.constants(column);
-      switch (value) {
-        case Expression.NullLiteral _ -> target.setNull(row);
-        case Expression.BooleanLiteral(boolean truth, int _) when type == BuiltinTypes.BOOL ->
-            ((LongVector) target).setLong(row, truth ? 1 : 0);
-        case Expression.IntegerLiteral(int number, int _)
-            when type == BuiltinTypes.INT4 || type == BuiltinTypes.INT8 ->
-            ((LongVector) target).setLong(row, number);
-        case Expression.IntegerLiteral(int number, int _) when type == BuiltinTypes.FLOAT8 ->
-            ((DoubleVector) target).setDouble(row, number);
-        case Expression.StringLiteral(String text, int _) -> {
-          return parse(text, column, typmod, row);
-        }
-        case Expression.TypeCast(Expression.StringLiteral(String text, int _), var name, int _) -> {
-          return typmod < 0 && isOwnType(name, column) && parse(text, column, typmod, row);
-        }
-        default -> {
-          String number = number(value);
-          if (number == null || !NUMBERS.contains(type) || !parse(number, column, typmod, row)) {
-            return false;
-          }
-          if (target instanceof DoubleVector doubles) {
-            // The number -0.0 is 0, but its text is a double's negative zero.
-            doubles.setDouble(row, doubles.getDouble(row) + 0.0);
-          }
-        }
-      }
-      return true;
+      ConstantColumn reader = read[column];
+      return reader != null && reader.read(value, typmod, values.constants(column), row);
     }
 
-    /** Whether a cast names a column's type and nothing more, as drivers write times. */
-    private boolean isOwnType(TypeName name, int column) {
-      if (!name.modifiers().isEmpty()
-          || !name.arrayBounds().isEmpty()
-          || name.intervalFields() != null) {
-        return false;
-      }
-      if (!name.names().equals(castNames.get(column))) {
-        if (analysis.type(name).type() != read[column]) {
-          return false;
-        }
-        castNames.put(column, name.names());
-      }
-      return true;
+    @Override
+    public void parse(String text, SqlType type, int typmod, Vector target, int row) {
+      analysis.parse(text, type, typmod, target, row);
     }
 
-    /** A number as it is written; null for other expressions. */
-    private static @Nullable String number(Expression value) {
-      return switch (value) {
-        case Expression.IntegerLiteral(int number, int _) -> Integer.toString(number);
-        case Expression.NumericLiteral(String text, int _) -> text;
-        case Expression.OperatorCall call when call.isNegativeNumber() ->
-            "-" + number(call.right());
-        default -> null;
-      };
+    @Override
+    public boolean means(TypeName name, SqlType type) {
+      return analysis.type(name).type() == type;
     }
 
-    private boolean parse(String text, int column, int typmod, int row) {
-      SqlType type = requireNonNull(read[column]);
-      try {
-        analysis.parse(text, type, typmod, values.constants(column), row);
-        return true;
-      } catch (OrreryException e) {
-        // The binder converts the value, or says with its place what is wrong.
-        read[column] = null;
-        return false;
+    /** The shape of a column that has been {@link #read}. */
+    ConstantColumn.Shape shape(int column, int typmod) {
+      return requireNonNull(read[column]).shape(typmod);
+    }
+
+    /** Sets all rows of some columns as another node has read them; false when it has not. */
+    boolean take(RelayedRows relayed, List<Integer> columns, List<ConstantColumn.Shape> shapes) {
+      List<List<Vector.Block>> blocks =
+          relayed.fill(
+              shapes, analysis.context.format(), columns.stream().map(values::constants).toList());
+      for (int i = 0; blocks != null && i < columns.size(); i++) {
+        values.keep(columns.get(i), blocks.get(i));
       }
+      return blocks != null;
     }
 
     /** Sets a value, which has the column's type. */

@@ -80,12 +80,7 @@ record PackingRecipe(
     Wire.writeText(options.header().name(), sink);
     sink.writeByte(options.quote());
     sink.writeByte(options.escape());
-    Wire.writeText(settings.timeZone().name(), sink);
-    Wire.writeText(settings.zoneAbbreviations().name(), sink);
-    Wire.writeText(settings.dateOrder().name(), sink);
-    Wire.writeText(settings.intervalStyle().name(), sink);
-    Wire.writeFlag(settings.arrayNulls(), sink);
-    sink.writeLong(settings.currentMicros());
+    write(settings, sink);
     Wire.writeFlag(showsRows, sink);
     sink.writeInt(columns.size());
     for (CopyColumn column : columns) {
@@ -99,7 +94,16 @@ record PackingRecipe(
     return sink.toByteArray();
   }
 
-  private static boolean isPlain(SqlType type) {
+  static void write(FormatSettings settings, ByteSink sink) {
+    Wire.writeText(settings.timeZone().name(), sink);
+    Wire.writeText(settings.zoneAbbreviations().name(), sink);
+    Wire.writeText(settings.dateOrder().name(), sink);
+    Wire.writeText(settings.intervalStyle().name(), sink);
+    Wire.writeFlag(settings.arrayNulls(), sink);
+    sink.writeLong(settings.currentMicros());
+  }
+
+  static boolean isPlain(SqlType type) {
     return TYPES.contains(type)
         || TYPES.stream().anyMatch(each -> type.equals(BuiltinTypes.arrayOf(each)));
   }
@@ -143,7 +147,7 @@ record PackingRecipe(
   }
 
   /** The settings that only change output have their defaults. */
-  private static @Nullable FormatSettings settings(ByteBuffer source) {
+  static @Nullable FormatSettings settings(ByteBuffer source) {
     ZoneOffsets zone = TimeZones.named(Wire.readText(source));
     ZoneAbbreviations abbreviations = ZoneAbbreviations.named(Wire.readText(source));
     FormatSettings others = FormatSettings.DEFAULT;

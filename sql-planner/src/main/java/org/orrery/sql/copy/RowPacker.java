@@ -59,6 +59,20 @@ public final class RowPacker implements CopyPacker {
     return reader.buffer.kept();
   }
 
+  @Override
+  public byte @Nullable [] packValues(byte[] recipe, String sql) {
+    try {
+      byte[] packed = PackedValues.pack(recipe, sql);
+      if (packed != null) {
+        counter.accept(PackedValues.decode(packed).rowCount());
+      }
+      return packed;
+    } catch (OrreryException | StackOverflowError e) {
+      LOG.debug("insert.left_to_leader", e);
+      return null;
+    }
+  }
+
   /** The next batch; null at the end, and when the session has to go on. */
   private static byte @Nullable [] next(
       CopyReader reader, PackingRecipe recipe, ColumnBlocks.Writer blocks) {

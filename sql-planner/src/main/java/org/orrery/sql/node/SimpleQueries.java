@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
+import org.orrery.pgwire.spi.ClientChannel;
+import org.orrery.sql.copy.RelayedValues;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
@@ -76,9 +78,9 @@ final class SimpleQueries {
       };
 
   /** The statements of a query string. */
-  List<Part> read(String query, Dialect dialect) {
+  List<Part> read(String query, Dialect dialect, ClientChannel client) {
     if (query.length() > Statements.PLAN_CHARACTERS_MAX) {
-      return parts(query, PgParser.parse(query, dialect));
+      return parts(query, RelayedValues.parse(query, dialect, client));
     }
     Integer hash = TextPattern.hash(query);
     Known recent = known.get(hash);

@@ -145,7 +145,7 @@ public final class SqlSession implements BackendSession {
     cancellation.begin(0);
     try {
       closeStatement("");
-      List<SimpleQueries.Part> parts = simpleQueries.read(sql, access.dialect());
+      List<SimpleQueries.Part> parts = simpleQueries.read(sql, access.dialect(), client);
       if (parts.isEmpty()) {
         sink.emptyQuery();
       }

@@ -21,6 +21,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.copy.RelayedValues;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.ExecutionContext;
@@ -133,7 +134,7 @@ final class Statements {
   List<ParsedStatement> parse(String sql) {
     Dialect dialect = session.access().dialect();
     if (sql.length() > PLAN_CHARACTERS_MAX) {
-      return PgParser.parse(sql, dialect);
+      return RelayedValues.parse(sql, dialect, session.client());
     }
     Parsed known = trees.get(sql);
     if (known == null || !known.dialect.equals(dialect)) {
@@ -183,8 +184,9 @@ final class Statements {
       SharedPlan shared = name.isEmpty() && types.isEmpty() ? share(preparable, sql) : null;
       PlannedStatement plan = shared == null ? plan(preparable, sql, types) : shared.plan();
       latest.shared = shared;
-      // A literal such as 'now' means the time of this preparation.
-      boolean isKept = shared != null || plan.namesPresent();
+      // A literal such as 'now' means the time of this preparation. Nothing else remembers the
+      // plan of a long text.
+      boolean isKept = shared != null || plan.namesPresent() || sql.length() > PLAN_CHARACTERS_MAX;
       if (isKept && !DumpedCatalog.isLoading(session.access().catalog())) {
         latest.set(plan, session.access().catalog(), session.access().planBasis());
       }

@@ -161,6 +161,7 @@ final class SelectParser {
     if (!cursor.is(',')) {
       return new QueryBody.Values(List.of(first), position);
     }
+    int firstEnd = cursor.previousEnd();
     var expressions = new ExpressionList();
     first.forEach(expressions::append);
     int[] ends = {first.size(), 0};
@@ -174,7 +175,9 @@ final class SelectParser {
       }
       ends[rowCount++] = expressions.size();
     }
-    return new QueryBody.Values(expressions.rows(Arrays.copyOf(ends, rowCount)), position);
+    return new QueryBody.Values(
+        expressions.new Rows(Arrays.copyOf(ends, rowCount), firstEnd, cursor.previousEnd()),
+        position);
   }
 
   private QueryBody table(int position) {

@@ -55,9 +55,12 @@ class SimpleQueriesTest {
   @Test
   void aStringWithOtherLiteralsIsNotParsed() {
     var queries = new SimpleQueries();
-    var first = queries.read("UPDATE t2 SET a = -1 WHERE b = 'x';", Dialect.STANDARD);
+    var first =
+        queries.read("UPDATE t2 SET a = -1 WHERE b = 'x';", Dialect.STANDARD, new SilentClient());
 
-    var second = queries.read("UPDATE t2 SET a = -250 WHERE b = 'y z';", Dialect.STANDARD);
+    var second =
+        queries.read(
+            "UPDATE t2 SET a = -250 WHERE b = 'y z';", Dialect.STANDARD, new SilentClient());
 
     assertThat(second.getFirst().like()).isSameAs(first.getFirst().like());
     assertThat(second.getFirst().text()).isEqualTo("UPDATE t2 SET a = -250 WHERE b = 'y z'");
@@ -66,7 +69,7 @@ class SimpleQueriesTest {
   private static List<Object> meaning(SimpleQueries queries, String query, Dialect dialect) {
     List<Object> meaning = new ArrayList<>();
     try {
-      for (SimpleQueries.Part part : queries.read(query, dialect)) {
+      for (SimpleQueries.Part part : queries.read(query, dialect, new SilentClient())) {
         meaning.add(part.text());
         meaning.add(part.written().get());
         SharedStatement shared = part.shared().get();

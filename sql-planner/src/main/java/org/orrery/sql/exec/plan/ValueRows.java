@@ -2,11 +2,14 @@ package org.orrery.sql.exec.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
@@ -27,12 +30,17 @@ public final class ValueRows<E> {
   private final int[] @Nullable [] places;
   private final List<E> expressions;
 
+  /** For columns of constants that came encoded: a block for every {@link Batch#ROWS_MAX} rows. */
+  private final Map<Integer, List<Vector.Block>> blocks;
+
   private ValueRows(
       int rowCount,
       List<SqlType> types,
       Vector[] constants,
       int[] @Nullable [] places,
-      List<E> expressions) {
+      List<E> expressions,
+      Map<Integer, List<Vector.Block>> blocks) {
+    this.blocks = Map.copyOf(blocks);
     this.rowCount = rowCount;
     this.types = types;
     this.constants = constants;
@@ -47,6 +55,7 @@ public final class ValueRows<E> {
     private final Vector[] constants;
     private final int[] @Nullable [] places;
     private final List<E> expressions = new ArrayList<>();
+    private final Map<Integer, List<Vector.Block>> blocks = new HashMap<>();
 
     /** Rows with columns of these types; every value must be set. */
     public Builder(List<SqlType> types, int rowCount) {
@@ -62,6 +71,11 @@ public final class ValueRows<E> {
     /** The vector that takes the constants of a column, with a row of it for each row. */
     public Vector constants(int column) {
       return constants[column];
+    }
+
+    /** Notes the blocks from which all rows of a column were decoded. */
+    public void keep(int column, List<Vector.Block> sources) {
+      blocks.put(column, sources);
     }
 
     /** Sets a value that is computed when the rows are read. */
@@ -82,7 +96,7 @@ public final class ValueRows<E> {
 
     /** The rows; the builder is of no use afterwards. */
     public ValueRows<E> build() {
-      return new ValueRows<>(rowCount, types, constants, places, expressions);
+      return new ValueRows<>(rowCount, types, constants, places, expressions, blocks);
     }
   }
 
@@ -109,6 +123,13 @@ public final class ValueRows<E> {
   /** The constants of a column; a row of it means nothing where there is an {@link #expression}. */
   public Vector constants(int column) {
     return constants[column];
+  }
+
+  /** The block that holds just these rows of a column; null when there is none. */
+  public Vector.@Nullable Block block(int column, int firstRow, int count) {
+    List<Vector.Block> known = firstRow % Batch.ROWS_MAX == 0 ? blocks.get(column) : null;
+    Vector.Block block = known == null ? null : known.get(firstRow / Batch.ROWS_MAX);
+    return block != null && block.rowCount() == count ? block : null;
   }
 
   /** Whether a column has no expressions. */
@@ -143,7 +164,7 @@ public final class ValueRows<E> {
   /** The same rows with other expressions. */
   public <F> ValueRows<F> map(Function<E, F> change) {
     return new ValueRows<>(
-        rowCount, types, constants, places, expressions.stream().map(change).toList());
+        rowCount, types, constants, places, expressions.stream().map(change).toList(), blocks);
   }
 
   @Override

@@ -47,6 +47,10 @@ public final class ValuesOperator implements Operator {
     for (int column = 0; column < columns.length; column++) {
       if (rows.isConstant(column)) {
         VectorCopy.gather(rows.constants(column), null, nextRow, rowCount, columns[column], 0);
+        Vector.Block block = rows.block(column, nextRow, rowCount);
+        if (block != null) {
+          columns[column].keep(block);
+        }
       }
     }
     for (int row = 0; rows.expressions().size() > 0 && row < rowCount; row++) {

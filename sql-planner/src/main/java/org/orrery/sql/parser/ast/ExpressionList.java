@@ -123,22 +123,38 @@ public final class ExpressionList extends AbstractList<Expression> implements Ra
     return size;
   }
 
-  /**
-   * The elements as rows.
-   *
-   * @param ends the number of elements up to the end of each row
-   */
-  public List<List<Expression>> rows(int[] ends) {
-    return new AbstractList<>() {
-      @Override
-      public List<Expression> get(int row) {
-        return ExpressionList.this.subList(row == 0 ? 0 : ends[row - 1], ends[row]);
-      }
+  /** The elements as the rows of VALUES. */
+  public final class Rows extends AbstractList<List<Expression>> implements RandomAccess {
 
-      @Override
-      public int size() {
-        return ends.length;
-      }
-    };
+    private final int[] ends;
+    private final int firstEnd;
+    private final int lastEnd;
+
+    /** Rows that end after so many elements each. */
+    public Rows(int[] ends, int firstEnd, int lastEnd) {
+      this.ends = ends;
+      this.firstEnd = firstEnd;
+      this.lastEnd = lastEnd;
+    }
+
+    /** The offset in the text behind the first row. */
+    public int firstEnd() {
+      return firstEnd;
+    }
+
+    /** The offset in the text behind the last row. */
+    public int lastEnd() {
+      return lastEnd;
+    }
+
+    @Override
+    public List<Expression> get(int row) {
+      return ExpressionList.this.subList(row == 0 ? 0 : ends[row - 1], ends[row]);
+    }
+
+    @Override
+    public int size() {
+      return ends.length;
+    }
   }
 }

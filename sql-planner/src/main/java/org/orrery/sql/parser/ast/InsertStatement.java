@@ -21,6 +21,12 @@ public record InsertStatement(
     int position)
     implements PreparableStatement {
 
+  /** The same statement with another source. */
+  public InsertStatement from(SelectStatement rows) {
+    return new InsertStatement(
+        with, table, alias, columns, overriding, rows, onConflict, returning, position);
+  }
+
   /** OVERRIDING SYSTEM|USER VALUE. */
   public enum Overriding {
     NOT_SET,
