@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,9 +23,13 @@ import org.orrery.storage.mvcc.SerialGraph;
  */
 final class Histories {
 
-  private static final int CELLS = 6;
+  private static final int CELLS = 8;
 
-  private static final int TRANSACTIONS_FOR_CHECKPOINT = 50;
+  /** Neighbours that one scan reads: enough for a piece on each node. */
+  private static final int CELLS_READ = 4;
+
+  /** Most cells are then in segments, and some of those segments have a deleted row. */
+  private static final int TRANSACTIONS_FOR_CHECKPOINT = 8;
 
   static final String TABLES =
       """
@@ -35,44 +41,92 @@ final class Histories {
           .formatted(CELLS);
 
   private final long seed;
+  private final String isolation;
   private final AtomicInteger numbers = new AtomicInteger();
   private final Map<Integer, SerialGraph.Node> attempted = new ConcurrentHashMap<>();
   private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
 
-  Histories(long seed) {
+  private volatile boolean hasSharedRead;
+
+  /** Histories at an isolation level. Any but SERIALIZABLE is a fault for the check to find. */
+  Histories(long seed, String isolation) {
     this.seed = seed;
+    this.isolation = isolation;
   }
 
-  /** Reads two cells and writes one of them, which invites write skew. */
+  /** Reads some cells and writes one of them, which invites write skew. */
   void transact(Statement statement) throws SQLException {
+    commit(statement, write(statement));
+  }
+
+  /** The same for two clients, of which neither commits before both have read. */
+  void transactTogether(Statement one, Statement other) throws SQLException {
+    // An odd and an even number write different cells, so neither waits for the other.
+    int first = write(one);
+    int second = write(other);
+    commit(one, first);
+    commit(other, second);
+  }
+
+  private int write(Statement statement) throws SQLException {
     int n = numbers.incrementAndGet();
     var random = new SplittableRandom(seed * 1_000_003 + n);
-    int other = 1 + random.nextInt(CELLS);
-    int written = 1 + random.nextInt(CELLS);
+    int first = 1 + random.nextInt(CELLS - CELLS_READ + 1);
+    int written = first + (first + n) % 2 + 2 * random.nextInt(CELLS_READ / 2);
     if (n % TRANSACTIONS_FOR_CHECKPOINT == 1) {
       statement.execute("CHECKPOINT");
     }
     statement.execute(
-        "BEGIN ISOLATION LEVEL SERIALIZABLE; SET LOCAL orrery.min_remote_scan_blocks = 0");
+        "BEGIN ISOLATION LEVEL " + isolation + "; SET LOCAL orrery.min_remote_scan_blocks = 0");
+    String query =
+        "SELECT key, sum(value), count(*) FROM cells WHERE key BETWEEN %d AND %d GROUP BY key"
+            .formatted(first, first + CELLS_READ - 1);
+    Map<Integer, Integer> cells = read(statement, query);
     SerialGraph.Node node = new SerialGraph().begin("transaction " + n);
-    var _ = node.read(other, read(statement, other)).write(written, read(statement, written), n);
+    cells.forEach(node::read);
+    attempted.put(n, node.write(written, Objects.requireNonNull(cells.get(written)), n));
+    if (!hasSharedRead && isShared(statement, query)) {
+      hasSharedRead = true;
+    }
     statement.execute("UPDATE cells SET value = %d WHERE key = %d".formatted(n, written));
     statement.execute("INSERT INTO transactions VALUES (%d)".formatted(n));
-    attempted.put(n, node);
+    return n;
+  }
+
+  private void commit(Statement statement, int n) throws SQLException {
     statement.execute("COMMIT");
     acknowledged.add(n);
   }
 
-  private static int read(Statement statement, int key) throws SQLException {
-    try (ResultSet row =
-        statement.executeQuery("SELECT sum(value), count(*) FROM cells WHERE key = " + key)) {
-      assertThat(row.next()).isTrue();
-      assertThat(row.getInt(2)).isOne();
-      return row.getInt(1);
+  private static Map<Integer, Integer> read(Statement statement, String query) throws SQLException {
+    Map<Integer, Integer> cells = new HashMap<>();
+    try (ResultSet rows = statement.executeQuery(query)) {
+      while (rows.next()) {
+        assertThat(rows.getInt(3)).as("versions of a cell").isOne();
+        cells.put(rows.getInt(1), rows.getInt(2));
+      }
     }
+    assertThat(cells).hasSize(CELLS_READ);
+    return cells;
   }
 
-  void check(Statement statement) throws SQLException {
+  private static boolean isShared(Statement statement, String query) throws SQLException {
+    boolean isShared = false;
+    try (ResultSet lines = statement.executeQuery("EXPLAIN (ANALYZE) " + query)) {
+      while (lines.next()) {
+        isShared |= lines.getString(1).contains("Bytes Sent");
+      }
+    }
+    return isShared;
+  }
+
+  /** Whether another node has been seen to answer a transaction's query. */
+  boolean hasSharedRead() {
+    return hasSharedRead;
+  }
+
+  /** Checks the commits; returns transactions that have no serial order. */
+  List<SerialGraph.Node> cycle(Statement statement) throws SQLException {
     var graph = new SerialGraph();
     Set<Integer> committed = new HashSet<>();
     try (ResultSet rows = statement.executeQuery("SELECT n FROM transactions")) {
@@ -82,6 +136,6 @@ final class Histories {
       }
     }
     assertThat(committed).isNotEmpty().containsAll(acknowledged);
-    assertThat(graph.cycle()).isEmpty();
+    return graph.cycle();
   }
 }

@@ -20,6 +20,7 @@ import org.orrery.it.harness.OrreryCluster;
 import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.SqlFile;
+import org.orrery.storage.mvcc.SerialGraph;
 
 /**
  * Scans that several nodes read answer as those that the leader reads alone, whatever the nodes do.
@@ -81,10 +82,16 @@ class SpreadScansIT {
 
   private static List<String> nodeLines(Connection session, int blocksMin, String query)
       throws SQLException {
-    execute(session, "SET orrery.min_remote_scan_blocks = " + blocksMin);
-    return RowSet.of(session, "EXPLAIN (ANALYZE) " + query).rows().stream()
-        .map(row -> String.valueOf(row.getFirst()).strip())
+    return explain(session, blocksMin, query).stream()
         .filter(line -> line.startsWith("Node: ") || line.startsWith("Read by Leader: "))
+        .toList();
+  }
+
+  private static List<String> explain(Connection session, int blocksMin, String query)
+      throws SQLException {
+    execute(session, "SET orrery.min_remote_scan_blocks = " + blocksMin);
+    return RowSet.of(session, "EXPLAIN (ANALYZE, BUFFERS) " + query).rows().stream()
+        .map(row -> String.valueOf(row.getFirst()).strip())
         .toList();
   }
 
@@ -178,6 +185,33 @@ class SpreadScansIT {
     }
   }
 
+  /** The times of blocks that lie inside a range are not looked at, however the range is given. */
+  @Test
+  void rangeCostsOtherNodesNoMoreBlocks() throws SQLException {
+    CLUSTER.awaitWhole();
+    try (Connection session = connect()) {
+      String sums = "SELECT device, sum(value) FROM readings WHERE time >= %s GROUP BY 1";
+      execute(session, "PREPARE since (timestamptz) AS " + sums.formatted("$1"));
+      for (String query :
+          List.of("EXECUTE since ('2000-01-01')", sums.formatted("now() - interval '99 years'"))) {
+        long alone = blocks(explain(session, ALONE, query));
+        eventually(
+            "both followers answer " + query,
+            () -> {
+              List<String> shared = explain(session, AT_ONCE, query);
+              boolean isWhole = shared.stream().filter(at -> at.contains("Sent")).count() == 2;
+              // A leader that has raced a late node has read that node's blocks again.
+              return isWhole && blocks(shared) <= alone;
+            });
+      }
+    }
+  }
+
+  private static long blocks(List<String> plan) {
+    String first = plan.stream().filter(line -> line.startsWith("Buffers")).toList().getFirst();
+    return Long.parseLong(first.replaceAll("\\D", ""));
+  }
+
   @Test
   void snapshotAndOwnChangesCountOnEveryNode() throws SQLException {
     CLUSTER.awaitWhole();
@@ -196,6 +230,35 @@ class SpreadScansIT {
       assertThat(answer(old, MIDWAY, SUMS)).isNotEqualTo(before);
       assertSameAnswers(old, SUMS);
       execute(old, "ROLLBACK");
+    }
+  }
+
+  @Test
+  void writeSkewOverSharedScansIsRefusedAndElseIsFound() throws SQLException {
+    CLUSTER.awaitWhole();
+
+    assertThat(cycleAt("SERIALIZABLE")).isEmpty();
+    assertThat(cycleAt("REPEATABLE READ")).isNotEmpty();
+  }
+
+  private static List<SerialGraph.Node> cycleAt(String isolation) throws SQLException {
+    var histories = new Histories(1, isolation);
+    try (Connection first = connect();
+        Connection second = connect();
+        Statement one = first.createStatement();
+        Statement other = second.createStatement()) {
+      one.execute("DROP TABLE IF EXISTS cells, transactions; " + Histories.TABLES);
+      for (int pair = 0; pair < 12 || !histories.hasSharedRead(); pair++) {
+        try {
+          histories.transactTogether(one, other);
+        } catch (SQLException e) {
+          assertThat(e.getSQLState()).isEqualTo("40001");
+          one.execute("ROLLBACK");
+          other.execute("ROLLBACK");
+        }
+        assertThat(pair).as("pairs without a shared scan").isLessThan(200);
+      }
+      return histories.cycle(one);
     }
   }
 

@@ -31,6 +31,7 @@ class SurvivalIT {
         var clients = new Workloads(cluster, NAMES)) {
       for (int round = 0; round < ROUNDS; round++) {
         clients.awaitProgress();
+        OrreryCluster.eventually("histories that other nodes read", clients::hasSharedRead);
         killLeader(cluster, clients);
         freezeLeader(cluster, clients);
         emptyLeader(cluster, clients);

@@ -42,7 +42,7 @@ final class Workloads implements AutoCloseable {
   private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<Integer> batches = ConcurrentHashMap.newKeySet();
   private final Model model = new Model();
-  private final Histories histories = new Histories(SEED);
+  private final Histories histories = new Histories(SEED, "SERIALIZABLE");
   private volatile boolean isStopping;
 
   private interface Step {
@@ -211,6 +211,11 @@ final class Workloads implements AutoCloseable {
     OrreryCluster.eventually("more commits", () -> acknowledged.size() > before + 15);
   }
 
+  /** See {@link Histories#hasSharedRead}. */
+  boolean hasSharedRead() {
+    return histories.hasSharedRead();
+  }
+
   /** Stops the clients, and compares what a node shows with what they were told. */
   void verify(String node) throws SQLException {
     close();
@@ -227,7 +232,7 @@ final class Workloads implements AutoCloseable {
         Statement statement = connection.createStatement()) {
       read(statement);
       model.check(statement);
-      histories.check(statement);
+      assertThat(histories.cycle(statement)).isEmpty();
     }
   }
 
