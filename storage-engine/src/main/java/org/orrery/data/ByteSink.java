@@ -126,13 +126,8 @@ public final class ByteSink {
   /** Writes a whole number in decimal digits. */
   public void writeDecimal(long value) {
     if (value >= 0 && value < 100) {
-      // Without a branch for the number of digits, which nobody could predict.
       ensure(2);
-      int tens = (int) value / 10;
-      int second = length + (-tens >>> 31);
-      bytes[length] = (byte) ('0' + tens);
-      bytes[second] = (byte) ('0' + (int) value - 10 * tens);
-      length = second + 1;
+      length = EightDigits.writeWhole(value, bytes, length);
     } else if (value == Long.MIN_VALUE) {
       writeString("-9223372036854775808");
     } else {
@@ -170,21 +165,7 @@ public final class ByteSink {
   /** Stores eight characters, of which the first {@code count} stay. */
   private void writeFewDigits(long value, int count) {
     ensure(Long.BYTES);
-    EIGHT_BYTES.set(bytes, length, eightDigits(value) >>> (Byte.SIZE * (Long.BYTES - count)));
-    length += count;
-  }
-
-  /**
-   * The characters of a number below 10^8, the first in the lowest byte. Each step divides all
-   * parts of the long at once, by multiplying: into two of four digits, four of two, eight of one.
-   */
-  private static long eightDigits(long value) {
-    long upper = (value * 109_951_163) >>> 40;
-    long fours = upper | (value - 10_000 * upper) << 32;
-    long hundreds = ((fours * 10_486) >>> 20) & 0x7F_0000_007FL;
-    long twos = hundreds | (fours - 100 * hundreds) << 16;
-    long tens = ((twos * 103) >>> 10) & 0x000F_000F_000F_000FL;
-    return (tens | (twos - 10 * tens) << 8) + 0x3030_3030_3030_3030L;
+    length = EightDigits.write(EightDigits.of(value), count, bytes, length);
   }
 
   /** Writes three numbers from 0 to 99 in two digits each, with an ASCII character between them. */

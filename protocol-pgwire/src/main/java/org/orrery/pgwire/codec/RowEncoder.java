@@ -5,12 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.ClientText;
-import org.orrery.data.DoubleVector;
-import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.number.FloatCodec;
 import org.orrery.pgwire.spi.ResultColumn;
 
 /**
@@ -19,22 +16,21 @@ import org.orrery.pgwire.spi.ResultColumn;
  */
 public final class RowEncoder {
 
+  /** A DataRow's type, length and number of fields. */
+  private static final int HEADER_BYTES = 1 + Integer.BYTES + Short.BYTES;
+
   private final ByteSink sink;
   private final TypeCodec[] codecs;
   private final boolean[] isBinary;
 
-  /** Whether a column has integers or floating-point numbers in text format. */
-  private final boolean[] isNumberText;
-
-  /** For each such column whose batch holds its doubles as whole numbers, without NULLs: those. */
-  private final int[] @Nullable [] wholes;
-
+  private final QuickField[] quick;
   private final @Nullable ClientText text;
 
-  /** For each column where the sink has the last value that was formatted, with its length. */
-  private final int[] fieldStarts;
+  /** See {@link QuickField#wholes}. Most columns of wide rows of measurements have them. */
+  private final int[] @Nullable [] wholes;
 
-  private final int[] fieldBytes;
+  /** Room for a row's header and its quick fields. */
+  private final int roomBytes;
 
   /** An encoder for rows of {@code columns} into {@code sink}. */
   public RowEncoder(ByteSink sink, List<ResultColumn> columns) {
@@ -51,15 +47,13 @@ public final class RowEncoder {
     this.text = text;
     this.codecs = new TypeCodec[columns.size()];
     this.isBinary = new boolean[columns.size()];
-    this.isNumberText = new boolean[columns.size()];
+    this.quick = new QuickField[columns.size()];
     this.wholes = new int[columns.size()][];
-    this.fieldStarts = new int[columns.size()];
-    this.fieldBytes = new int[columns.size()];
+    this.roomBytes = HEADER_BYTES + QuickField.BYTES_MAX * columns.size();
     for (int i = 0; i < codecs.length; i++) {
       codecs[i] = columns.get(i).described().codec();
       isBinary[i] = columns.get(i).format() == 1;
-      isNumberText[i] =
-          !isBinary[i] && (columns.get(i).type().isInteger() || codecs[i] instanceof FloatCodec);
+      quick[i] = new QuickField(columns.get(i), text == null);
     }
   }
 
@@ -71,8 +65,9 @@ public final class RowEncoder {
    */
   public int encode(Batch batch, int from, FormatSettings settings, int bytesMax) {
     Vector[] columns = batch.columns();
-    for (int i = 0; i < wholes.length; i++) {
-      wholes[i] = isNumberText[i] && settings.extraFloatDigits() > 0 ? wholes(columns[i]) : null;
+    for (int i = 0; i < quick.length; i++) {
+      quick[i].begin(columns[i], settings);
+      wholes[i] = quick[i].wholes();
     }
     int rowCount = batch.size();
     int index = from;
@@ -81,11 +76,7 @@ public final class RowEncoder {
     try {
       while (index < rowCount && sink.length() < bytesMax) {
         rowStart = sink.length();
-        encodeRow(
-            columns,
-            batch.position(index),
-            index == from ? -1 : batch.position(index - 1),
-            settings);
+        encodeRow(columns, batch.position(index), settings);
         index++;
       }
       isWhole = true;
@@ -97,66 +88,47 @@ public final class RowEncoder {
     return index;
   }
 
-  private static int @Nullable [] wholes(Vector numbers) {
-    if (numbers instanceof DoubleVector doubles && !doubles.mayHaveNulls()) {
-      int[] mantissas = doubles.mantissas();
-      return doubles.exponent() == 0 ? mantissas : null;
-    }
-    return null;
-  }
-
-  /**
-   * Writes a row. Times repeat in sorted results, and copying their text is quicker than making it.
-   *
-   * @param before the row that the sink ends with; negative for none
-   */
-  private void encodeRow(Vector[] columns, int row, int before, FormatSettings settings) {
-    sink.writeByte('D');
-    int start = sink.skipInt();
-    sink.writeShort(codecs.length);
-    for (int i = 0; i < codecs.length; ) {
-      int next = wholes[i] == null ? i : SmallNumberFields.write(wholes, i, row, sink);
-      if (next == i) {
-        encodeField(columns[i], i, row, before, settings);
-        next++;
+  private void encodeRow(Vector[] columns, int row, FormatSettings settings) {
+    sink.ensure(roomBytes);
+    byte[] target = sink.array();
+    int start = sink.length();
+    int at = start + HEADER_BYTES;
+    QuickField[] fields = quick;
+    int[] @Nullable [] wholeColumns = wholes;
+    for (int i = 0; i < fields.length; i++) {
+      int[] numbers = wholeColumns[i];
+      int end =
+          numbers == null
+              ? fields[i].write(row, target, at)
+              : QuickField.small(numbers[row], target, at);
+      if (end == QuickField.NOT_QUICK) {
+        end = encodeField(columns[i], i, row, at, settings);
+        target = sink.array();
       }
-      i = next;
+      at = end;
     }
-    sink.putInt(start, sink.length() - start);
+    target[start] = 'D';
+    sink.putInt(start + 1, at - start - 1);
+    target[start + HEADER_BYTES - 2] = (byte) (fields.length >> Byte.SIZE);
+    target[start + HEADER_BYTES - 1] = (byte) fields.length;
+    sink.advance(at - sink.length());
   }
 
-  private void encodeField(Vector column, int i, int row, int before, FormatSettings settings) {
-    if (column.isNull(row)) {
-      sink.writeInt(-1);
-      return;
-    }
-    if (isNumberText[i] && writeSmall(column, row, settings)) {
-      return;
-    }
-    if (before >= 0
-        && column instanceof LongVector longs
-        && longs.getLong(row) == longs.getLong(before)
-        && !longs.isNull(before)) {
-      sink.writeBytes(sink.array(), fieldStarts[i], fieldBytes[i]);
-      return;
-    }
-    int lengthAt = sink.skipInt();
+  /** Lets the codec write a field at a place; returns its end, and leaves room for the others. */
+  private int encodeField(Vector column, int i, int row, int at, FormatSettings settings) {
+    sink.advance(at + Integer.BYTES - sink.length());
     if (isBinary[i]) {
       codecs[i].formatBinary(column, row, sink);
     } else {
       codecs[i].formatText(column, row, settings, sink);
       if (text != null) {
-        text.toClient(sink, lengthAt + 4);
+        text.toClient(sink, at + Integer.BYTES);
       }
     }
-    fieldStarts[i] = lengthAt;
-    fieldBytes[i] = sink.length() - lengthAt;
-    sink.putInt(lengthAt, fieldBytes[i] - 4);
-  }
-
-  private boolean writeSmall(Vector numbers, int row, FormatSettings settings) {
-    return numbers instanceof DoubleVector doubles
-        ? settings.extraFloatDigits() > 0 && SmallNumberFields.write(doubles.getDouble(row), sink)
-        : SmallNumberFields.write(((LongVector) numbers).getLong(row), sink);
+    int end = sink.length();
+    sink.putInt(at, end - at - Integer.BYTES);
+    quick[i].written(row, at, end);
+    sink.ensure(roomBytes);
+    return end;
   }
 }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
@@ -115,6 +116,47 @@ class RowEncoderTest {
           .endsWith(expected.toByteArray())
           .hasSize(7 + expected.length());
     }
+  }
+
+  @Test
+  void fieldsOfEveryLengthHaveTheTextThatTheirCodecsWrite() {
+    var random = new SplittableRandom(1);
+    var doubles = new DoubleVector(ROWS);
+    var times = new LongVector(ROWS);
+    double[] unusual = {Double.NaN, -0.0, 1e15, 9e-5, Double.NEGATIVE_INFINITY};
+    for (int row = 0; row < ROWS; row++) {
+      numbers.setLong(row, random.nextLong() >> random.nextInt(Long.SIZE));
+      labels.setString(row, "x".repeat(random.nextInt(70)));
+      doubles.setDouble(row, row < unusual.length ? unusual[row] : numbers.getLong(row) / 7e3);
+      times.setLong(row, random.nextInt(2) * 1_234_567L);
+    }
+    Vector[] vectors = {numbers, labels, doubles, times};
+    for (Vector vector : vectors) {
+      random.ints(50, unusual.length, ROWS).forEach(vector::setNull);
+    }
+    List<ResultColumn> columns =
+        Stream.of(BuiltinTypes.INT8, BuiltinTypes.TEXT, BuiltinTypes.FLOAT8, BuiltinTypes.TIMESTAMP)
+            .map(type -> ResultColumn.of("x", type))
+            .toList();
+    for (int row = 0; row < ROWS; row++) {
+      sink.writeByte('D');
+      int start = sink.skipInt();
+      sink.writeShort(vectors.length);
+      for (int i = 0; i < vectors.length; i++) {
+        int lengthAt = sink.skipInt();
+        if (!vectors[i].isNull(row)) {
+          columns.get(i).type().codec().formatText(vectors[i], row, FormatSettings.DEFAULT, sink);
+        }
+        sink.putInt(lengthAt, vectors[i].isNull(row) ? -1 : sink.length() - lengthAt - 4);
+      }
+      sink.putInt(start, sink.length() - start);
+    }
+    var growing = new ByteSink(1);
+
+    new RowEncoder(growing, columns)
+        .encode(new Batch(vectors, ROWS), 0, FormatSettings.DEFAULT, 1 << 20);
+
+    assertThat(growing.toByteArray()).isEqualTo(sink.toByteArray());
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import org.orrery.data.ByteSink;
+import org.orrery.data.EightDigits;
 
 /**
  * Text of floating-point numbers as PostgreSQL writes it: the fewest digits that read back as the
@@ -26,6 +27,15 @@ public final class FloatText {
   /** A number with more decimals may be so small that it is written with an exponent. */
   static final int PLAIN_DECIMALS_MAX = 4;
 
+  /** The room that {@link #writePlain} needs. */
+  public static final int PLAIN_BYTES_MAX = 44;
+
+  /** Stands for the end of a text that was not written. */
+  public static final int NOT_PLAIN = -1;
+
+  /** The decimals that are written at once. */
+  private static final int SIXTEEN = 16;
+
   private FloatText() {}
 
   /** 10 to the power of {@code exponent}, 0 … 22: exact. */
@@ -47,26 +57,55 @@ public final class FloatText {
           new BigDecimal(value), Math.max(1, 15 + extraFloatDigits), isNegative(value), sink);
       return;
     }
+    sink.ensure(PLAIN_BYTES_MAX);
+    int end = writePlain(value, sink.array(), sink.length());
+    if (end != NOT_PLAIN) {
+      sink.advance(end - sink.length());
+      return;
+    }
     double magnitude = Math.abs(value);
     if (isNegative(value)) {
       sink.writeByte('-');
     }
-    if (magnitude < PLAIN_MAX && magnitude == (long) magnitude) {
-      sink.writeDecimal((long) magnitude);
-    } else if (magnitude < PLAIN_MAX && magnitude >= ShortestDecimal.MIN) {
-      long decimal = ShortestDecimal.of(magnitude);
-      int decimals = (int) decimal & ((1 << ShortestDecimal.DECIMALS_BITS) - 1);
-      // The decimal has the same whole part, which spares a division.
-      long whole = (long) magnitude;
-      long digits = decimal >>> ShortestDecimal.DECIMALS_BITS;
-      sink.writeDecimal(whole);
-      sink.writeByte('.');
-      sink.writeDigits(
-          whole == 0 ? digits : digits - whole * NumericText.power(decimals), decimals);
-    } else {
-      var digits = Digits.parse(Double.toString(magnitude));
-      writeShortest(correct(digits, magnitude), 15, sink);
+    writeShortest(correct(Digits.parse(Double.toString(magnitude)), magnitude), 15, sink);
+  }
+
+  /**
+   * Writes a float8's shortest text, if that has no exponent. Few branches depend on the digits,
+   * which nobody could predict.
+   *
+   * @param target has room for {@link #PLAIN_BYTES_MAX} from {@code start} on
+   * @return where the text ends, or {@link #NOT_PLAIN}
+   */
+  public static int writePlain(double value, byte[] target, int start) {
+    double magnitude = Math.abs(value);
+    if (!(magnitude < PLAIN_MAX && (magnitude >= ShortestDecimal.MIN || magnitude == 0))) {
+      return NOT_PLAIN;
     }
+    target[start] = '-';
+    long whole = (long) magnitude;
+    int at =
+        EightDigits.writeWhole(
+            whole, target, start + (int) (Double.doubleToRawLongBits(value) >>> 63));
+    return whole == magnitude ? at : writeFraction(magnitude, whole, target, at);
+  }
+
+  private static int writeFraction(double magnitude, long whole, byte[] target, int start) {
+    target[start] = '.';
+    int at = start + 1;
+    long digits = ShortestDecimal.of(magnitude);
+    int decimals = ShortestDecimal.decimalsOf(magnitude);
+    long sixteen;
+    if (decimals > SIXTEEN) {
+      long first = digits / (EightDigits.LIMIT * EightDigits.LIMIT);
+      at = EightDigits.write(first << (Long.SIZE - Byte.SIZE), decimals - SIXTEEN, target, at);
+      sixteen = digits - first * EightDigits.LIMIT * EightDigits.LIMIT;
+    } else {
+      // The decimal has the same whole part, which spares a division.
+      sixteen =
+          (digits - whole * NumericText.power(decimals)) * NumericText.power(SIXTEEN - decimals);
+    }
+    return EightDigits.writeDecimals(sixteen, target, at);
   }
 
   /**
@@ -185,7 +224,7 @@ public final class FloatText {
   /** Plain notation for exponents -4 … {@code fixedLimit} - 1, else scientific. */
   private static void writeShortest(Digits digits, int fixedLimit, ByteSink sink) {
     if (digits.exponent() >= -4 && digits.exponent() < fixedLimit) {
-      writePlain(digits, sink);
+      writeWithPoint(digits, sink);
     } else {
       writeScientific(digits, sink);
     }
@@ -201,7 +240,7 @@ public final class FloatText {
     writeShortest(rounded, precision, sink);
   }
 
-  private static void writePlain(Digits digits, ByteSink sink) {
+  private static void writeWithPoint(Digits digits, ByteSink sink) {
     String text = digits.text();
     int point = digits.exponent() + 1;
     if (point <= 0) {

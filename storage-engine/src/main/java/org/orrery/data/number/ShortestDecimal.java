@@ -18,9 +18,6 @@ final class ShortestDecimal {
   /** The least value taken. */
   static final double MIN = 1e-4;
 
-  /** Bits of a result that are the number of decimals. */
-  static final int DECIMALS_BITS = 6;
-
   private static final int FRACTION_BITS = 52;
   private static final int EXPONENT_BIAS = 1075;
   private static final long HIDDEN_BIT = 1L << FRACTION_BITS;
@@ -40,21 +37,26 @@ final class ShortestDecimal {
    * Finds the decimal of a fraction.
    *
    * @param magnitude at least {@link #MIN} and below 2^50, no whole number
-   * @return its digits as an integer, no zero at the end, above {@link #DECIMALS_BITS} bits that
-   *     say how many of them are decimals
+   * @return its digits as an integer below 10^17, filled with zeros to {@link #decimalsOf}
    */
   static long of(double magnitude) {
     long bits = Double.doubleToRawLongBits(magnitude);
     long mantissa = (bits & (HIDDEN_BIT - 1)) | HIDDEN_BIT;
     int exponent = (int) (bits >>> FRACTION_BITS) - EXPONENT_BIAS;
-    // 1262611 / 2^22 is the logarithm of 2.
-    int decimals = -((exponent * 1262611) >> 22);
+    int decimals = decimalsOf(magnitude);
     // In parts of 2^-shift units, the value is mantissa × gap, and doubles are one gap apart.
     // The gap below a power of two is smaller, but such a value is a multiple of ten itself.
     int shift = -exponent - decimals;
     long gap = POWERS_OF_FIVE[decimals];
     long low = mantissa * gap;
     long below = Math.multiplyHigh(mantissa, gap) << (Long.SIZE - shift) | low >>> shift;
+    return chosen(below, low, gap, shift);
+  }
+
+  /**
+   * The candidate near a value, of which {@code below} are whole units and {@code low} the parts.
+   */
+  private static long chosen(long below, long low, long gap, int shift) {
     long tens = Math.multiplyHigh(below, TENTH);
     // A gap is odd, so no candidate lies in the middle between two doubles. The choices are as
     // good as random, so they are made with signs and not with branches.
@@ -64,22 +66,13 @@ final class ShortestDecimal {
     long isShort = isShortBelow | isShortAbove;
     // A value in the middle between two units goes to the even one.
     long nearest = 10 * tens + ((aboveTens + (1L << (shift - 1)) - 1 + (below & 1)) >>> shift);
-    long digits = nearest ^ ((nearest ^ (tens + isShortAbove)) & -isShort);
-    return stripped(digits, decimals - (int) isShort);
+    return nearest ^ ((nearest ^ 10 * (tens + isShortAbove)) & -isShort);
   }
 
-  /** Without zeros at the end. The divisors are constants, which the JVM multiplies by. */
-  private static long stripped(long digits, int decimals) {
-    long rest = digits;
-    int left = decimals;
-    if (rest % 10 == 0) {
-      for (; rest % 10_000 == 0; left -= 4) {
-        rest /= 10_000;
-      }
-      for (; rest % 10 == 0; left--) {
-        rest /= 10;
-      }
-    }
-    return rest << DECIMALS_BITS | left;
+  /** How many decimals the digits of a fraction have: 1 to 16, and below one half up to 20. */
+  static int decimalsOf(double magnitude) {
+    int exponent = (int) (Double.doubleToRawLongBits(magnitude) >>> FRACTION_BITS) - EXPONENT_BIAS;
+    // 1262611 / 2^22 is the logarithm of 2.
+    return -((exponent * 1262611) >> 22);
   }
 }

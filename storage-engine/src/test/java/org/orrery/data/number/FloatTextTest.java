@@ -16,6 +16,9 @@ class FloatTextTest {
     var random = new SplittableRandom(1);
     for (int i = 0; i < ROUNDS; i++) {
       check(random.nextDouble() * 100);
+      check(random.nextDouble() / (1 << random.nextInt(14)));
+      check(random.nextInt(1_000) / 1e4);
+      check((double) random.nextLong(1L << random.nextInt(1, 50)));
       check(random.nextInt(100_000) / (1.0 + random.nextInt(3600)));
       check(random.nextLong(1L << 49) / Math.pow(10, random.nextInt(16)));
       double power = Math.scalb(1.0, random.nextInt(62) - 13);
@@ -61,8 +64,9 @@ class FloatTextTest {
     }
     var sink = new ByteSink(32);
     FloatText.writeDouble(value, 1, sink);
+    FloatText.writeDouble(-value, 1, sink);
 
-    assertThat(sink.toString())
-        .isEqualTo(new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString());
+    String text = new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
+    assertThat(sink.toString()).isEqualTo(text + "-" + text);
   }
 }
