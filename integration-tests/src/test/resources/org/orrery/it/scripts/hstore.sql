@@ -58,6 +58,9 @@ select s = 'k=>v' from h order by id;
 select 'a=>1,a=>2'::hstore, 'b=>1,aa=>2,c=>3'::hstore;
 --> (hstore hstore, hstore hstore)
 --> "a"=>"1" | "b"=>"1", "c"=>"3", "aa"=>"2"
+SELECT row(1, 3) #= 'f1=>11'::hstore AS a, populate_record(row(1, 'a'::text), 'f2=>b'::hstore);
+--> (a record, populate_record record)
+--> (11,3) | (1,b)
 select s #= null::hstore from h where false;
 --> (?column? hstore)
 select populate_record(null::h, 'id=>5');

@@ -542,12 +542,13 @@ public final class Rels {
     private final int number;
     private final boolean isAll;
 
-    /** A recursive union. */
-    public RecursiveUnion(RelNode initial, RelNode recursive, int number, boolean isAll) {
+    /** A recursive union; columns of the inputs behind {@code rowType} tell its rows apart. */
+    public RecursiveUnion(
+        RelNode initial, RelNode recursive, int number, boolean isAll, RelDataType rowType) {
       super(initial.getCluster(), traits(initial.getCluster()), initial, recursive);
       this.number = number;
       this.isAll = isAll;
-      this.rowType = initial.getRowType();
+      this.rowType = rowType;
     }
 
     /** Its number, shared with its work table. */
@@ -562,7 +563,7 @@ public final class Rels {
 
     @Override
     public RelNode copy(RelTraitSet traitSet, List<RelNode> inputs) {
-      return new RecursiveUnion(inputs.get(0), inputs.get(1), number, isAll);
+      return new RecursiveUnion(inputs.get(0), inputs.get(1), number, isAll, getRowType());
     }
 
     @Override

@@ -98,6 +98,10 @@ final class CallBinder {
     }
     return switch (resolved.function().implementation()) {
       case FunctionDef.Implementation.Aggregate _ -> {
+        Bound rank = HypotheticalRanks.bind(binder, call, arguments, resolved.function());
+        if (rank != null) {
+          yield rank;
+        }
         OrderedSets.check(call, resolved.function());
         yield new AggregateBinder(binder, call).bind(resolved);
       }
@@ -457,9 +461,10 @@ final class CallBinder {
           .at(call.position());
     }
     RexNode rex = analysis.call(resolved.function(), resolved.type(), resolved.arguments());
-    boolean isVolatile = resolved.function().isVolatile();
+    // Other clauses mean the call in the select list, even if it is volatile.
+    boolean isApart = resolved.function().isVolatile() && binder.clause == Clause.SELECT;
     RexNode column =
-        analysis.collations.result(collector.add(rex, isVolatile, call.position()), resolved);
+        analysis.collations.result(collector.add(rex, isApart, call.position()), resolved);
     SqlType domain = resolved.domain();
     return new Bound.Value(column, resolved.type().base(), -1, call.position())
         .as(domain != null && domain.isConstrained() ? domain : resolved.type());

@@ -275,14 +275,17 @@ final class Coercion {
             ? composite(row.fields(), target, context, position)
             : tryConvert(value, target, typmod, context);
     if (converted == null) {
-      throw OrreryException.of(
-              SqlState.CANNOT_COERCE,
-              "cannot cast type %s to %s",
-              TypeNames.format(value.declared(), -1),
-              TypeNames.format(target, -1))
-          .at(position);
+      throw impossible(value, target).at(position);
     }
     return converted;
+  }
+
+  static OrreryException impossible(Bound value, SqlType target) {
+    return OrreryException.of(
+        SqlState.CANNOT_COERCE,
+        "cannot cast type %s to %s",
+        TypeNames.format(value.declared(), -1),
+        TypeNames.format(target, -1));
   }
 
   private Bound.Value convert(Bound value, SqlType target, int typmod, Context context) {

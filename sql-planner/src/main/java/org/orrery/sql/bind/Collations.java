@@ -417,8 +417,9 @@ final class Collations {
   }
 
   /**
-   * A call of {@code first} or {@code last} with the key of its second argument. For arrays of
-   * records that need keys, {@code min} and {@code max} become the first value in their order.
+   * A call of {@code first} or {@code last} with the key of its second argument, or of {@code mode}
+   * with a key before its value. For arrays of records that need keys, {@code min} and {@code max}
+   * become the first value in their order.
    */
   private AggregateCalls.Call chosenByKeys(AggregateCalls.Call call) {
     List<RexNode> arguments = call.arguments();
@@ -427,6 +428,11 @@ final class Collations {
       List<RexNode> keyed = List.of(arguments.getFirst(), ordered(arguments.getLast()));
       return new AggregateCalls.Call(
           call.function(), call.type(), keyed, call.filter(), call.isDistinct(), call.order());
+    }
+    if (name.equals("mode") && !grouped(arguments.getFirst()).equals(arguments.getFirst())) {
+      List<RexNode> keyed = List.of(grouped(arguments.getFirst()), arguments.getFirst());
+      return new AggregateCalls.Call(
+          call.function(), call.type(), keyed, call.filter(), false, call.order());
     }
     if ((!name.equals("min") && !name.equals("max")) || !RecordKeys.holdsRows(call.type())) {
       return call;

@@ -352,6 +352,14 @@ final class ExpressionBinder {
     if (operand instanceof Bound.Literal && target.type() == BuiltinTypes.UNKNOWN) {
       return operand;
     }
+    if (!operand.isUnknown() && Polymorphism.isPolymorphic(target.type())) {
+      // A value that fits such a type stays as it is.
+      if (!Polymorphism.isConsistent(
+          analysis.coercion, List.of(operand.type()), List.of(target.type()))) {
+        throw Coercion.impossible(operand, target.type()).at(cast.position());
+      }
+      return operand;
+    }
     if (operand instanceof Bound.Row && !target.type().isRow()) {
       operand = analysis.coercion.value(operand);
     }

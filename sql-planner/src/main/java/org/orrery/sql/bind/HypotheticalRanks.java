@@ -13,10 +13,13 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.aggregate.OpaqueStates;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.SortItem;
+import org.orrery.sql.routine.RoutineFunctions;
 
 /**
  * {@code rank}, {@code dense_rank}, {@code percent_rank} and {@code cume_dist} with WITHIN GROUP:
@@ -38,12 +41,12 @@ final class HypotheticalRanks {
   private final @Nullable RexNode filter;
   private final AggregateBinder.Owner owner;
 
-  private HypotheticalRanks(ExpressionBinder binder, FunctionCall call) {
+  private HypotheticalRanks(ExpressionBinder binder, FunctionCall call, List<Bound> arguments) {
     this.binder = binder;
     this.analysis = binder.analysis;
     this.call = call;
     this.position = call.position();
-    bindArguments();
+    pair(arguments);
     var aggregate = new AggregateBinder(binder, call);
     List<RexNode> read = Stream.concat(supposed.stream(), keys.stream()).toList();
     this.filter = aggregate.filter();
@@ -70,12 +73,24 @@ final class HypotheticalRanks {
       throw OrreryException.notSupported("OVER is not supported for ordered-set aggregate %s", name)
           .at(call.position());
     }
-    return new HypotheticalRanks(binder, call).place(name);
+    return new HypotheticalRanks(binder, call, binder.calls().arguments(call)).place(name);
+  }
+
+  /** Binds a call of a user's aggregate that has the functions of one of these; else null. */
+  static @Nullable Bound bind(
+      ExpressionBinder binder, FunctionCall call, List<Bound> arguments, FunctionDef aggregate) {
+    AggregateParts parts = RoutineFunctions.partsOf(aggregate);
+    FunctionDef finisher =
+        parts == null ? null : binder.analysis.functions.function(parts.finalOid());
+    String name = finisher == null ? null : OpaqueStates.rank(finisher);
+    if (name != null && !call.withinGroup()) {
+      throw OrderedSets.withinGroupRequired(call);
+    }
+    return name == null ? null : new HypotheticalRanks(binder, call, arguments).place(name);
   }
 
   /** Each direct argument has an ordering column, and both get their common type. */
-  private void bindArguments() {
-    List<Bound> arguments = binder.calls().arguments(call);
+  private void pair(List<Bound> arguments) {
     int direct = call.arguments().size();
     if (direct != call.orderBy().size()) {
       throw OrderedSets.notFound(call, arguments.stream().map(Bound::type).toList())

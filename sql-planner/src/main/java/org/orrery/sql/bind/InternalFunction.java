@@ -15,6 +15,7 @@ enum InternalFunction {
   IDENTITY(2),
   /** Stands for a system column that cannot be read where it is; fails only if it is computed. */
   UNAVAILABLE(3),
+  ROWS_NEEDED(4),
   XMLCONCAT(20),
   XMLELEMENT(21),
   XMLFOREST(22),

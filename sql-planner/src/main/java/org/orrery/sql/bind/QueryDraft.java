@@ -14,15 +14,36 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.RowIdColumns;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Kernels;
 
 /**
  * A query whose columns may still be {@code unknown}: a UNION or INSERT around it can give them
  * types before it is finished.
  */
 final class QueryDraft {
+
+  /** The sum of OFFSET and LIMIT. A LIMIT that is NULL or not positive stays as it is. */
+  private static final FunctionDef ROWS_NEEDED =
+      InternalFunction.ROWS_NEEDED.of(
+          List.of(BuiltinTypes.INT8, BuiltinTypes.INT8),
+          BuiltinTypes.INT8,
+          Kernels.rows(
+              (_, a, row, result) -> {
+                if (a[0].get(row) instanceof Long offset
+                    && a[1].get(row) instanceof Long fetch
+                    && offset > 0
+                    && fetch > 0) {
+                  result.set(row, Math.min(fetch, Long.MAX_VALUE - offset) + offset);
+                } else {
+                  result.copyFrom(a[1], row, row);
+                }
+              }));
 
   private final Analysis analysis;
   private final RelNode input;
@@ -164,7 +185,15 @@ final class QueryDraft {
     if (!locks.isEmpty()) {
       rel = new Rels.LockRows(rel, locks);
     }
-    if (offset != null || fetch != null) {
+    // PostgreSQL makes the volatile calls of the rows that OFFSET leaves out.
+    boolean isOffsetLast =
+        offset != null
+            && late.values().values().stream().anyMatch(Volatility::isVolatile)
+            && (fetch == null
+                || (Reevaluation.isRepeatable(offset) && Reevaluation.isRepeatable(fetch)));
+    if (isOffsetLast) {
+      rel = withSkippedRows(rel);
+    } else if (offset != null || fetch != null) {
       rel = new Rels.Limit(rel, offset, fetch, withTies);
     }
     if (visible < targets.size() || !late.isEmpty() || rel.getRowType().getFieldCount() > width) {
@@ -182,7 +211,19 @@ final class QueryDraft {
       }
       rel = Relations.project(rel, kept, keptNames);
     }
+    if (isOffsetLast) {
+      rel = new Rels.Limit(rel, offset, null, false);
+    }
     return new BoundQuery(rel, Relations.references(analysis, rel, columns()));
+  }
+
+  /** The rows up to the last one that LIMIT keeps. */
+  private RelNode withSkippedRows(RelNode rows) {
+    if (offset == null || fetch == null) {
+      return rows;
+    }
+    RexNode count = analysis.call(ROWS_NEEDED, BuiltinTypes.INT8, List.of(offset, fetch));
+    return new Rels.Limit(rows, null, analysis.fold(count), withTies);
   }
 
   private RelNode distinct(RelNode rows) {

@@ -18,11 +18,11 @@ final class SetCalls {
   private final SortedSet<Integer> wanted = new TreeSet<>();
 
   /**
-   * Adds a call. An equal one takes its place: calls beside each other run in step, so both have
-   * the same rows unless the function is volatile.
+   * Adds a call. Unless it must run apart, an equal one takes its place: calls beside each other
+   * run in step, so both have the same rows.
    */
-  Placeholder add(RexNode call, boolean isVolatile, int position) {
-    int number = isVolatile ? -1 : calls.indexOf(call);
+  Placeholder add(RexNode call, boolean isApart, int position) {
+    int number = isApart ? -1 : calls.indexOf(call);
     if (number < 0) {
       number = calls.size();
       calls.add(call);

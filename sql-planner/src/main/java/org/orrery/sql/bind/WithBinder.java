@@ -11,8 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -244,14 +248,38 @@ final class WithBinder {
       if (value.type() == BuiltinTypes.RECORD_ARRAY) {
         columns.set(i, columns.get(i).withFields(operands.columns().get(i).fields()));
       }
-      checkCollation(expression, i, columns.get(i), right.columns().get(i), union.all());
+      checkCollation(expression, i, columns.get(i), right.columns().get(i));
       if (!union.all()) {
         new OperatorResolver(analysis).requireEquality(value.type(), value.position());
       }
     }
-    RelNode rel = new Rels.RecursiveUnion(operands.left(), operands.right(), number, union.all());
+    List<Target> compared = union.all() ? List.of() : operands.columns();
+    RelNode rel =
+        new Rels.RecursiveUnion(
+            withKeys(operands.left(), compared),
+            withKeys(operands.right(), compared),
+            number,
+            union.all(),
+            operands.left().getRowType());
     return CommonTable.of(
         rel, Relations.references(analysis, rel, columns), spool(expression, rel));
+  }
+
+  /**
+   * A term with a key behind its columns for each of them, if their bytes do not tell rows apart.
+   */
+  private RelNode withKeys(RelNode term, List<Target> compared) {
+    List<Integer> all = IntStream.range(0, compared.size()).boxed().toList();
+    Collations.Keyed keyed = analysis.collations.keyed(term, compared, all, SqlKind.EQUALS);
+    if (keyed.columns().equals(all)) {
+      return term;
+    }
+    List<RexNode> values =
+        Stream.concat(all.stream(), keyed.columns().stream())
+            .<RexNode>map(column -> analysis.rex.makeInputRef(keyed.rel(), column))
+            .toList();
+    return Relations.project(
+        keyed.rel(), values, IntStream.range(0, values.size()).mapToObj(i -> "$" + i).toList());
   }
 
   /** The rows of the last round, with the types of the initial term; unknown ones become text. */
@@ -303,11 +331,7 @@ final class WithBinder {
   }
 
   private void checkCollation(
-      CommonTableExpression expression,
-      int index,
-      Target initial,
-      Target recursive,
-      boolean isAll) {
+      CommonTableExpression expression, int index, Target initial, Target recursive) {
     DerivedCollation overall = DerivedCollation.merge(initial.collation(), recursive.collation());
     int oid = DerivedCollation.oid(initial.collation());
     if (overall != null && DerivedCollation.oid(overall) != oid) {
@@ -321,10 +345,6 @@ final class WithBinder {
               Objects.requireNonNullElse(overall.rival(), overall).entry().name())
           .withHint("Use the COLLATE clause to set the collation of the non-recursive term.")
           .at(initial.value().position());
-    }
-    if (overall != null && !isAll && !overall.entry().isDeterministic()) {
-      throw OrreryException.notSupported(
-          "a recursive UNION is not supported under a nondeterministic collation");
     }
   }
 }

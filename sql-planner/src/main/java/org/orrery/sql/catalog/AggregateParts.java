@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.codec.WhenAbsent;
  * @param combineOid function that makes one of two states; 0 for none
  * @param sortOperatorOid operator by which the first of sorted rows is the result; 0 for none
  * @param directCount arguments before ORDER BY of an ordered-set aggregate; -1 for other aggregates
+ * @param isHypothetical whether the last direct arguments are a row that is supposed among the rest
  * @param serialOid function that makes bytes of a state; 0 for none
  * @param deserialOid function that makes a state of those bytes; 0 for none
  * @param builtInOid the built-in aggregate that has the same functions, and runs; 0 for none
@@ -35,6 +36,7 @@ public record AggregateParts(
     int combineOid,
     int sortOperatorOid,
     @WhenAbsent("-1") int directCount,
+    boolean isHypothetical,
     int serialOid,
     int deserialOid,
     int builtInOid,
@@ -54,6 +56,11 @@ public record AggregateParts(
       int finalOid,
       boolean isFinalExtra,
       char finalModify) {}
+
+  /** Its {@code aggkind}: normal, ordered-set or hypothetical-set. */
+  public char kind() {
+    return directCount < 0 ? 'n' : isHypothetical ? 'h' : 'o';
+  }
 
   /** OIDs of its functions; 0 stands for one that it lacks. */
   List<Integer> functions() {
@@ -76,6 +83,7 @@ public record AggregateParts(
         combineOid,
         sortOperatorOid,
         directCount,
+        isHypothetical,
         serialOid,
         deserialOid,
         builtInOid,

@@ -2,6 +2,7 @@ package org.orrery.sql.contrib;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -9,6 +10,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.hstore.Hstore;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
@@ -47,7 +49,10 @@ final class HstoreRecords {
 
     @Override
     public void evaluate(EvaluationContext context, Vector[] arguments, int row, Vector result) {
-      List<SqlType.Attribute> columns = type.attributes();
+      List<SqlType.Attribute> columns =
+          type == BuiltinTypes.RECORD && !arguments[0].isNull(row)
+              ? fieldsOf(RecordValue.read((BytesVector) arguments[0], row))
+              : type.attributes();
       if (columns.isEmpty()) {
         throw OrreryException.of(SqlState.DATATYPE_MISMATCH, "first argument must be a rowtype");
       }
@@ -67,6 +72,18 @@ final class HstoreRecords {
       RecordValue.writeNames(columns.stream().map(SqlType.Attribute::name).toList(), sink);
       result.setNotNull(row);
       ((BytesVector) result).setBytes(row, sink);
+    }
+
+    private static List<SqlType.Attribute> fieldsOf(RecordValue record) {
+      return IntStream.range(0, record.types().size())
+          .mapToObj(
+              i ->
+                  SqlType.Attribute.of(
+                      i + 1,
+                      record.names().isEmpty() ? "f" + (i + 1) : record.names().get(i),
+                      record.types().get(i),
+                      -1))
+          .toList();
     }
 
     private static Vector field(

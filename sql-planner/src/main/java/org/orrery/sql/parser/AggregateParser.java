@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DdlStatement.DefinitionItem;
 import org.orrery.sql.parser.ast.DdlStatement.FunctionParameter;
+import org.orrery.sql.parser.ast.DdlStatement.ParameterMode;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.Statement;
@@ -65,7 +66,24 @@ final class AggregateParser {
       } while (cursor.accept(',') || (directCount < 0 && cursor.is(ORDER)));
     }
     cursor.expect(')');
+    if (directCount > 0 && to.get(directCount - 1).mode() == ParameterMode.VARIADIC) {
+      dropSecondVariadic(to, directCount);
+    }
     return directCount;
+  }
+
+  /** A variadic direct argument is written again behind ORDER BY, and counts once. */
+  private static void dropSecondVariadic(List<FunctionParameter> all, int directCount) {
+    FunctionParameter second = all.get(directCount);
+    if (all.size() > directCount + 1
+        || second.mode() != ParameterMode.VARIADIC
+        || !second.type().names().equals(all.get(directCount - 1).type().names())) {
+      throw OrreryException.notSupported(
+              "an ordered-set aggregate with a VARIADIC direct argument must have one VARIADIC"
+                  + " aggregated argument of the same data type")
+          .at(second.type().position());
+    }
+    all.removeLast();
   }
 
   private FunctionParameter parameter() {

@@ -218,7 +218,11 @@ final class PlanLowering {
       case SharedResult shared -> shared(shared);
       case Rels.RecursiveUnion union ->
           new PhysicalPlan.RecursiveUnion(
-              union.number(), union.isAll(), lower(union.getLeft()), lower(union.getRight()));
+              union.number(),
+              union.isAll(),
+              lower(union.getLeft()),
+              lower(union.getRight()),
+              types(union.getRowType()));
       case CursorScan scan -> scans.current(scan);
       case Rels.WorkTable table ->
           new PhysicalPlan.WorkTable(table.number(), types(table.getRowType()));

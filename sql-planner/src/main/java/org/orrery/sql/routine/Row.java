@@ -10,18 +10,25 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.pgwire.spi.ResultColumn;
 
 /**
  * One row with the names and types of its fields, as routines handle it.
  *
  * @param values as given by {@link Vector#get}; the array is the row's own
  * @param type the composite type that has these fields; {@code record} for none
+ * @param collations OIDs of the fields' collations; empty if {@code type} knows them, or all are 0
  */
 public record Row(
-    List<String> names, List<SqlType> types, @Nullable Object[] values, SqlType type) {
+    List<String> names,
+    List<SqlType> types,
+    @Nullable Object[] values,
+    SqlType type,
+    List<Integer> collations) {
+
   /** A row of no named type. */
   public Row(List<String> names, List<SqlType> types, @Nullable Object[] values) {
-    this(names, types, values, BuiltinTypes.RECORD);
+    this(names, types, values, BuiltinTypes.RECORD, List.of());
   }
 
   /** A row of NULLs with the fields of a composite type. */
@@ -31,12 +38,13 @@ public record Row(
         fields.stream().map(SqlType.Attribute::name).toList(),
         fields.stream().map(SqlType.Attribute::type).toList(),
         new @Nullable Object[fields.size()],
-        composite);
+        composite,
+        List.of());
   }
 
   /** A row with the same fields and other values. */
   public Row with(@Nullable Object[] newValues) {
-    return new Row(names, types, newValues, type);
+    return new Row(names, types, newValues, type, collations);
   }
 
   /** A row of NULLs with the same fields. */
@@ -46,7 +54,7 @@ public record Row(
 
   /** The same values as a row of a composite type that has these fields. */
   public Row as(SqlType composite) {
-    return new Row(names, types, values, composite);
+    return new Row(names, types, values, composite, List.of());
   }
 
   /** The type modifier of a field; -1 for none. */
@@ -59,13 +67,36 @@ public record Row(
     return new Row(names, types, new @Nullable Object[types.size()]);
   }
 
+  /** A row of NULLs for the rows of a query, which have these types. */
+  public static Row ofResult(@Nullable List<ResultColumn> columns, List<SqlType> types) {
+    var names = new String[columns == null ? 0 : columns.size()];
+    List<Integer> collations = List.of();
+    for (int i = 0; columns != null && i < names.length; i++) {
+      names[i] = columns.get(i).name();
+      if (columns.get(i).collationOid() != 0 && collations.isEmpty()) {
+        collations = columns.stream().map(ResultColumn::collationOid).toList();
+      }
+    }
+    return new Row(
+        List.of(names), types, new @Nullable Object[types.size()], BuiltinTypes.RECORD, collations);
+  }
+
   /** The selected row {@code index} of a batch. */
   public static Row of(List<String> names, List<SqlType> types, Batch batch, int index) {
-    var values = new @Nullable Object[types.size()];
-    for (int i = 0; i < values.length; i++) {
+    return new Row(names, types, values(batch, index, types.size()));
+  }
+
+  /** A row with the same fields and the values of the selected row {@code index} of a batch. */
+  public Row with(Batch batch, int index) {
+    return with(values(batch, index, types.size()));
+  }
+
+  private static @Nullable Object[] values(Batch batch, int index, int count) {
+    var values = new @Nullable Object[count];
+    for (int i = 0; i < count; i++) {
       values[i] = batch.column(i).get(batch.position(index));
     }
-    return new Row(names, types, values);
+    return values;
   }
 
   /** A value of type {@code record} taken apart. */
@@ -89,7 +120,7 @@ public record Row(
         names.add("f" + i);
       }
     }
-    return new Row(names, value.types(), values, type);
+    return new Row(names, value.types(), values, type, List.of());
   }
 
   /** The row as a value of type {@code record}. */
@@ -112,6 +143,9 @@ public record Row(
 
   /** Whether another row has the same fields, so that plans made for one serve both. */
   public boolean hasShapeOf(Row other) {
-    return type == other.type && types.equals(other.types) && names.equals(other.names);
+    return type == other.type
+        && types.equals(other.types)
+        && names.equals(other.names)
+        && collations.equals(other.collations);
   }
 }

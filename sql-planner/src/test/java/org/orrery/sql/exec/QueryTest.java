@@ -144,11 +144,14 @@ class QueryTest {
     Expr next = op(op(in(0, INT), "+", lit(1)), "%", lit(5));
     var step = new PhysicalPlan.Project(table, List.of(next));
 
-    assertThat(lab.run(new PhysicalPlan.RecursiveUnion(5, false, literals(ONE, "3", "3"), step)))
+    assertThat(
+            lab.run(new PhysicalPlan.RecursiveUnion(5, false, literals(ONE, "3", "3"), step, ONE)))
         .containsExactly("3", "4", "0", "1", "2");
     var upTo6 = new PhysicalPlan.Filter(table, op(in(0, INT), "<", lit(6)));
     var plusOne = new PhysicalPlan.Project(upTo6, List.of(op(in(0, INT), "+", lit(1))));
-    assertThat(lab.run(new PhysicalPlan.RecursiveUnion(5, true, literals(ONE, "4", "4"), plusOne)))
+    assertThat(
+            lab.run(
+                new PhysicalPlan.RecursiveUnion(5, true, literals(ONE, "4", "4"), plusOne, ONE)))
         .containsExactly("4", "4", "5", "5", "6", "6");
   }
 

@@ -1,12 +1,16 @@
 package org.orrery.data.network;
 
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses of IPv4 and IPv6 as text. */
 public final class InetText {
 
   private static final int V6_GROUPS = 8;
+
+  private static final Pattern HEX = Pattern.compile("0[xX]\\p{XDigit}{1,8}");
 
   private InetText() {}
 
@@ -16,7 +20,12 @@ public final class InetText {
     String host = slash < 0 ? text : text.substring(0, slash);
     boolean isV6 = host.indexOf(':') >= 0;
     byte[] address = new byte[isV6 ? 16 : 4];
-    int octets = isV6 ? 0 : parseV4(host, address);
+    int octets =
+        isV6
+            ? 0
+            : isNetwork && HEX.matcher(host).matches()
+                ? parseHex(host.substring(2), address)
+                : parseV4(host, address);
     if (isV6 ? !parseV6(host, address) : octets < (isNetwork || slash >= 0 ? 1 : 4)) {
       return null;
     }
@@ -33,7 +42,7 @@ public final class InetText {
   private static int networkBits(byte[] address, int octets) {
     int first = address[0] & 0xff;
     int bits = first >= 240 ? 32 : first >= 224 ? 8 : first >= 192 ? 24 : first >= 128 ? 16 : 8;
-    return Math.max(bits, 8 * octets);
+    return first == 224 && octets == 1 ? 4 : Math.max(bits, 8 * octets);
   }
 
   /** A decimal number up to a maximum; -1 for anything else. */
@@ -61,6 +70,13 @@ public final class InetText {
       address[i] = (byte) octet;
     }
     return parts.length;
+  }
+
+  /** How many octets hexadecimal digits begin. */
+  private static int parseHex(String digits, byte[] address) {
+    byte[] octets = HexFormat.of().parseHex(digits.length() % 2 == 0 ? digits : digits + "0");
+    System.arraycopy(octets, 0, address, 0, octets.length);
+    return octets.length;
   }
 
   private static boolean parseV6(String text, byte[] address) {

@@ -48,11 +48,15 @@ public record TsVector(List<Lexeme> lexemes) {
 
     /** The words so far. */
     public TsVector build() {
+      return build(Lexeme.POSITIONS_MAX);
+    }
+
+    /** The words so far, each with its first positions. */
+    public TsVector build(int positionsMax) {
       var lexemes = new ArrayList<Lexeme>(words.size());
       words.forEach(
           (word, positions) ->
-              lexemes.add(
-                  new Lexeme(word, positions.stream().limit(Lexeme.POSITIONS_MAX).toList())));
+              lexemes.add(new Lexeme(word, positions.stream().limit(positionsMax).toList())));
       return new TsVector(lexemes);
     }
   }

@@ -19,7 +19,8 @@ public final class UnsignedCodec implements TypeCodec {
    * A codec of unsigned numbers.
    *
    * @param width bytes of the binary form: 4 or 8
-   * @param isLenient whether text that is no number reads as its leading digits, as xid's does
+   * @param isLenient whether text reads as its leading digits, also octal or hexadecimal ones, as
+   *     xid's does
    */
   public UnsignedCodec(String typeName, int width, boolean isLenient) {
     this.typeName = typeName;
@@ -43,10 +44,15 @@ public final class UnsignedCodec implements TypeCodec {
       isNegative = text[at] == '-';
       at++;
     }
+    int radix = isLenient && at < end && text[at] == '0' ? 8 : 10;
+    if (radix == 8 && at + 1 < end && (text[at + 1] == 'x' || text[at + 1] == 'X')) {
+      radix = 16;
+      at += 2;
+    }
     int first = at;
     long value = 0;
-    for (; at < end && Ascii.isDigit(text[at]); at++) {
-      value = value * 10 + (text[at] - '0');
+    for (; at < end && Character.digit(text[at], radix) >= 0; at++) {
+      value = value * radix + Character.digit(text[at], radix);
       if (width == 4 && value > 0xffff_ffffL && !isLenient) {
         throw TypeErrors.valueOutOfRange(typeName, text, offset, length);
       }

@@ -1,6 +1,5 @@
 package org.orrery.data.type;
 
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -19,7 +18,7 @@ final class VoidCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    throw OrreryException.notSupported("cannot accept a value of type void");
+    parseBinary(text, offset, length, typmod, target, row);
   }
 
   @Override

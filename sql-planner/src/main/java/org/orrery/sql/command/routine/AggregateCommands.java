@@ -62,6 +62,9 @@ public final class AggregateCommands {
     checkMovingItems();
     directCount = create.directCount();
     List<Parameter> parameters = parameters(create);
+    if (isSet("hypothetical")) {
+      checkHypothetical(parameters);
+    }
     SqlType state = state("", parameters);
     char parallel = RoutineOptions.parallel(text("parallel"), 'u');
     AggregateParts parts = parts(parameters, state);
@@ -105,15 +108,15 @@ public final class AggregateCommands {
     if (existing != null) {
       routines.checkReplaces(create.orReplace(), existing, aggregate);
       AggregateParts before = Objects.requireNonNull(existing.aggregate());
-      if ((before.directCount() < 0) != (directCount < 0)) {
+      if (before.kind() != parts.kind()) {
+        String kind =
+            switch (before.kind()) {
+              case 'n' -> "an ordinary aggregate function";
+              case 'o' -> "an ordered-set aggregate";
+              default -> "a hypothetical-set aggregate";
+            };
         throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "cannot change routine kind")
-            .withDetail(
-                "\""
-                    + name
-                    + "\" is "
-                    + (directCount < 0
-                        ? "an ordered-set aggregate."
-                        : "an ordinary aggregate function."));
+            .withDetail("\"" + name + "\" is " + kind + ".");
       }
     }
     session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(aggregate));
@@ -150,11 +153,9 @@ public final class AggregateCommands {
           "mfinalfunc_modify",
           "mstype",
           "msspace",
-          "minitcond" ->
+          "minitcond",
+          "hypothetical" ->
           items.put(name, item);
-      case "hypothetical" ->
-          throw OrreryException.notSupported(
-              "hypothetical-set aggregates of users are not supported");
       default ->
           session.notice(
               Notice.warning(
@@ -265,6 +266,7 @@ public final class AggregateCommands {
         combiner,
         sortOperator(parameters),
         directCount,
+        isSet("hypothetical"),
         serial,
         deserial,
         isOpaque(state) ? builtIn(transition, finisher, parameters) : 0,
@@ -285,6 +287,12 @@ public final class AggregateCommands {
       FunctionDef transition, @Nullable CalledFunction finisher, List<Parameter> parameters) {
     if (finisher == null) {
       RoutineDeclaration.requireDetermined("result", transition.returnType(), parameters);
+    }
+    if (finisher != null
+        && isSet("hypothetical")
+        && OpaqueStates.rank(finisher.function())
+            != null) { // The binder computes these from counts.
+      return 0;
     }
     String name = finisher == null ? null : OpaqueStates.aggregate(transition, finisher.function());
     if (name == null) {
@@ -325,7 +333,10 @@ public final class AggregateCommands {
   private FunctionDef transition(
       String mode, String item, String role, List<Parameter> parameters, SqlType state) {
     var arguments = new ArrayList<>(List.of(state));
-    parameters.stream().skip(Math.max(0, directCount)).forEach(each -> arguments.add(each.type()));
+    // A variadic direct argument stands for the aggregated ones too.
+    parameters.stream()
+        .skip(Math.max(0, Math.min(directCount, parameters.size() - 1)))
+        .forEach(each -> arguments.add(each.type()));
     CalledFunction transition = function(item, arguments);
     requireResult(role, transition, state);
     if (transition.function().isStrict()
@@ -353,8 +364,26 @@ public final class AggregateCommands {
   }
 
   private boolean isExtra(String mode) {
-    return items.containsKey(mode + "finalfunc_extra")
-        && !"false".equals(text(mode + "finalfunc_extra"));
+    return isSet(mode + "finalfunc_extra");
+  }
+
+  private boolean isSet(String item) {
+    return items.containsKey(item) && !"false".equals(text(item));
+  }
+
+  /** A supposed row has the types of the rows that it is supposed among. */
+  private void checkHypothetical(List<Parameter> parameters) {
+    if (directCount < 0) {
+      throw invalid("only ordered-set aggregates can be hypothetical");
+    }
+    List<SqlType> types = parameters.stream().map(Parameter::type).toList();
+    List<SqlType> aggregated = types.subList(directCount, types.size());
+    if (aggregated.size() > directCount
+        || !aggregated.equals(types.subList(directCount - aggregated.size(), directCount))) {
+      throw invalid(
+          "a hypothetical-set aggregate must have direct arguments matching its aggregated"
+              + " arguments");
+    }
   }
 
   private char finalModify(String mode) {

@@ -514,14 +514,13 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
     }
   }
 
-  /** WITH RECURSIVE: {@code recursive} reads the last round's rows by {@link WorkTable}. */
-  record RecursiveUnion(int number, boolean isAll, PhysicalPlan initial, PhysicalPlan recursive)
-      implements Node {
-    @Override
-    public List<SqlType> types() {
-      return initial.types();
-    }
-  }
+  /**
+   * WITH RECURSIVE: {@code recursive} reads the last round's rows by {@link WorkTable}. Columns of
+   * the inputs behind {@code types} tell the rows apart.
+   */
+  record RecursiveUnion(
+      int number, boolean isAll, PhysicalPlan initial, PhysicalPlan recursive, List<SqlType> types)
+      implements Node {}
 
   /**
    * Writes that WITH names, each run once to its end, then a plan that may read what they return.

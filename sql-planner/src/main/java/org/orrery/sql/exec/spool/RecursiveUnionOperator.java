@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.spool;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class RecursiveUnionOperator implements Operator {
   private final boolean hasSubqueries;
   private final QueryMemory.Share memory;
   private final QueryMemory.Share known;
+  private final List<Integer> keys;
   private final @Nullable KeyTable seen;
   private final int[] numbers = new int[Batch.ROWS_MAX];
   private final int[] selection = new int[Batch.ROWS_MAX];
@@ -37,7 +39,13 @@ public final class RecursiveUnionOperator implements Operator {
     this.union = union;
     this.factory = factory;
     this.types = union.types();
-    this.seen = union.isAll() || types.isEmpty() ? null : new KeyTable(types);
+    List<SqlType> given = union.initial().types();
+    int firstKey = given.size() > types.size() ? types.size() : 0;
+    this.keys = IntStream.range(firstKey, given.size()).boxed().toList();
+    this.seen =
+        union.isAll() || types.isEmpty()
+            ? null
+            : new KeyTable(given.subList(firstKey, given.size()));
     this.variantSpools = Plans.variantSpools(union.recursive());
     this.hasSubqueries = Plans.hasSubqueries(union.recursive());
     this.memory = factory.context().memory().share("WITH RECURSIVE");
@@ -86,8 +94,7 @@ public final class RecursiveUnionOperator implements Operator {
 
   private Batch unseen(KeyTable known, Batch batch) {
     int next = known.count();
-    var all = IntStream.range(0, types.size()).boxed().toList();
-    known.assign(batch.columns(all), batch.selection(), batch.size(), numbers);
+    known.assign(batch.columns(keys), batch.selection(), batch.size(), numbers);
     int kept = 0;
     for (int i = 0; i < batch.size(); i++) {
       if (numbers[i] == next) {
@@ -95,7 +102,9 @@ public final class RecursiveUnionOperator implements Operator {
         selection[kept++] = batch.position(i);
       }
     }
-    return batch.at(selection, kept);
+    var fresh = new Batch(Arrays.copyOf(batch.columns(), types.size()), batch.rowCount());
+    fresh.select(selection, kept);
+    return fresh;
   }
 
   @Override

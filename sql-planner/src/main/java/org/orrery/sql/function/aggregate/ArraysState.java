@@ -44,7 +44,7 @@ public final class ArraysState implements State {
     }
     var source = (BytesVector) arguments[0];
     ArrayValue array = ArrayValue.read(elementType, source, row);
-    if (array.dimensions() == 0) {
+    if (arrays.isEmpty() && array.dimensions() == 0) {
       throw mismatch("cannot accumulate empty arrays");
     }
     if (!arrays.isEmpty() && !Arrays.equals(arrays.getFirst().sizes(), array.sizes())) {

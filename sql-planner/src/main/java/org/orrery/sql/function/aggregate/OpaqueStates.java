@@ -30,6 +30,9 @@ public final class OpaqueStates {
                       state + "_deserialize(bytea,internal)"))
           .toList();
 
+  private static final List<String> RANKS =
+      List.of("rank", "dense_rank", "percent_rank", "cume_dist");
+
   private OpaqueStates() {}
 
   private static Stream<Opaque> variances() {
@@ -103,6 +106,17 @@ public final class OpaqueStates {
     return null;
   }
 
+  /** The name of the built-in hypothetical-set aggregate with a final function; null for none. */
+  public static @Nullable String rank(FunctionDef finisher) {
+    return RANKS.stream()
+        .filter(
+            each ->
+                finisher.name().equals(each + "_final")
+                    && finisher.implementation() instanceof Implementation.Planned)
+        .findFirst()
+        .orElse(null);
+  }
+
   static void bind(Bindings to) {
     var opaque = new Implementation.Planned("cannot accept a value of type internal");
     Stream.concat(
@@ -110,5 +124,7 @@ public final class OpaqueStates {
             OF_PARTS.stream())
         .distinct()
         .forEach(signature -> to.bind(signature, opaque));
+    to.bind("ordered_set_transition_multi(internal,any)", opaque);
+    RANKS.forEach(each -> to.bind(each + "_final(internal,any)", opaque));
   }
 }

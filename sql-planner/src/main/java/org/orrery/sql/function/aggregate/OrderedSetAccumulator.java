@@ -23,7 +23,8 @@ import org.orrery.sql.function.time.TimeArithmetic;
 /**
  * Ordered-set aggregates: {@code percentile_cont}, {@code percentile_disc} and {@code mode}. Rows
  * come in the order of WITHIN GROUP; the last argument is the sorted value, one before it is the
- * fraction or array of fractions. NULL values do not count.
+ * fraction or array of fractions, or for {@code mode} the key that tells values apart. NULL values
+ * do not count.
  */
 final class OrderedSetAccumulator implements RowAccumulator {
 
@@ -37,14 +38,18 @@ final class OrderedSetAccumulator implements RowAccumulator {
   private final Result result;
   private final SqlType valueType;
   private final boolean isArray;
+  private final SqlType firstType;
+  private final Vector lastKey;
   private @Nullable List<Object>[] values = lists(0);
-  private @Nullable Object[] fractions = new Object[0];
+  private @Nullable Object[] firstArguments = new Object[0];
   private long valueCount;
 
   OrderedSetAccumulator(Result result, List<SqlType> argumentTypes) {
     this.result = result;
     this.valueType = argumentTypes.getLast();
-    this.isArray = argumentTypes.getFirst().isArray() && argumentTypes.size() == 2;
+    this.firstType = argumentTypes.getFirst();
+    this.isArray = firstType.isArray() && argumentTypes.size() == 2;
+    this.lastKey = Vector.allocate(firstType.kind(), 1);
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -57,7 +62,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
     if (count > values.length) {
       int size = Accumulator.grown(values.length, count);
       values = Arrays.copyOf(values, size);
-      fractions = Arrays.copyOf(fractions, size);
+      firstArguments = Arrays.copyOf(firstArguments, size);
     }
   }
 
@@ -71,7 +76,16 @@ final class OrderedSetAccumulator implements RowAccumulator {
     if (list == null) {
       list = new ArrayList<>();
       values[group] = list;
-      fractions[group] = arguments.length == 2 ? arguments[0].get(row) : null;
+      firstArguments[group] = arguments.length == 2 ? arguments[0].get(row) : null;
+    } else if (result == Result.MODE && arguments.length == 2) {
+      // The first of the values with equal keys stands for them all.
+      lastKey.clear();
+      lastKey.set(0, firstArguments[group]);
+      if (TypeOrder.compare(firstType, lastKey, 0, arguments[0], row) == 0) {
+        value = list.getLast();
+      } else {
+        firstArguments[group] = arguments[0].get(row);
+      }
     }
     list.add(value);
     valueCount++;
@@ -86,7 +100,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       List<Object> list = values[firstGroup + row];
-      target.set(row, list == null ? null : result(list, fractions[firstGroup + row]));
+      target.set(row, list == null ? null : result(list, firstArguments[firstGroup + row]));
     }
   }
 

@@ -63,8 +63,7 @@ public final class CollatedFunctions {
     ILIKE("ILIKE"),
     REGEX("regular expression"),
     SEARCH("string comparison"),
-    ELEMENTS("string comparison"),
-    MODE("mode()");
+    ELEMENTS("string comparison");
 
     private final String noun;
 
@@ -114,7 +113,7 @@ public final class CollatedFunctions {
           "array_larger",
           "array_smaller" ->
           Use.CHOICE;
-      case "mode" -> Use.MODE;
+
       case "min", "max" -> Use.EXTREME;
       case "lower", "upper", "initcap" -> Use.CASE;
       default ->
@@ -212,7 +211,7 @@ public final class CollatedFunctions {
       case ILIKE ->
           new Implementation.Scalar(ignoringCase(function.name().endsWith("iclike"), collation));
       case REGEX -> isAscii ? RegexFunctions.inAscii(function.implementation()) : null;
-      case LIKE, SEARCH, ELEMENTS, MODE -> null;
+      case LIKE, SEARCH, ELEMENTS -> null;
     };
   }
 

@@ -61,6 +61,7 @@ public final class ScalarFunctions {
     TimeTruncation.bind(to);
     TimetzFunctions.bind(to);
     Overlaps.bind(to);
+    InRange.bind(to);
     Waiting.bind(to);
   }
 }

@@ -85,7 +85,8 @@ record Documents(EvaluationContext context, Configuration configuration) {
       }
       position += areApart && hasWords ? 1 : 0;
     }
-    return builder.build();
+    // PostgreSQL keeps one position less of a parsed text than the type could hold.
+    return builder.build(Lexeme.POSITIONS_MAX - 1);
   }
 
   TsVector vector(String text) {

@@ -86,9 +86,14 @@ public final class TimetzFunctions {
 
   /** PostgreSQL's order: by the time in UTC, then by zone. */
   public static int compare(Vector a, int rowA, Vector b, int rowB) {
+    return compare(a, rowA, b, rowB, 0);
+  }
+
+  /** Compares a time with one that is {@code micros} after another, maybe outside the day. */
+  public static int compare(Vector a, int rowA, Vector b, int rowB, long micros) {
     Value left = read(a, rowA);
     Value right = read(b, rowB);
-    int order = Long.compare(left.utc(), right.utc());
+    int order = Long.compare(left.utc() - right.utc(), micros);
     return order == 0 ? Integer.compare(left.west(), right.west()) : order;
   }
 

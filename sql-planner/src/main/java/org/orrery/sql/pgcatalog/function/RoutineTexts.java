@@ -53,7 +53,8 @@ final class RoutineTexts {
         ? String.join(", ", parts)
         : (String.join(", ", parts.subList(0, direct))
                 + " ORDER BY "
-                + String.join(", ", parts.subList(direct, parts.size())))
+                + String.join(
+                    ", ", parts.subList(Math.min(direct, parts.size() - 1), parts.size())))
             .strip();
   }
 

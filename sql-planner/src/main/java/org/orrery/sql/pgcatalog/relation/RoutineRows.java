@@ -37,7 +37,7 @@ final class RoutineRows {
   static void add(RoutineEntry routine, AggregateParts aggregate, RowWriter rows) {
     rows.row()
         .set("aggfnoid", routine.oid())
-        .set("aggkind", aggregate.directCount() < 0 ? 'n' : 'o')
+        .set("aggkind", aggregate.kind())
         .set("aggnumdirectargs", Math.max(0, aggregate.directCount()))
         .set("aggserialfn", aggregate.serialOid())
         .set("aggdeserialfn", aggregate.deserialOid())

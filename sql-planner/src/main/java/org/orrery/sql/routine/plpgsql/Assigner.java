@@ -49,13 +49,13 @@ final class Assigner {
   }
 
   /** Assigns NULLs for a query without rows. The domains of a row variable's fields allow that. */
-  void assignNoRow(List<Target> targets, List<String> names, List<SqlType> types) {
+  void assignNoRow(List<Target> targets, Row nulls) {
     int first = targets.getFirst().variable();
     SqlType type = frame.variable(first).type();
     if (isOneRow(targets) && type.variety() == SqlType.Variety.COMPOSITE) {
       frame.clearRow(first);
     } else {
-      assignRow(targets, Row.ofNulls(names, types));
+      assignRow(targets, nulls);
     }
   }
 

@@ -7,7 +7,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
@@ -194,12 +193,11 @@ final class Cursors {
     frame.rowCount = Queries.rowCount(result);
     frame.setFound(frame.rowCount > 0);
     if (fetch.targets() != null) {
-      List<String> names = Queries.names(result.columns());
-      List<SqlType> types = result.rows().types();
+      Row shape = Row.ofResult(result.columns(), result.rows().types());
       if (batch == null) {
-        assigner.assignNoRow(fetch.targets(), names, types);
+        assigner.assignNoRow(fetch.targets(), shape);
       } else {
-        assigner.assignRow(fetch.targets(), Row.of(names, types, batch, 0));
+        assigner.assignRow(fetch.targets(), shape.with(batch, 0));
       }
     }
   }

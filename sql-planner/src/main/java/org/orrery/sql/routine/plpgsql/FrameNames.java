@@ -115,8 +115,10 @@ final class FrameNames implements Variables {
   private int collation(int variable, int field, SqlType type) {
     Row row = field == Frame.WHOLE ? null : frame.shape(variable);
     if (row != null) {
-      return ColumnCollations.ofAttribute(
-          frame.session().catalog(), row.type(), row.names().get(field));
+      return !row.collations().isEmpty()
+          ? row.collations().get(field)
+          : ColumnCollations.ofAttribute(
+              frame.session().catalog(), row.type(), row.names().get(field));
     }
     Integer declared = frame.variable(variable).collationOid();
     return declared == null ? frame.call().collationOf(type) : declared;

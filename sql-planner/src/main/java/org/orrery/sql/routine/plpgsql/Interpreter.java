@@ -13,7 +13,6 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
-import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -408,18 +407,16 @@ final class Interpreter {
     while (goesOn) {
       frame.endStretch();
       StatementRunner.Result next = cursors.next(cursor);
-      List<ResultColumn> columns = next.columns() == null ? List.of() : next.columns();
-      List<String> names = Queries.names(columns);
-      List<SqlType> types = next.rows().types();
+      Row shape = Row.ofResult(next.columns(), next.rows().types());
       Batch batch = next.rows().reader().next();
       if (batch != null) {
         isAny = true;
-        assigner.assignRow(loop.targets(), Row.of(names, types, batch, 0));
+        assigner.assignRow(loop.targets(), shape.with(batch, 0));
         goesOn = goesOn(loop.name(), runAll(loop.body()), end);
       } else {
         goesOn = false;
         if (!isAny) {
-          assigner.assignNoRow(loop.targets(), names, types);
+          assigner.assignNoRow(loop.targets(), shape);
         }
       }
     }
@@ -434,20 +431,19 @@ final class Interpreter {
     }
     End[] end = {End.NEXT};
     boolean isAny = false;
-    List<String> names = result.names();
-    List<SqlType> types = result.rows().types();
+    Row shape = result.shape();
     RowStore.Reader reader = result.rows().reader();
     frame.endStretch();
     boolean goesOn = true;
     for (Batch batch = reader.next(); goesOn && batch != null; batch = reader.next()) {
       for (int i = 0; goesOn && i < batch.size(); i++) {
         isAny = true;
-        assigner.assignRow(loop.targets(), Row.of(names, types, batch, i));
+        assigner.assignRow(loop.targets(), shape.with(batch, i));
         goesOn = goesOn(loop.name(), runAll(loop.body()), end);
       }
     }
     if (!isAny) {
-      assigner.assignNoRow(loop.targets(), names, types);
+      assigner.assignNoRow(loop.targets(), shape);
     }
     frame.setFound(isAny);
     return end[0];
@@ -584,12 +580,12 @@ final class Interpreter {
       throw strict(
           result.rowCount() == 0 ? SqlState.NO_DATA_FOUND : SqlState.TOO_MANY_ROWS, parameters);
     }
-    List<SqlType> types = result.rows().types();
+    Row shape = result.shape();
     Batch batch = result.rows().reader().next();
     if (batch == null) {
-      assigner.assignNoRow(into.targets(), result.names(), types);
+      assigner.assignNoRow(into.targets(), shape);
     } else {
-      assigner.assignRow(into.targets(), Row.of(result.names(), types, batch, 0));
+      assigner.assignRow(into.targets(), shape.with(batch, 0));
     }
   }
 

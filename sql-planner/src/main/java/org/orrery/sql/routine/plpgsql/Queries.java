@@ -100,8 +100,9 @@ final class Queries {
       }
     }
 
-    List<String> names() {
-      return Queries.names(columns);
+    /** A row of NULLs with the fields of these rows. */
+    Row shape() {
+      return Row.ofResult(columns, rows.types());
     }
   }
 
@@ -429,14 +430,6 @@ final class Queries {
   }
 
   /** The names of a result's columns, which are null when it gives no rows. */
-  static List<String> names(@Nullable List<ResultColumn> columns) {
-    var names = new String[columns == null ? 0 : columns.size()];
-    for (int i = 0; columns != null && i < names.length; i++) {
-      names[i] = columns.get(i).name();
-    }
-    return List.of(names);
-  }
-
   static List<SqlType> types(List<ResultColumn> columns) {
     var types = new SqlType[columns.size()];
     for (int i = 0; i < types.length; i++) {
