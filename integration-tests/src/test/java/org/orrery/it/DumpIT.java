@@ -2,6 +2,7 @@ package org.orrery.it;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.it.harness.DumpPrograms.load;
 import static org.orrery.it.harness.DumpPrograms.program;
 import static org.orrery.it.harness.DumpPrograms.statements;
@@ -30,6 +31,7 @@ import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.SqlFile;
 import org.orrery.it.harness.Subject;
 import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
 
 /** What pg_dump writes of a database, pg_restore and psql load again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -195,6 +197,63 @@ class DumpIT {
     try (Connection next = connect("unannounced")) {
       String waiting = "SELECT tablename FROM pg_tables WHERE schemaname = '_timescaledb_cache'";
       assertThat(RowSet.of(next, waiting).rows()).isEmpty();
+    }
+  }
+
+  @Test
+  void whatADumpLeavesOutIsPassedOver() throws Exception {
+    subject().execute("CREATE DATABASE whole", "CREATE DATABASE partial");
+    try (Connection connection = connect("whole");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE gone (at timestamptz NOT NULL) WITH (tsdb.hypertable);
+          CREATE TABLE kept (at int NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+          INSERT INTO kept VALUES (1), (2);
+          CREATE SCHEMA other;
+          CREATE FUNCTION other.present() RETURNS int STABLE RETURN 10;
+          SELECT set_integer_now_func('kept', 'other.present');
+          CREATE MATERIALIZED VIEW other.tens WITH (tsdb.continuous) AS
+            SELECT time_bucket(10, at), count(*) FROM kept GROUP BY 1 WITH NO DATA;
+          SELECT add_continuous_aggregate_policy(
+            'other.tens', NULL, NULL, '1 day', initial_start => '2100-01-01')
+          """);
+    }
+    Path dump = dump(subject().port(), "whole", "partial.sql", "-T", "gone", "-N", "other");
+
+    String _ = load(subject().port(), "partial", dump);
+
+    try (Connection connection = connect("partial")) {
+      String question =
+          "SELECT count(*), (SELECT count(*) FROM show_chunks('kept')), (SELECT"
+              + " array_agg(hypertable_name) FROM timescaledb_information.jobs WHERE job_id >="
+              + " 1000) FROM kept";
+      assertThat(RowSet.of(connection, question).rows())
+          .containsExactly(List.of("2", "1", "{kept}"));
+    }
+  }
+
+  @Test
+  void aDatabaseWithHypertablesTakesNoRowsForTheCatalogAndKeepsItsNumbers() throws Exception {
+    subject().execute("CREATE DATABASE occupied");
+    try (Connection connection = connect("occupied");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE m (at date NOT NULL); SELECT create_hypertable('m', 'at')");
+      CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+      String sql = "COPY _timescaledb_catalog.hypertable (id) FROM STDIN";
+
+      assertThatThrownBy(() -> copy.copyIn(sql, new StringReader("1\n")))
+          .hasMessageContaining("a database that has hypertables");
+
+      // This is what a dump without hypertables does.
+      assertThat(copy.copyIn(sql, new StringReader(""))).isZero();
+      statement.execute("SELECT setval('_timescaledb_catalog.hypertable_id_seq', 1, false)");
+      statement.execute("TABLE m; CREATE TABLE n (LIKE m)");
+      assertThat(
+              RowSet.of(connection, "SELECT hypertable_id FROM create_hypertable('n', 'at')")
+                  .rows())
+          .containsExactly(List.of("2"));
     }
   }
 

@@ -47,3 +47,19 @@ SELECT * FROM counted ORDER BY at LIMIT 1;
 SELECT table_type, count(*) FROM information_schema.tables JOIN information_schema.columns USING (table_schema, table_name) JOIN timescaledb_information.chunks ON chunk_name = table_name WHERE hypertable_name = 'counted' GROUP BY 1;
 --> (table_type varchar, count int8)
 --> BASE TABLE | 4
+
+-- The statistics views list chunks with their rows; writes are counted for the hypertable.
+INSERT INTO counted VALUES ('2026-01-01', 1);
+--> 1 rows
+SELECT relid = 'counted'::regclass AS is_whole, n_live_tup, n_tup_ins > 0 AS has_written, analyze_count, last_analyze IS NOT NULL AS is_analyzed, last_vacuum FROM pg_stat_user_tables WHERE relid IN (SELECT show_chunks('counted') UNION SELECT 'counted') ORDER BY 1, 2;
+--> (is_whole bool, n_live_tup int8, has_written bool, analyze_count int8, is_analyzed bool, last_vacuum timestamptz)
+--> f | 1 | null | 0 | f | null
+--> f | 3 | null | 1 | t | null
+--> f | 7 | null | 2 | t | null
+--> t | 0 | t | 1 | t | null
+SELECT sum(pg_stat_get_live_tuples(c)) FROM show_chunks('counted') AS c;
+--> (sum numeric)
+--> 11
+SELECT count(*) FROM show_chunks('counted') AS c JOIN pg_stat_user_indexes AS i ON i.relid = c JOIN pg_statio_user_indexes USING (indexrelid) JOIN pg_statio_user_tables AS t ON t.relid = c;
+--> (count int8)
+--> 3

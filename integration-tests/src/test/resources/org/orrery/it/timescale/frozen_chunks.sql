@@ -54,3 +54,20 @@ INSERT INTO m VALUES ('2026-01-01', 1);
 SELECT count(*), sum(value) FROM m;
 --> (count int8, sum int8)
 --> 49 | 1195
+
+-- The columnstore policy passes over frozen chunks.
+SET timescaledb.enable_compression_ratio_warnings = off;
+SET client_min_messages = warning;
+SELECT count(decompress_chunk(c)) FROM show_chunks('m') AS c;
+--> (count int8)
+--> 1
+SELECT _timescaledb_internal.freeze_chunk(first());
+--> WARNING | 01000 | function _timescaledb_internal.freeze_chunk(regclass) is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
+--> (freeze_chunk bool)
+--> t
+DO $$ DECLARE config jsonb := jsonb_build_object('compress_after', '1 day', 'hypertable_id', (SELECT hypertable_id FROM _timescaledb_functions.show_chunk(first()))); BEGIN CALL _timescaledb_functions.policy_compression(0, config); END $$;
+SELECT is_compressed FROM timescaledb_information.chunks WHERE hypertable_name = 'm' ORDER BY range_start;
+--> (is_compressed bool)
+--> f
+--> t
+--> t

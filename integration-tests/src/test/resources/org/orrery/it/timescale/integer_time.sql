@@ -75,3 +75,11 @@ SELECT * FROM of_ends ORDER BY bucket;
 --> (bucket int8, sum int8)
 --> 0 | 1
 --> 9223372036854775800 | 5
+
+-- A function for the present that was dropped leaves room for another.
+CREATE TABLE renewed (at int NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+CREATE FUNCTION former_present() RETURNS int STABLE RETURN 1;
+CREATE FUNCTION later_present() RETURNS int STABLE RETURN 2;
+DO $$ BEGIN PERFORM set_integer_now_func('renewed', 'former_present'); END $$;
+DROP FUNCTION former_present;
+DO $$ BEGIN PERFORM set_integer_now_func('renewed', 'later_present'); END $$;

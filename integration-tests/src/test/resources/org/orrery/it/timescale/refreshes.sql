@@ -105,3 +105,10 @@ DO $$ BEGIN CALL run_job((SELECT max(job_id) FROM timescaledb_information.jobs))
 SELECT min(ten), max(ten), sum(sum) FROM tens;
 --> (min int8, max int8, sum numeric)
 --> 20 | 80 | 70
+
+-- A limit on batches that does not say their size means batches of ten buckets.
+CREATE MATERIALIZED VIEW batched WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', time), count(*) FROM m GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('batched', '2026-01-02', '2026-01-04', options => '{"max_batches_per_execution": 2, "refresh_newest_first": false}');
+SELECT count(*) FROM batched;
+--> (count int8)
+--> 20

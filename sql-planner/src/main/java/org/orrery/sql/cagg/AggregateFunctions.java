@@ -50,6 +50,9 @@ public final class AggregateFunctions {
   private static final int OID_FIRST = 15_800;
   private static final int INTERNAL_OID_FIRST = 15_820;
 
+  /** How large the batches are of a refresh that says only how many it may do. */
+  private static final int BATCH_BUCKETS = 10;
+
   private static final List<OutputColumn> BUCKET_FUNCTION =
       List.of(
           new OutputColumn("bucket_func", TEXT),
@@ -184,10 +187,13 @@ public final class AggregateFunctions {
 
   /** The options of a refresh as users and policies write them. */
   public static RefreshOptions options(JobConfig config, boolean isForced) {
+    long batchesMax = count(config, "max_batches_per_execution");
     return new RefreshOptions(
         isForced,
-        count(config, "buckets_per_batch"),
-        count(config, "max_batches_per_execution"),
+        batchesMax > 0 && !config.has("buckets_per_batch")
+            ? BATCH_BUCKETS
+            : count(config, "buckets_per_batch"),
+        batchesMax,
         config.isOn("refresh_newest_first", true));
   }
 

@@ -239,25 +239,34 @@ public final class ChunkCatalog implements Catalog {
 
   /**
    * What VACUUM or ANALYZE has left about a chunk. A run on the hypertable keeps nothing per chunk:
-   * the chunks that existed then show their present size.
+   * the chunks that existed at the last run count that run, and show their present size.
    */
   private TableAnalysis analysis(ChunkRelation chunk) {
     StorageSettingsEntry own = catalog.storageSettings(chunk.oid());
     StorageSettingsEntry ofTable = catalog.storageSettings(chunk.table().oid());
     TableAnalysis alone = own == null ? TableAnalysis.NONE : own.analysis();
-    long lookedMicros = ofTable == null ? 0 : lookedMicros(ofTable.analysis());
-    if (tables == null
-        || lookedMicros == 0
-        || lookedMicros < Math.max(chunk.info().createdMicros(), lookedMicros(alone))) {
-      return alone;
+    TableAnalysis whole = ofTable == null ? TableAnalysis.NONE : ofTable.analysis();
+    long created = chunk.info().createdMicros();
+    long vacuumed = whole.vacuumedMicros() < created ? 0 : whole.vacuumedMicros();
+    long analyzed = whole.analyzedMicros() < created ? 0 : whole.analyzedMicros();
+    long rows = alone.rows();
+    int pages = alone.pages();
+    if (tables != null
+        && Math.max(vacuumed, analyzed)
+            > Math.max(alone.vacuumedMicros(), alone.analyzedMicros())) {
+      TableAccess.ChunkSize size = tables.size(chunk.info().chunkId());
+      rows = size.rowCount();
+      pages = (int) Math.ceilDiv(size.hotBytes() + size.segmentBytes(), PAGE_BYTES);
     }
-    TableAccess.ChunkSize size = tables.size(chunk.info().chunkId());
-    int pages = (int) Math.ceilDiv(size.hotBytes() + size.segmentBytes(), PAGE_BYTES);
-    return new TableAnalysis(size.rowCount(), pages, 0, 0, 0, 0, List.of(), List.of());
-  }
-
-  private static long lookedMicros(TableAnalysis analysis) {
-    return Math.max(analysis.analyzedMicros(), analysis.vacuumedMicros());
+    return new TableAnalysis(
+        rows,
+        pages,
+        alone.vacuums() + (vacuumed == 0 ? 0 : 1),
+        Math.max(alone.vacuumedMicros(), vacuumed),
+        alone.analyses() + (analyzed == 0 ? 0 : 1),
+        Math.max(alone.analyzedMicros(), analyzed),
+        alone.columns(),
+        alone.treeColumns());
   }
 
   @Override

@@ -118,16 +118,9 @@ public final class CopyCommand {
     return session.planning().evaluation().format();
   }
 
-  private long from(Copy copy, CopyOptions options, Source source) {
+  private long write(Copy copy, Relation found, CopyOptions options, Source source) {
     QualifiedName name = Objects.requireNonNull(copy.table());
-    Relation relation = Names.relation(session, name, LockMode.ROW_EXCLUSIVE);
-    if (!TemporaryObjects.isTemporary(session.catalog(), relation.schemaOid())) {
-      session.checkWritable("COPY FROM");
-    }
-    boolean isOfCatalog = DumpedCatalog.isDumped(relation);
-    if (isOfCatalog || DumpedCatalog.isLoading(session.catalog())) {
-      new DumpLoading(session.planning().evaluation()).join(isOfCatalog);
-    }
+    Relation relation = found;
     if (relation instanceof TableEntry named) {
       for (TableEntry each : TableTree.all(session.catalog(), named)) {
         session.lock(each, LockMode.ROW_EXCLUSIVE);
@@ -181,6 +174,24 @@ public final class CopyCommand {
             source.begin(
                 isBinary, columns.size(), () -> writer.recipe(options, format()).encode()));
     return writer.run(CopyReader.of(shown, columns, data, options), data);
+  }
+
+  /** COPY FROM. Rows for the extension's catalog are part of the load of a dump. */
+  private long from(Copy copy, CopyOptions options, Source source) {
+    Relation relation =
+        Names.relation(session, Objects.requireNonNull(copy.table()), LockMode.ROW_EXCLUSIVE);
+    if (!TemporaryObjects.isTemporary(session.catalog(), relation.schemaOid())) {
+      session.checkWritable("COPY FROM");
+    }
+    boolean isOfCatalog = DumpedCatalog.isDumped(relation);
+    if (isOfCatalog || DumpedCatalog.isLoading(session.catalog())) {
+      new DumpLoading(session.planning().evaluation()).join(isOfCatalog);
+    }
+    long count = write(copy, relation, options, source);
+    if (isOfCatalog && count > 0) {
+      new DumpLoading(session.planning().evaluation()).requireRoomIn(relation);
+    }
+    return count;
   }
 
   private @Nullable Expr condition(Copy copy, Relation relation, TableEntry table) {

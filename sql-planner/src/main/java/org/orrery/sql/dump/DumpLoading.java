@@ -1,12 +1,12 @@
 package org.orrery.sql.dump;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
@@ -17,16 +17,16 @@ import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.DistributionEntry;
+import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleSettingsEntry;
-import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
-import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.privilege.RelationAccess;
@@ -34,6 +34,7 @@ import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.DumpedHypertable;
+import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
@@ -115,6 +116,23 @@ public final class DumpLoading {
     }
     if (DumpedCatalog.isLoading(session.catalog())) {
       session.locks().acquire(tag(0), LockMode.SHARE, Scope.SESSION, true);
+    }
+  }
+
+  /**
+   * Refuses rows for a relation of the extension's catalog in a database that has hypertables. The
+   * rows know hypertables by numbers, so a loaded policy could drop the chunks of another table.
+   *
+   * @throws OrreryException {@code 55000}
+   */
+  public void requireRoomIn(Relation relation) {
+    if (!session.catalog().hypertables().isEmpty()
+        && !relation.name().equals(DumpedCatalog.METADATA.relation())) {
+      throw OrreryException.of(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "cannot load rows of \"%s\" into a database that has hypertables",
+              relation.name())
+          .withHint("Load the dump into a new database, or copy the rows table by table.");
     }
   }
 
@@ -223,35 +241,67 @@ public final class DumpLoading {
     List<LoadedRow> whole = encoded.others(loaded);
     // As while other rows are loaded: what triggers did when they were written is in the dump.
     Runnable asBefore = session.settings().setWhile("session_replication_role", "replica");
+    var gaps = new DumpGaps(session, loaded);
+    Set<Long> made = new HashSet<>();
     try {
-      raise(ObjectNumbers.HYPERTABLE, loaded.hypertables());
-      raise(ObjectNumbers.CHUNK, loaded.chunks());
-      whole.forEach(hypertable -> make(loaded, hypertable));
+      raiseNumbers(loaded);
+      for (LoadedRow hypertable : whole) {
+        if (gaps.admitsHypertable(hypertable)) {
+          make(loaded, hypertable, gaps);
+          made.add(hypertable.number("id"));
+        }
+      }
     } finally {
       asBefore.run();
     }
-    Set<Long> made = whole.stream().map(each -> each.number("id")).collect(Collectors.toSet());
     for (LoadedRow aggregate : loaded.aggregates()) {
-      if (made.contains(aggregate.number("mat_hypertable_id"))) {
-        adopt(aggregate);
+      if (made.contains(aggregate.number("mat_hypertable_id")) && gaps.admitsAggregate(aggregate)) {
+        adopt(aggregate, gaps);
       }
     }
     if (encoded.tables().isEmpty()) {
+      gaps.deleteStrayJobs();
       removeRest(loaded);
     } else {
-      for (long id : made) {
-        statements.run("DELETE FROM _timescaledb_cache.loaded_hypertable WHERE id = " + id);
+      for (LoadedRow done : whole) {
+        statements.run(
+            "DELETE FROM _timescaledb_cache.loaded_hypertable WHERE id = " + done.number("id"));
       }
       statements.run("ALTER TABLE _timescaledb_cache.loaded_hypertable RENAME TO hypertable");
     }
   }
 
-  /** New objects get higher numbers than the loaded objects. */
-  private void raise(int sequenceOid, List<LoadedRow> rows) {
-    long highest = rows.stream().mapToLong(row -> row.number("id")).max().orElse(0);
+  /**
+   * New objects get higher numbers than the loaded objects, and than the objects that were there: a
+   * dump sets the sequences to what they were in its own database.
+   */
+  private void raiseNumbers(LoadedCatalog loaded) {
+    loaded.hypertables().forEach(each -> raise(ObjectNumbers.HYPERTABLE, each.number("id")));
+    raise(
+        ObjectNumbers.CHUNK,
+        loaded.chunks().stream().mapToLong(each -> each.number("id")).max().orElse(0));
+    for (TableEntry table : session.catalog().hypertables()) {
+      TableEntry.Hypertable hypertable = Hypertables.of(table);
+      raise(ObjectNumbers.HYPERTABLE, hypertable.id());
+      hypertable.dimensions().forEach(each -> raise(ObjectNumbers.DIMENSION, each.id()));
+      raise(
+          ObjectNumbers.CHUNK,
+          Hypertables.chunks(session, table).stream()
+              .mapToLong(each -> each.info().number())
+              .max()
+              .orElse(0));
+    }
+    new JobStore(session)
+        .jobs().stream()
+            .filter(job -> job.id() >= JobTables.FIRST_ID)
+            .forEach(job -> raise(JobTables.JOB_IDS, job.id()));
+  }
+
+  private void raise(int sequenceOid, long highest) {
     if (session.catalog().relation(sequenceOid) instanceof SequenceEntry sequence) {
       SequenceStore sequences = session.tables().sequences();
-      if (highest > 0 && sequence.state(sequences).lastValue() < highest) {
+      SequenceStore.State state = sequence.state(sequences);
+      if (state.lastValue() - (state.isCalled() ? 0 : 1) < highest) {
         sequences.set(sequence.storageId(), new SequenceStore.State(highest, true));
       }
     }
@@ -280,28 +330,8 @@ public final class DumpLoading {
     }
   }
 
-  private static OrreryException missing(String name) {
-    return OrreryException.of(
-        SqlState.UNDEFINED_TABLE,
-        "relation \"%s\", which the loaded catalog names, does not exist",
-        name);
-  }
-
-  private Relation named(LoadedRow row, String schema, String name) {
-    SchemaEntry found = session.catalog().schema(row.text(schema));
-    Relation relation =
-        found == null ? null : session.catalog().relation(found.oid(), row.text(name));
-    if (relation == null) {
-      throw missing(row.text(schema) + "." + row.text(name));
-    }
-    return relation;
-  }
-
-  private void make(LoadedCatalog loaded, LoadedRow hypertable) {
-    TableEntry table = LoadedCatalog.table(session, hypertable);
-    if (table == null) {
-      throw missing(hypertable.qualifiedName());
-    }
+  private void make(LoadedCatalog loaded, LoadedRow hypertable, DumpGaps gaps) {
+    TableEntry table = Objects.requireNonNull(LoadedCatalog.table(session, hypertable));
     session.lock(table, LockMode.ACCESS_EXCLUSIVE);
     String name = hypertable.qualifiedName();
     boolean hasOwnRows = TableRows.exist(session, table);
@@ -338,7 +368,9 @@ public final class DumpLoading {
       }
     }
     for (LoadedRow dimension : loaded.dimensionsOf(hypertable)) {
-      setPresent(hypertable, dimension);
+      if (gaps.admitsPresent(hypertable, dimension)) {
+        setPresent(hypertable, dimension);
+      }
     }
     noteFurther(hypertable, table.oid());
     noteNodes(hypertable, table.oid());
@@ -398,16 +430,12 @@ public final class DumpLoading {
 
   /** Restores the function that gives an integer dimension's present time. */
   private void setPresent(LoadedRow hypertable, LoadedRow dimension) {
-    String name = hypertable.qualifiedName();
-    if (dimension.has("integer_now_func")) {
-      String function =
-          Deparser.qualifiedName(
-              List.of(
-                  dimension.text("integer_now_func_schema"), dimension.text("integer_now_func")));
-      statements.run(
-          "SELECT public.set_integer_now_func(%s, %s)"
-              .formatted(Deparser.literal(name), Deparser.literal(function)));
-    }
+    String function =
+        Deparser.qualifiedName(
+            List.of(dimension.text("integer_now_func_schema"), dimension.text("integer_now_func")));
+    statements.run(
+        "SELECT public.set_integer_now_func(%s, %s)"
+            .formatted(Deparser.literal(hypertable.qualifiedName()), Deparser.literal(function)));
   }
 
   /** Restores how much time chunks may hold that are put together while they are converted. */
@@ -488,17 +516,13 @@ public final class DumpLoading {
     return "'" + String.join(", ", items).replace("'", "''") + "'";
   }
 
-  private void adopt(LoadedRow aggregate) {
-    if (named(aggregate, "user_view_schema", "user_view_name") instanceof ViewEntry view
-        && named(aggregate, "partial_view_schema", "partial_view_name") instanceof ViewEntry partial
-        && named(aggregate, "direct_view_schema", "direct_view_name") instanceof ViewEntry direct) {
-      new AggregateAdoption(session)
-          .adopt(
-              (int) aggregate.number("mat_hypertable_id"),
-              view,
-              partial,
-              direct,
-              aggregate.isTrue("materialized_only"));
-    }
+  private void adopt(LoadedRow aggregate, DumpGaps gaps) {
+    new AggregateAdoption(session)
+        .adopt(
+            (int) aggregate.number("mat_hypertable_id"),
+            Objects.requireNonNull(gaps.view(aggregate, "user")),
+            Objects.requireNonNull(gaps.view(aggregate, "partial")),
+            Objects.requireNonNull(gaps.view(aggregate, "direct")),
+            aggregate.isTrue("materialized_only"));
   }
 }

@@ -1,6 +1,9 @@
 package org.orrery.sql.dump;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Relation;
@@ -13,8 +16,7 @@ import org.orrery.sql.session.TransactionAccess;
 record LoadedCatalog(
     List<LoadedRow> hypertables,
     List<LoadedRow> dimensions,
-    List<LoadedRow> slices,
-    List<LoadedRow> constraints,
+    Map<Long, List<LoadedRow>> slicesOfChunks,
     List<LoadedRow> chunks,
     List<LoadedRow> settings,
     List<LoadedRow> aggregates) {
@@ -26,13 +28,33 @@ record LoadedCatalog(
     return new LoadedCatalog(
         rows(session, DumpedCatalog.HYPERTABLE, "id"),
         rows(session, DumpedCatalog.DIMENSION, "id"),
-        rows(session, DumpedCatalog.DIMENSION_SLICE, "id"),
-        rows(session, DumpedCatalog.CHUNK_CONSTRAINT, "chunk_id"),
+        slicesOfChunks(session),
         rows(session, DumpedCatalog.CHUNK, "id").stream()
             .filter(chunk -> !chunk.isTrue("dropped"))
             .toList(),
         rows(session, DumpedCatalog.COMPRESSION_SETTINGS, "relid"),
         rows(session, DumpedCatalog.CONTINUOUS_AGG, "mat_hypertable_id"));
+  }
+
+  /** The slices of each chunk, by the chunk's number. */
+  private static Map<Long, List<LoadedRow>> slicesOfChunks(TransactionAccess session) {
+    var byId = new HashMap<Long, LoadedRow>();
+    var byChunk = new HashMap<Long, List<LoadedRow>>();
+    for (LoadedRow slice : rows(session, DumpedCatalog.DIMENSION_SLICE, "id")) {
+      if (slice.has("chunk_id")) {
+        byChunk.computeIfAbsent(slice.number("chunk_id"), _ -> new ArrayList<>()).add(slice);
+      } else {
+        byId.put(slice.number("id"), slice);
+      }
+    }
+    // Slices had many chunks before 2.25.
+    for (LoadedRow constraint : rows(session, DumpedCatalog.CHUNK_CONSTRAINT, "chunk_id")) {
+      LoadedRow slice = byId.get(constraint.number("dimension_slice_id"));
+      if (slice != null) {
+        byChunk.computeIfAbsent(constraint.number("chunk_id"), _ -> new ArrayList<>()).add(slice);
+      }
+    }
+    return byChunk;
   }
 
   private static List<LoadedRow> rows(
@@ -70,21 +92,8 @@ record LoadedCatalog(
 
   /** The slice of a dimension that a chunk has; null when it has all of it. */
   @Nullable LoadedRow slice(LoadedRow chunk, LoadedRow dimension) {
-    List<Long> named =
-        of(constraints, "chunk_id", chunk.number("id")).stream()
-            .map(constraint -> constraint.number("dimension_slice_id"))
-            .toList();
-    for (LoadedRow slice : of(slices, "dimension_id", dimension.number("id"))) {
-      // Slices had many chunks before 2.25.
-      boolean isOfChunk =
-          slice.has("chunk_id")
-              ? slice.number("chunk_id") == chunk.number("id")
-              : named.contains(slice.number("id"));
-      if (isOfChunk) {
-        return slice;
-      }
-    }
-    return null;
+    List<LoadedRow> slices = slicesOfChunks.getOrDefault(chunk.number("id"), List.of());
+    return of(slices, "dimension_id", dimension.number("id")).stream().findFirst().orElse(null);
   }
 
   private static List<LoadedRow> of(List<LoadedRow> rows, String column, long value) {

@@ -25,7 +25,7 @@ public final class ChunkRowSource implements RowSource {
 
   private final RowSource ofCatalog;
   private final RelationShape shape;
-  private final CatalogFiller filler;
+  private final Fillers.ChunkFiller filler;
   private final List<Integer> keys;
 
   public ChunkRowSource(RowSource ofCatalog, RelationShape shape, Fillers.OfChunks chunks) {
@@ -51,6 +51,7 @@ public final class ChunkRowSource implements RowSource {
       List<ChunkRelation> part = chunks.subList(from, Math.min(from + PART, chunks.size()));
       var writer = new RowWriter(shape);
       filler.fill(
+          context,
           new ChunkCatalog(catalog, part, context.session(ExecutionContext.class).access()),
           writer);
       CatalogRowSource.give(writer.finish(), output);

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.function.EvaluationContext;
 
 /** Collects the code that makes each system relation's rows, by {@code schema.name}. */
 public final class Fillers {
@@ -18,10 +20,17 @@ public final class Fillers {
   /**
    * What describes chunks.
    *
-   * @param filler is given a catalog of nothing but chunks
    * @param keys the columns by which chunks are looked up
    */
-  public record OfChunks(CatalogFiller filler, List<String> keys) {}
+  public record OfChunks(ChunkFiller filler, List<String> keys) {}
+
+  /** Makes the rows that describe some chunks. */
+  @FunctionalInterface
+  public interface ChunkFiller {
+
+    /** Writes the rows for a catalog of nothing but chunks. */
+    void fill(EvaluationContext context, Catalog chunks, RowWriter rows);
+  }
 
   public Fillers() {}
 
@@ -53,6 +62,11 @@ public final class Fillers {
 
   /** Rows that a relation of {@code pg_catalog} has for chunks, beside those it has otherwise. */
   public void describedChunks(String name, CatalogFiller filler, String... keys) {
+    measuredChunks(name, (_, catalog, rows) -> filler.fill(catalog, rows), keys);
+  }
+
+  /** As {@link #describedChunks}, for rows that depend on the session or on data. */
+  public void measuredChunks(String name, ChunkFiller filler, String... keys) {
     chunks.put("pg_catalog." + name, new OfChunks(filler, List.of(keys)));
   }
 

@@ -164,7 +164,7 @@ public final class ColumnstorePolicy {
     }
   }
 
-  /** OIDs of the chunks to convert, the oldest first. */
+  /** OIDs of the chunks to convert, the oldest first. Frozen chunks stay as they are. */
   private static List<Long> chunks(
       EvaluationContext context, PolicyTarget target, JobConfig config, boolean isAgain) {
     SessionAccess session = SessionAccess.of(context);
@@ -174,7 +174,7 @@ public final class ColumnstorePolicy {
     for (ChunkInfo info : session.tables().chunks(target.table().storageId(), session.snapshot())) {
       boolean isOld = isByCreation ? info.createdMicros() < bound : info.rangeEnd() <= bound;
       ChunkRelation chunk = isOld ? session.catalog().chunk(info) : null;
-      if (chunk != null) {
+      if (chunk != null && !chunk.hypertable().frozen().contains(info.chunkId())) {
         boolean isCompressed = session.catalog().compressedChunk(chunk.oid()) != null;
         boolean hasNews = isAgain && Hypertables.lateRows(session).needConversion(chunk);
         if (!isCompressed || hasNews) {

@@ -218,10 +218,10 @@ final class RefreshPolicy {
     int viewOid = viewOid(session, target);
     var refresh = new AggregateRefresh(session, viewOid);
     RefreshOptions options = AggregateFunctions.options(config, false);
-    if (!config.has("buckets_per_batch")) {
+    if (!config.has("buckets_per_batch") && options.batchesMax() == 0) {
       long chunk = Hypertables.of(target.table()).chunkInterval();
       long buckets = Math.max(1, chunk / refresh.bucketWidth());
-      options = new RefreshOptions(false, buckets, options.batchesMax(), options.isNewestFirst());
+      options = new RefreshOptions(false, buckets, 0, options.isNewestFirst());
     }
     refresh.run(window, options, false);
   }

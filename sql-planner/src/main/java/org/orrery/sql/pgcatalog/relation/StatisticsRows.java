@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.IndexEntry;
@@ -44,6 +45,8 @@ final class StatisticsRows {
   private static final List<String> CONFLICTS =
       List.of("tablespace", "lock", "snapshot", "bufferpin", "deadlock");
 
+  private static final String[] INDEX_KEYS = {"relid", "relname", "indexrelid", "indexrelname"};
+
   private StatisticsRows() {}
 
   static void addTo(Fillers to) {
@@ -54,14 +57,16 @@ final class StatisticsRows {
     to.session("pg_catalog.pg_stat_wal", StatisticsRows::uncounted);
     for (String whose : List.of("all", "user")) {
       to.session("pg_catalog.pg_stat_" + whose + "_indexes", StatisticsRows::indexes);
-      to.pg("pg_statio_" + whose + "_indexes", StatisticsRows::indexBlocks);
-      to.pg("pg_statio_" + whose + "_tables", StatisticsRows::tableBlocks);
+      to.describedChunks("pg_stat_" + whose + "_indexes", StatisticsRows::chunkIndexes, INDEX_KEYS);
+      to.session("pg_catalog.pg_stat_" + whose + "_tables", StatisticsRows::tables);
+      to.measuredChunks("pg_stat_" + whose + "_tables", StatisticsRows::chunks, "relid", "relname");
+      to.described("pg_statio_" + whose + "_indexes", StatisticsRows::indexBlocks, INDEX_KEYS);
+      to.described(
+          "pg_statio_" + whose + "_tables", StatisticsRows::tableBlocks, "relid", "relname");
       to.pg("pg_statio_" + whose + "_sequences", StatisticsRows::sequenceBlocks);
     }
     to.session("pg_catalog.pg_stat_user_functions", StatisticsRows::routines);
     to.session("pg_catalog.pg_stats", StatisticsRows::columns);
-    to.session("pg_catalog.pg_stat_all_tables", StatisticsRows::tables);
-    to.session("pg_catalog.pg_stat_user_tables", StatisticsRows::tables);
   }
 
   private static void databases(EvaluationContext context, RowWriter rows) {
@@ -179,6 +184,13 @@ final class StatisticsRows {
             .set("idx_tup_read", read.rows())
             .set("idx_tup_fetch", read.rows());
       }
+    }
+  }
+
+  /** Look-ups are counted for the hypertable's index, not for its parts. */
+  private static void chunkIndexes(Catalog chunks, RowWriter rows) {
+    for (IndexEntry index : chunks.indexes()) {
+      boolean _ = addIndex(chunks, index, rows);
     }
   }
 
@@ -306,41 +318,63 @@ final class StatisticsRows {
     DatabaseCounters counters = context.session(DatabaseCounters.class);
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableEntry table && isOfUsers(table) && isWanted(rows, table)) {
-        long count = 0;
-        long deleted = 0;
-        for (ChunkInfo chunk : execution.access().chunks(table.storageId(), execution.snapshot())) {
-          TableAccess.ChunkSize size = execution.access().size(chunk.chunkId());
-          count += size.rowCount();
-          deleted += size.deletedCount();
-        }
+        // The rows of a hypertable are its chunks'.
+        List<ChunkInfo> stored =
+            table.hypertable() == null
+                ? execution.access().chunks(table.storageId(), execution.snapshot())
+                : List.of();
+        addTable(execution.access(), catalog, table, stored, rows);
         RowCounters written = counters.table(table.oid());
         ReadCounters read = counters.scansOf(table.oid());
-        rows.row()
-            .set("relid", table.oid())
-            .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
-            .set("relname", table.name())
-            .set("seq_scan", read.scans())
+        rows.set("seq_scan", read.scans())
             .set("seq_tup_read", read.rows())
             .set("n_tup_ins", written.inserted())
             .set("n_tup_upd", written.updated())
             .set("n_tup_del", written.deleted())
             .set("n_tup_hot_upd", 0L)
-            .set("n_live_tup", count)
-            .set("n_dead_tup", deleted)
             .set("n_mod_since_analyze", written.inserted() + written.updated() + written.deleted())
             .set("n_ins_since_vacuum", written.inserted());
         addLookups(catalog.indexes(table.oid()), counters, rows);
-        StorageSettingsEntry settings = catalog.storageSettings(table.oid());
-        TableAnalysis analysis = settings == null ? TableAnalysis.NONE : settings.analysis();
-        rows.set("vacuum_count", analysis.vacuums())
-            .set("analyze_count", analysis.analyses())
-            .set("last_vacuum", analysis.vacuums() == 0 ? null : analysis.vacuumedMicros())
-            .set("last_analyze", analysis.analyses() == 0 ? null : analysis.analyzedMicros())
-            // The engine needs neither by itself.
-            .set("autovacuum_count", 0L)
-            .set("autoanalyze_count", 0L);
       }
     }
+  }
+
+  /** Reads and writes are counted for the hypertable, not for its chunks. */
+  private static void chunks(EvaluationContext context, Catalog chunks, RowWriter rows) {
+    TableAccess tables = context.session(ExecutionContext.class).access();
+    for (Relation relation : chunks.relations()) {
+      ChunkRelation chunk = chunks.chunkOf(relation.oid());
+      if (chunk != null) {
+        addTable(tables, chunks, chunk, List.of(chunk.info()), rows);
+      }
+    }
+  }
+
+  /** Begins the row of a table or chunk with what it holds and when it was looked at. */
+  private static void addTable(
+      TableAccess tables, Catalog catalog, Relation table, List<ChunkInfo> stored, RowWriter rows) {
+    long count = 0;
+    long deleted = 0;
+    for (ChunkInfo chunk : stored) {
+      TableAccess.ChunkSize size = tables.size(chunk.chunkId());
+      count += size.rowCount();
+      deleted += size.deletedCount();
+    }
+    StorageSettingsEntry settings = catalog.storageSettings(table.oid());
+    TableAnalysis analysis = settings == null ? TableAnalysis.NONE : settings.analysis();
+    rows.row()
+        .set("relid", table.oid())
+        .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
+        .set("relname", table.name())
+        .set("n_live_tup", count)
+        .set("n_dead_tup", deleted)
+        .set("vacuum_count", analysis.vacuums())
+        .set("analyze_count", analysis.analyses())
+        .set("last_vacuum", analysis.vacuums() == 0 ? null : analysis.vacuumedMicros())
+        .set("last_analyze", analysis.analyses() == 0 ? null : analysis.analyzedMicros())
+        // The engine needs neither by itself.
+        .set("autovacuum_count", 0L)
+        .set("autoanalyze_count", 0L);
   }
 
   /** Reads by all indexes of a table; NULL when it has none. */

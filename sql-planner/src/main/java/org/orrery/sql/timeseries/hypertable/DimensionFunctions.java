@@ -299,7 +299,10 @@ public final class DimensionFunctions {
     TableEntry table = locked(context, "set_integer_now_func()", a[0]);
     Hypertable hypertable = Hypertables.of(table);
     ColumnEntry time = Hypertables.timeColumn(table);
-    if (hypertable.integerNow() != 0 && !isTrue(a[2])) {
+    SessionAccess session = SessionAccess.of(context);
+    // The function may have been dropped since.
+    boolean isSet = session.catalog().functions().function(hypertable.integerNow()) != null;
+    if (isSet && !isTrue(a[2])) {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT,
           "custom time function already set for hypertable \"%s\"",
@@ -311,7 +314,6 @@ public final class DimensionFunctions {
               "A custom time function can only be set for hypertables that have integer time"
                   + " dimensions.");
     }
-    SessionAccess session = SessionAccess.of(context);
     FunctionDef function =
         a[1] instanceof Long oid ? session.catalog().functions().function(oid.intValue()) : null;
     boolean isValid =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
@@ -16,6 +17,7 @@ import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.SetFunction;
 
 /**
  * Functions that were in {@code _timescaledb_internal} before they were in {@code
@@ -47,35 +49,81 @@ public final class FormerNames {
           "stop_background_workers",
           "restart_background_workers");
 
+  /** These have the OIDs behind those of {@link #MOVED}. */
+  private static final Set<String> ALSO_MOVED =
+      Set.of(
+          "alter_job_set_hypertable_id",
+          "chunk_id_from_relid",
+          "chunks_local_size",
+          "compressed_chunk_local_stats",
+          "create_chunk",
+          "freeze_chunk",
+          "get_create_command",
+          "get_git_commit",
+          "get_os_info",
+          "hypertable_local_size",
+          "relation_size",
+          "show_chunk",
+          "subtract_integer_from_now",
+          "tsl_loaded",
+          "unfreeze_chunk");
+
   private FormerNames() {}
 
   /** The former names of those functions that have any. */
   public static List<FunctionContribution> of(List<FunctionContribution> all) {
     var former = new ArrayList<FunctionContribution>();
-    for (FunctionContribution each : all) {
-      if (each instanceof FunctionContribution.Own(FunctionDef function)
-          && function.schema().equals(CURRENT)
-          && MOVED.contains(function.name())
-          && function.implementation() instanceof Implementation.Scalar(ScalarKernel kernel)) {
-        former.add(
-            new FunctionContribution.Own(
-                new FunctionDef(
-                    OID_FIRST + former.size(),
-                    FORMER,
-                    function.name(),
-                    function.argumentTypes(),
-                    function.argumentNames(),
-                    function.defaults(),
-                    function.isVariadic(),
-                    function.returnType(),
-                    function.outputs(),
-                    function.isStrict(),
-                    function.volatility(),
-                    function.isLeakproof(),
-                    new Implementation.Scalar(new Warning(signature(function), kernel)))));
+    for (Set<String> names : List.of(MOVED, ALSO_MOVED)) {
+      for (FunctionContribution each : all) {
+        if (each instanceof FunctionContribution.Own(FunctionDef function)
+            && function.schema().equals(CURRENT)
+            && names.contains(function.name())) {
+          former.add(new FunctionContribution.Own(former(function, OID_FIRST + former.size())));
+        }
       }
     }
     return former;
+  }
+
+  private static FunctionDef former(FunctionDef function, int oid) {
+    return new FunctionDef(
+        oid,
+        FORMER,
+        function.name(),
+        function.argumentTypes(),
+        function.argumentNames(),
+        function.defaults(),
+        function.isVariadic(),
+        function.returnType(),
+        function.outputs(),
+        function.isStrict(),
+        function.volatility(),
+        function.isLeakproof(),
+        warning(function));
+  }
+
+  private static Implementation warning(FunctionDef function) {
+    String name = signature(function);
+    return switch (function.implementation()) {
+      case Implementation.Scalar(ScalarKernel kernel) ->
+          new Implementation.Scalar(new Warning(name, kernel));
+      case Implementation.SetReturning(SetFunction set) ->
+          new Implementation.SetReturning(
+              (context, arguments, types) -> {
+                warn(context, name);
+                return set.call(context, arguments, types);
+              });
+      default -> throw Invariant.broken("not a plain function: " + name);
+    };
+  }
+
+  private static void warn(EvaluationContext context, String name) {
+    context.notice(
+        Notice.warning(
+            SqlState.WARNING,
+            ("function %s.%s is deprecated and has been moved to %s schema. this compatibility"
+                    + " function will be removed in a future version.")
+                .formatted(FORMER, name, CURRENT)));
   }
 
   private static String signature(FunctionDef function) {
@@ -94,16 +142,7 @@ public final class FormerNames {
         int @Nullable [] selection,
         int count,
         Vector result) {
-      context.notice(
-          Notice.warning(
-              SqlState.WARNING,
-              "function "
-                  + FORMER
-                  + "."
-                  + name
-                  + " is deprecated and has been moved to "
-                  + CURRENT
-                  + " schema. this compatibility function will be removed in a future version."));
+      warn(context, name);
       kernel.evaluate(context, arguments, selection, count, result);
     }
 
