@@ -109,6 +109,8 @@ final class BytesColumn extends HotColumn {
   private void appendValues(
       int at, BytesVector source, int @Nullable [] positions, int from, int count) {
     int last = -1;
+    // Rows repeat a value, or go through all series in the order in which they first came.
+    int step = 0;
     for (int i = 0; i < count; i++) {
       int position = positions == null ? from + i : positions[from + i];
       if (source.isNull(position) || isLarge(at + i, source, position)) {
@@ -125,9 +127,14 @@ final class BytesColumn extends HotColumn {
         data = source.data();
         offset = source.offsets()[position];
       }
-      if (last < 0 || !dictionary.isEqual(last, data, offset, length)) {
-        last = dictionary.codeOf(data, offset, length);
+      int code = last + step;
+      if (code < 0
+          || code >= dictionary.size()
+          || !dictionary.isEqual(code, data, offset, length)) {
+        code = dictionary.codeOf(data, offset, length);
+        step = code == last + 1 ? 1 : 0;
       }
+      last = code;
       ints.set(at + i, last);
     }
   }
