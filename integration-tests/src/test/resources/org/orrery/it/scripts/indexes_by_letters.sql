@@ -66,3 +66,19 @@ select count(*), sum(id) from texts where t % 'lazy c81e72';
 --> (count int8, sum int8)
 --> 0 | NULL
 reset pg_trgm.similarity_threshold;
+-- Any of several patterns.
+select count(*), sum(id) from texts where t ilike any (array['%ABC%', null, '%fed%']);
+--> (count int8, sum int8)
+--> 6 | 15924
+select count(*), sum(id) from texts where t like any (array['%abc%', '%x%']);
+--> (count int8, sum int8)
+--> 2838 | 5678292
+select count(*), sum(id) from texts where t like any ('{}'::text[]) or t like any (null::text[]);
+--> (count int8, sum int8)
+--> 0 | NULL
+select count(*), sum(id) from texts where t like any ('{}'::text[]);
+--> (count int8, sum int8)
+--> 0 | NULL
+select count(*), sum(id) from texts where t like all (array['%ab%', '%Fox']);
+--> (count int8, sum int8)
+--> 24 | 47019

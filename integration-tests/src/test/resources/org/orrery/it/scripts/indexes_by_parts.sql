@@ -509,3 +509,28 @@ select count(*) from booked a where not exists (select from booked b where b.dur
 --> (count int8)
 --> 0
 drop function asked();
+-- An operator that holds for any element of an array.
+select count(*), sum(id) from found where doc @> any (array['{"kind": "k7"}', null, '["x3"]']::jsonb[]);
+--> (count int8, sum int8)
+--> 44 | 134366
+select count(*), sum(id) from found where doc @> any (array['{"kind": "k7"}', '{}']::jsonb[]);
+--> (count int8, sum int8)
+--> 2863 | 8588726
+select count(*), sum(id) from found where doc ? any (array['k1', 'x3']);
+--> (count int8, sum int8)
+--> 54 | 161530
+select count(*), sum(id) from found where words @@ any (array['x17 & wor3', 'x29:*']::tsquery[]);
+--> (count int8, sum int8)
+--> 158 | 461195
+select count(*), sum(id) from found where at @> any (array[17, 4000, null]);
+--> (count int8, sum int8)
+--> 19 | 42130
+select count(*), sum(id) from found where at && any (array['[5,9)', 'empty', '[700,701)']::int4range[]);
+--> (count int8, sum int8)
+--> 15 | 22551
+select count(*), sum(id) from found where host >>= any (array['10.1.7.1', '2001:db8::7']::inet[]);
+--> (count int8, sum int8)
+--> 171 | 517331
+select count(*) from (values ('10.1.2.3'::inet), ('11.0.0.1')) v (ip) where ip <<= any ('{10.0.0.0/8,192.168.0.0/16}'::inet[]);
+--> (count int8)
+--> 1

@@ -54,6 +54,18 @@ SELECT count(*), sum(u.id) FROM tags t, posts p, tags u WHERE t.id = ANY (p.tags
 SELECT count(*) FROM posts p JOIN tags t ON t.id = ALL (p.tags);
 --> (count int8)
 --> 404
+SELECT count(*), count(t.name), sum(p.id * t.id) FROM posts p LEFT JOIN tags t ON t.id > p.id % 50 AND t.id = ANY (p.tags);
+--> (count int8, count int8, sum numeric)
+--> 478 | 285 | 6896725
+SELECT count(*), count(t.name) FROM posts p LEFT JOIN tags t ON t.name = ANY (p.names || NULL::varchar);
+--> (count int8, count int8)
+--> 1259 | 1253
+SELECT count(*), count(t.name) FROM posts p LEFT JOIN tags t ON t.name = ANY (string_to_array('t' || array_to_string(p.tags, ',t'), ','));
+--> (count int8, count int8)
+--> 1809 | 1806
+SELECT count(*), count(t.name) FROM posts p LEFT JOIN tags t ON t.id = ANY (p.tags) AND t.name LIKE 'none%';
+--> (count int8, count int8)
+--> 406 | 0
 -- Elements that are equal but not alike.
 SELECT count(*) FROM posts p JOIN tags t ON t.amount = ANY (p.amounts);
 --> (count int8)

@@ -182,3 +182,18 @@ WITH RECURSIVE r (a, depth) AS (SELECT 1, 0 UNION ALL SELECT z.a, depth + 1 FROM
 UPDATE t SET b = z.n FROM LATERAL (SELECT 7 AS n) AS z WHERE a = 6 RETURNING *;
 --> (a int4, b int4, n int4)
 --> 6 | 7 | 7
+-- Rows with the same values share a run, also when its rows fill batches or are too many to keep.
+SELECT count(*), count(n), sum(i * n) FROM (SELECT i, nullif(i % 7, 3) AS k FROM generate_series(1, 300) i) l LEFT JOIN LATERAL (SELECT n FROM generate_series(1, k * k * k * k * 3) n WHERE n % 2 = 0 OFFSET 1) r ON true;
+--> (count int8, count int8, sum int8)
+--> 141383 | 141255 | 31583972226
+SELECT count(DISTINCT t) FROM (SELECT round(1, i % 3) AS k FROM generate_series(1, 99) i) l, LATERAL (SELECT max(k::text || n) AS t FROM generate_series(1, 2) n) r;
+--> (count int8)
+--> 3
+SELECT count(DISTINCT u) FROM (SELECT i % 2 AS k FROM generate_series(1, 99) i) l, LATERAL (SELECT gen_random_uuid() AS u FROM generate_series(0, k) LIMIT 1) r;
+--> (count int8)
+--> 99
+SELECT o, (SELECT sum(s) FROM (SELECT i % 2 AS k FROM generate_series(1, 99) i) l, LATERAL (SELECT sum(n) AS s FROM generate_series(k, o) n) r) FROM generate_series(1, 3) o;
+--> (o int4, sum numeric)
+--> 1 | 99
+--> 2 | 297
+--> 3 | 594

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Band;
+import org.orrery.sql.exec.plan.ElementKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -97,9 +98,7 @@ final class JoinLowering {
           case LEFT, FULL, SEMI, ANTI -> true;
           case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> false;
         };
-    if (givesArraysAlone
-        || !areMany(arrayRows, valueRows)
-        || arrayRows * ROWS_A_LOOKUP < valueRows) {
+    if (givesArraysAlone || !areElementsMany(arrayRows, valueRows)) {
       return null;
     }
     Expr.Call elements = Expr.Call.of(DistinctElements.function(any.array().type()), any.array());
@@ -110,6 +109,11 @@ final class JoinLowering {
     return any.isArrayLeft()
         ? join(kind, expanded, right, keyed, false)
         : join(kind, left, expanded, keyed, true);
+  }
+
+  /** Whether a hash table of all values costs less than a loop or a look-up for each array. */
+  private static boolean areElementsMany(double arrayRows, double valueRows) {
+    return areMany(arrayRows, valueRows) && arrayRows * ROWS_A_LOOKUP >= valueRows;
   }
 
   private static boolean areMany(double rows, double others) {
@@ -144,7 +148,7 @@ final class JoinLowering {
             isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan));
     PhysicalPlan plan =
         !condition.hasKeys()
-            ? plans.loop(kind, leftPlan, rightPlan, residual)
+            ? loop(kind, leftPlan, rightPlan, residual)
             : FirstOfKeys.of(
                 new PhysicalPlan.HashJoin(
                     isSwapped ? swapped(kind) : kind,
@@ -159,6 +163,15 @@ final class JoinLowering {
       return join(kind, left, right, condition.withEmptyKey());
     }
     return new Lowered(plan, kind.givesPairs() ? columns : left.columns());
+  }
+
+  /** A nested loop, which keeps its right rows where they are found by many arrays' elements. */
+  private PhysicalPlan loop(
+      JoinKind kind, PhysicalPlan left, PhysicalPlan right, @Nullable Expr when) {
+    return ElementKey.of(when, left.types().size()) != null
+            && areElementsMany(context.estimates().rows(left), context.estimates().rows(right))
+        ? new PhysicalPlan.NestedLoop(kind, left, right, -1, when)
+        : plans.loop(kind, left, right, when);
   }
 
   /** Whether sorting the smaller side by what a condition compares costs less than a loop. */

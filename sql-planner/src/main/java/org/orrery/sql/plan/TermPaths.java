@@ -32,35 +32,51 @@ record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegistry fun
         SqlType type = BuiltinTypes.arrayOf(operand.type());
         yield type == null || type != array.type()
             ? List.of()
-            : bounds(array, "@>", new Expr.ArrayOf(List.of(operand), false, type), condition);
+            : bounds(
+                array, "@>", new Expr.ArrayOf(List.of(operand), false, type), false, condition);
+      }
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef function, boolean isAll)
+          when !isAll -> {
+        OperatorDef operator = builtIn(function);
+        yield operator == null
+            ? List.of()
+            : bounds(operand, operator.name(), array, true, condition);
       }
       default -> List.of();
     };
   }
 
   private List<TermBound> of(FunctionDef function, Expr left, Expr right, Expr condition) {
-    String symbol = functions.symbol(function);
-    if (symbol == null) {
+    OperatorDef operator = builtIn(function);
+    if (operator == null) {
       return List.of();
     }
-    for (OperatorDef operator : functions.operators(symbol)) {
-      if (operator.function().equals(function) && !operator.isUsers()) {
-        List<TermBound> bounds = bounds(left, symbol, right, condition);
-        OperatorDef commutator = functions.operator(operator.commutator());
-        return bounds.isEmpty() && commutator != null
-            ? bounds(right, commutator.name(), left, condition)
-            : bounds;
-      }
-    }
-    return List.of();
+    List<TermBound> bounds = bounds(left, operator.name(), right, false, condition);
+    OperatorDef commutator = functions.operator(operator.commutator());
+    return bounds.isEmpty() && commutator != null
+        ? bounds(right, commutator.name(), left, false, condition)
+        : bounds;
   }
 
-  private List<TermBound> bounds(Expr column, String operator, Expr value, Expr condition) {
+  /** The operator of a function; null when it has none, or a user's. */
+  private @Nullable OperatorDef builtIn(FunctionDef function) {
+    String symbol = functions.symbol(function);
+    for (OperatorDef operator :
+        symbol == null ? List.<OperatorDef>of() : functions.operators(symbol)) {
+      if (operator.function().equals(function) && !operator.isUsers()) {
+        return operator;
+      }
+    }
+    return null;
+  }
+
+  private List<TermBound> bounds(
+      Expr column, String operator, Expr value, boolean isAny, Expr condition) {
     int position = ScanLowering.isKnownAtStart(value) ? position(column) : -1;
     TermKind kind = position < 0 ? null : kindOf(position, operator);
     return kind == null
         ? List.of()
-        : List.of(new TermBound(position, kind, operator, value, condition));
+        : List.of(new TermBound(position, kind, operator, value, isAny, condition));
   }
 
   /** Position in the schema of what an expression reads; -1 when it is not kept as it is. */

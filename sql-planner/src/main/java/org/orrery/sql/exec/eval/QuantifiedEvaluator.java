@@ -9,7 +9,6 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.function.EvaluationContext;
@@ -61,11 +60,7 @@ final class QuantifiedEvaluator implements Evaluator {
     this.isAll = quantified.isAll();
     this.isStable = quantified.operator().volatility() != Volatility.VOLATILE;
     this.isFixed = isSameArray && isStable;
-    // Anonymous records with fields of other types are an error, which a hash table would not see.
-    this.isHashed =
-        elementType != BuiltinTypes.RECORD
-            && ValueSet.answers(
-                quantified.operator(), isAll ? "ne" : "eq", operandType, elementType);
+    this.isHashed = quantified.isMembership();
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.orrery.sql.exec.rows.RowStore;
  * Results of a correlated subquery by the values it captured, so that rows with the same values
  * share one run. Bounded; when full it starts over.
  */
-final class SubqueryResults {
+public final class SubqueryResults {
 
   private static final int RESULTS_MAX = 4_096;
 
@@ -25,7 +25,7 @@ final class SubqueryResults {
   private int rowCount;
 
   /** Distinguishes all values that a query could tell apart, even values that are equal in SQL. */
-  static List<Object> key(Batch captured, int row) {
+  public static List<Object> key(Batch captured, int row) {
     var key = new ArrayList<Object>(captured.columns().length);
     for (Vector column : captured.columns()) {
       key.add(identity(column.get(row)));
@@ -42,11 +42,11 @@ final class SubqueryResults {
     };
   }
 
-  @Nullable RowStore get(List<Object> key) {
+  public @Nullable RowStore get(List<Object> key) {
     return results.get(key);
   }
 
-  void put(List<Object> key, RowStore rows) {
+  public void put(List<Object> key, RowStore rows) {
     if (results.size() >= RESULTS_MAX || rowCount + rows.rowCount() > ROWS_MAX) {
       results.clear();
       rowCount = 0;

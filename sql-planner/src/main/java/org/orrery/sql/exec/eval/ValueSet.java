@@ -7,11 +7,8 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.KeyTable;
-import org.orrery.sql.function.FunctionDef;
 
 /** Values in a hash table, which answers {@code x = ANY (values)}, maybe with NULL among them. */
 final class ValueSet {
@@ -25,15 +22,6 @@ final class ValueSet {
 
   ValueSet(SqlType type) {
     this.values = new KeyTable(List.of(type));
-  }
-
-  /** Whether a set of one type answers the equality, or inequality, of a function. */
-  static boolean answers(FunctionDef comparison, String suffix, SqlType operand, SqlType value) {
-    return operand.category() != 'G'
-        && Oids.isBuiltIn(comparison.oid())
-        && comparison.name().endsWith(suffix)
-        && !comparison.name().contains("regex")
-        && ScanOrder.isSame(operand, value);
   }
 
   /** Adds the first {@code count} rows of a vector, however many these are. */

@@ -11,6 +11,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.group.GroupedCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -28,6 +29,9 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** How many times as long it takes to read rows that are sorted for a LIMIT. */
   private static final int SORT_COST = 3;
+
+  /** The same for rows that are collected, as by {@code json_agg}, and mostly built as text. */
+  private static final int COLLECT_COST = 16;
 
   private final PhysicalPlan.KeyedRows plan;
   private final Operators factory;
@@ -47,6 +51,10 @@ public final class RowsByKey implements Subplans.Keyed {
   private boolean isHopeless;
   private boolean hasNothing;
   private final double rowsARun;
+
+  /** What reading the rows for all keys costs, in rows of a plain scan. */
+  private final double cost;
+
   private double runs;
   private int[] found = new int[1];
 
@@ -59,16 +67,29 @@ public final class RowsByKey implements Subplans.Keyed {
     this.plan = plan;
     this.factory = factory;
     this.rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead());
+    this.cost =
+        plan.rowsRead()
+            * (collects(plan.all())
+                ? COLLECT_COST
+                : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
     // A serializable transaction would count all rows as read.
     this.isHopeless = factory.context().snapshot().watch() != null;
   }
 
+  /** Whether a plan has an aggregate that takes each value in its turn. */
+  private static boolean collects(PhysicalPlan plan) {
+    return Plans.has(
+        plan,
+        node ->
+            node instanceof PhysicalPlan.HashAggregate groups
+                && !groups.calls().stream().allMatch(GroupedCall::isMergeable));
+  }
+
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(int count) {
     runs += count;
-    double cost = plan.rowsRead() * (plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
     if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= cost) {
       isRead = readAll();
       isHopeless = !isRead;

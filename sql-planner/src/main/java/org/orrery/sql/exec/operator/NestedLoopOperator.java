@@ -1,12 +1,16 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.ElementPartners;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
+import org.orrery.sql.exec.plan.ElementKey;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -19,6 +23,9 @@ import org.orrery.sql.exec.top.AskedFirstRows;
  * again for each left row.
  */
 final class NestedLoopOperator implements Operator {
+
+  /** Few runs are not worth finding out whether they may be shared. */
+  private static final int RUNS_BEFORE_REMEMBERING = 32;
 
   private final PhysicalPlan.NestedLoop join;
   private final OperatorFactory factory;
@@ -34,6 +41,14 @@ final class NestedLoopOperator implements Operator {
   /** The same where each left row has at most one, the first of its keys. */
   private final @Nullable LateralFirstRows firstRows;
 
+  /** What independent right rows are found by, if the condition compares them with elements. */
+  private final @Nullable ElementKey elementKey;
+
+  private @Nullable ElementPartners byElements;
+
+  /** How many right rows the current left row is paired with. */
+  private int partnerCount;
+
   private int @Nullable [] keys;
   private @Nullable RowStore right;
   private @Nullable Batch leftBatch;
@@ -48,7 +63,13 @@ final class NestedLoopOperator implements Operator {
   /** The right input for the current left row. */
   private @Nullable Operator run;
 
-  /** The batch of {@link #run} within which the pairs became full, and its next row. */
+  private long runCount;
+  private @Nullable RememberedRuns remembered;
+
+  /** The current left row's right rows: from {@link #run}, or as they are remembered. */
+  private Supplier<@Nullable Batch> running = () -> null;
+
+  /** The batch of {@link #running} within which the pairs became full, and its next row. */
   private @Nullable Batch runBatch;
 
   private int runIndex;
@@ -65,12 +86,15 @@ final class NestedLoopOperator implements Operator {
             ? factory.keyed(keyed)
             : null;
     this.firstRows = isCorrelated() ? LateralFirstRows.of(join, factory) : null;
+    this.elementKey =
+        isCorrelated() ? null : ElementKey.of(join.condition(), join.left().types().size());
+    Expr condition = elementKey == null ? join.condition() : elementKey.rest();
     this.pairs =
         new JoinPairs(
             join.kind(),
             join.left().types(),
             join.right().types(),
-            join.condition() == null ? null : factory.expressions().compile(join.condition()));
+            condition == null ? null : factory.expressions().compile(condition));
   }
 
   private boolean isCorrelated() {
@@ -116,6 +140,10 @@ final class NestedLoopOperator implements Operator {
   private RowStore independentRight() {
     if (right == null) {
       right = SpoolOperator.readAll(factory, join.right(), memory);
+      if (elementKey != null && right.rowCount() > 0) {
+        byElements = new ElementPartners(elementKey, right, factory);
+        memory.set(right.retainedBytes() + byElements.retainedBytes());
+      }
     }
     return right;
   }
@@ -156,14 +184,20 @@ final class NestedLoopOperator implements Operator {
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
     RowStore rows = independentRight();
+    if (byElements != null && leftIndex == 0 && rightRow == 0) {
+      byElements.begin(batch);
+    }
     while (leftIndex < batch.size()) {
       int position = batch.position(leftIndex);
       factory.context().checkCancelled();
-      while (rightRow < rows.rowCount() && !pairs.isDecided(position)) {
+      if (rightRow == 0) {
+        partnerCount = byElements == null ? rows.rowCount() : byElements.find(position);
+      }
+      for (; rightRow < partnerCount && !pairs.isDecided(position); rightRow++) {
         if (pairs.isFull()) {
           return false;
         }
-        pairs.add(batch, position, rows, rightRow++);
+        pairs.add(batch, position, rows, byElements == null ? rightRow : byElements.row(rightRow));
       }
       leftIndex++;
       rightRow = 0;
@@ -176,9 +210,11 @@ final class NestedLoopOperator implements Operator {
     var rows = new RowStore(rightTypes);
     for (; leftIndex < batch.size(); leftIndex++) {
       int position = batch.position(leftIndex);
-      Operator running = runBatch != null && run != null ? run : startRun(batch, position);
-      Batch found = runBatch == null ? running.next() : runBatch;
-      for (; found != null && !pairs.isDecided(position); found = running.next()) {
+      if (runBatch == null) {
+        running = rowsOf(batch, position);
+      }
+      Batch found = runBatch == null ? running.get() : runBatch;
+      for (; found != null && !pairs.isDecided(position); found = running.get()) {
         for (; runIndex < found.size(); runIndex++) {
           if (pairs.isFull()) {
             runBatch = found;
@@ -195,8 +231,20 @@ final class NestedLoopOperator implements Operator {
     return true;
   }
 
-  private Operator startRun(Batch batch, int position) {
+  private Supplier<@Nullable Batch> rowsOf(Batch batch, int position) {
     factory.context().checkCancelled();
+    if (++runCount == RUNS_BEFORE_REMEMBERING) {
+      remembered = RememberedRuns.of(join);
+    }
+    if (remembered != null && !remembered.pays()) {
+      remembered = null;
+    }
+    return remembered == null
+        ? startRun(batch, position)::next
+        : remembered.start(batch, position, () -> startRun(batch, position));
+  }
+
+  private Operator startRun(Batch batch, int position) {
     if (variantSpools == null) {
       variantSpools = Plans.variantSpools(join.right());
       mayRewind = !Plans.hasSubqueries(join.right());

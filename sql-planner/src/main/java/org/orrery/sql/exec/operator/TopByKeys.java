@@ -163,11 +163,17 @@ final class TopByKeys implements Operator {
   @Nullable RowStore byKeys() {
     long count = Math.max(FIRST_ROWS_MIN, rowsWanted + rowsWanted / 2L + 1);
     int rounds = 0;
+    boolean hasMetTies = false;
     while (rounds < ROUNDS_MAX && count <= keysMax) {
       List<Object> values = firstValues((int) count);
       if (values == null) {
         return null;
       }
+      RowStore ofTies = values.size() == 1 && !hasMetTies ? byFurtherKeys(count) : null;
+      if (ofTies != null) {
+        return ofTies;
+      }
+      hasMetTies |= values.size() == 1;
       // Many rows may have the last value, so it counts only where no more values will be read.
       if (values.size() == 1 && count * 2 * GROWTH_MIN <= keysMax) {
         count *= 2 * GROWTH_MIN;
@@ -175,7 +181,7 @@ final class TopByKeys implements Operator {
       }
       values = values.subList(0, Math.max(1, values.size() - 1));
       rounds++;
-      RowStore rows = top(KeyFilter.ofValues(key.column(), sort.types().get(key.column()), values));
+      RowStore rows = top(List.of(filter(key, values)));
       if (rows.rowCount() >= rowsWanted) {
         return rows;
       }
@@ -184,6 +190,84 @@ final class TopByKeys implements Operator {
       count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
     }
     return null;
+  }
+
+  private KeyFilter filter(SortKey of, List<Object> values) {
+    return KeyFilter.ofValues(of.column(), sort.types().get(of.column()), values);
+  }
+
+  /**
+   * The wanted rows where the first key has few values, as in {@code ORDER BY priority, due}. The
+   * input runs for the values that further keys have in the table's first rows. That gives all rows
+   * up to the last of these, and perhaps others. Null when the wanted rows go beyond it.
+   */
+  private @Nullable RowStore byFurtherKeys(long firstCount) {
+    PhysicalPlan.Sort ofTable = byKeysOfTable();
+    long count = firstCount;
+    for (int round = 0; ofTable != null && round < ROUNDS_MAX && count <= keysMax; round++) {
+      RowStore first = firstRows(ofTable, (int) count);
+      if (first == null || first.rowCount() < count) {
+        return null;
+      }
+      var filters = new ArrayList<KeyFilter>();
+      for (SortKey each : ofTable.keys()) {
+        List<@Nullable Object> values = values(first, each.column());
+        if (values.contains(null)) {
+          break;
+        }
+        filters.add(
+            filter(
+                sort.keys().get(filters.size()),
+                values.stream().filter(Objects::nonNull).toList()));
+      }
+      if (filters.size() < 2) {
+        return null;
+      }
+      RowStore rows = top(filters);
+      if (rows.rowCount() >= rowsWanted
+          && endsWithin(rows, first, ofTable.keys().subList(0, filters.size()))) {
+        return rows;
+      }
+      count *= GROWTH_MIN * GROWTH_MIN;
+    }
+    return null;
+  }
+
+  /** A sort of the first key's table by all leading keys that it has; null for fewer than two. */
+  @SuppressWarnings("ReferenceEquality") // A table that is joined with itself has equal scans.
+  private PhysicalPlan.@Nullable Sort byKeysOfTable() {
+    PhysicalPlan scan = sources.getFirst().scan();
+    var keys = new ArrayList<SortKey>();
+    for (SortKey each : sort.keys()) {
+      List<KeySources.Source> of = KeySources.of(sort.input(), each.column());
+      SqlType type = sort.types().get(each.column());
+      if (of.size() != 1
+          || of.getFirst().scan() != scan
+          || !ScanOrder.isKept(type)
+          || scan.types().get(of.getFirst().column()) != type) {
+        break;
+      }
+      keys.addAll(sorted(of.getFirst(), each).keys());
+    }
+    return keys.size() < 2 ? null : new PhysicalPlan.Sort(scan, keys);
+  }
+
+  /** Whether the last of the sort's rows does not come behind the last of a table's rows. */
+  private boolean endsWithin(RowStore rows, RowStore ofTable, List<SortKey> keysOfTable) {
+    for (int i = 0; i < keysOfTable.size(); i++) {
+      SortKey each = sort.keys().get(i);
+      int order =
+          PlainOrder.compare(last(rows, each.column()), last(ofTable, keysOfTable.get(i).column()));
+      if (order != 0) {
+        return order > 0 == each.isDescending();
+      }
+    }
+    return true;
+  }
+
+  private static Object last(RowStore rows, int column) {
+    int row = rows.rowCount() - 1;
+    return Objects.requireNonNull(rows.columnOf(row, column).get(RowStore.positionOf(row)));
   }
 
   /**
@@ -196,7 +280,8 @@ final class TopByKeys implements Operator {
     var values = new TreeSet<>(order);
     Object end = null;
     for (KeySources.Source source : sources) {
-      List<@Nullable Object> first = firstValues(source, count);
+      RowStore rows = firstRows(sorted(source, key), count);
+      List<@Nullable Object> first = rows == null ? null : values(rows, source.column());
       if (first == null || (key.nullsFirst() && !first.isEmpty() && first.getFirst() == null)) {
         return null;
       }
@@ -214,9 +299,19 @@ final class TopByKeys implements Operator {
             new SortKey(source.column(), key.lessThan(), key.isDescending(), key.nullsFirst())));
   }
 
-  /** The key in the first rows of a source; null when no index has its order. */
-  private @Nullable List<@Nullable Object> firstValues(KeySources.Source source, int count) {
-    PhysicalPlan.Sort ofScan = sorted(source, key);
+  /** The values of a column, as filters list them. */
+  private static List<@Nullable Object> values(RowStore rows, int column) {
+    boolean isPadded = rows.types().get(column) == BuiltinTypes.BPCHAR;
+    var values = new ArrayList<@Nullable Object>(rows.rowCount());
+    for (int row = 0; row < rows.rowCount(); row++) {
+      Object value = rows.columnOf(row, column).get(RowStore.positionOf(row));
+      values.add(value != null && isPadded ? KeyFilter.trimmed(value) : value);
+    }
+    return values;
+  }
+
+  /** The first rows of a sorted source; null when no index has its order. */
+  private @Nullable RowStore firstRows(PhysicalPlan.Sort ofScan, int count) {
     var isSpent = new boolean[1];
     Supplier<Operator> giveUp =
         () -> {
@@ -224,23 +319,19 @@ final class TopByKeys implements Operator {
           return factory.create(new PhysicalPlan.Values(List.of(), ofScan.types()));
         };
     try (Operator rows =
-        isSortedAtOnce(source.scan())
+        isSortedAtOnce(ofScan.input())
             ? factory.topOfAll(ofScan, count)
             : OrderedScanOperator.first(ofScan, count, factory, giveUp)) {
       if (rows == null) {
         return null;
       }
-      var values = new ArrayList<@Nullable Object>();
+      var first = new RowStore(ofScan.types());
       for (Batch batch = rows.next();
           batch != null;
-          batch = values.size() < count ? rows.next() : null) {
-        for (int i = 0; i < batch.size() && values.size() < count; i++) {
-          Object value = batch.column(source.column()).get(batch.position(i));
-          boolean isPadded = ofScan.types().get(source.column()) == BuiltinTypes.BPCHAR;
-          values.add(value != null && isPadded ? KeyFilter.trimmed(value) : value);
-        }
+          batch = first.rowCount() < count ? rows.next() : null) {
+        first.append(batch.range(0, Math.min(batch.size(), count - first.rowCount())));
       }
-      return isSpent[0] ? null : values;
+      return isSpent[0] ? null : first;
     }
   }
 
@@ -254,8 +345,8 @@ final class TopByKeys implements Operator {
         || (scan instanceof PhysicalPlan.TableScan table && table.table().partitioning() != null);
   }
 
-  private RowStore top(KeyFilter filter) {
-    Operator input = SharedInput.alone(sort.input(), factory, List.of(filter));
+  private RowStore top(List<KeyFilter> filters) {
+    Operator input = SharedInput.alone(sort.input(), factory, filters);
     var passing =
         new Operator() {
           private final int[] selection = new int[Batch.ROWS_MAX];
@@ -263,9 +354,12 @@ final class TopByKeys implements Operator {
           @Override
           public @Nullable Batch next() {
             for (Batch batch = input.next(); batch != null; batch = input.next()) {
-              Batch kept =
-                  batch.at(
-                      selection, filter.select(batch, batch.selection(), batch.size(), selection));
+              Batch kept = batch;
+              for (KeyFilter filter : filters) {
+                kept =
+                    kept.at(
+                        selection, filter.select(kept, kept.selection(), kept.size(), selection));
+              }
               if (kept.size() > 0) {
                 return kept;
               }

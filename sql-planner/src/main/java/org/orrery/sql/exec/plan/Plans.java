@@ -174,7 +174,7 @@ public final class Plans {
   }
 
   /** Whether any node of a plan passes a test, subqueries' plans included. */
-  static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
+  public static boolean has(PhysicalPlan plan, Predicate<PhysicalPlan> test) {
     var found = new boolean[1];
     visit(plan, node -> found[0] = found[0] || test.test(node));
     return found[0];

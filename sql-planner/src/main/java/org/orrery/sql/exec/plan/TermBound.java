@@ -9,6 +9,8 @@ import org.orrery.data.term.TermKind;
  * @param kind the kind of the index by terms that the column has
  * @param operator the operator that has the column at its left
  * @param value the operand at its right, known when execution starts
+ * @param isAny whether the value is an array, and the operator holds for one of its elements
  * @param condition the condition as it stands in the filter
  */
-public record TermBound(int column, TermKind kind, String operator, Expr value, Expr condition) {}
+public record TermBound(
+    int column, TermKind kind, String operator, Expr value, boolean isAny, Expr condition) {}

@@ -2,10 +2,12 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQueries;
 import org.orrery.data.term.TermQuery;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.TermBound;
@@ -30,11 +32,23 @@ final class TermConditions {
               ? SimilarityLimit.of(bound.operator()).in(factory.context())
               : 0;
       TermQuery query =
-          TermQueries.of(bound.kind(), bound.operator(), bound.value().type(), value, share);
+          bound.isAny()
+              ? ofAny(bound, (byte[]) value, share)
+              : TermQueries.of(bound.kind(), bound.operator(), bound.value().type(), value, share);
       if (query != null) {
         conditions.add(new TermCondition(bound.column(), bound.kind(), query));
       }
     }
     return conditions;
+  }
+
+  /** The query for the rows that match any element of an array; null when any row may. */
+  private static @Nullable TermQuery ofAny(TermBound bound, byte[] array, double share) {
+    SqlType type = Objects.requireNonNull(bound.value().type().element());
+    var queries = new ArrayList<@Nullable TermQuery>();
+    for (Object element : ScanBounds.elements(bound.value().type(), array)) {
+      queries.add(TermQueries.of(bound.kind(), bound.operator(), type, element, share));
+    }
+    return TermQuery.any(queries);
   }
 }
