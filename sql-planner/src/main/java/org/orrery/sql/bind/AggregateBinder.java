@@ -168,7 +168,10 @@ final class AggregateBinder {
     RexNode add(AggregateCalls.Call written) {
       AggregateCalls.Call aggregate = analysis.collations.aggregate(written);
       return outer == null
-          ? collector.add(aggregate, call.position())
+          ? collector.add(
+              aggregate,
+              binder.clause == Clause.ORDER_BY || binder.clause == Clause.DISTINCT_ON,
+              call.position())
           : new OuterAggregate(
               analysis.nextNumber(),
               collector,

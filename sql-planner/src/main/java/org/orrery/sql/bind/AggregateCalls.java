@@ -49,7 +49,12 @@ final class AggregateCalls {
 
   /** Adds a call; equal ones are computed once. */
   Placeholder add(Call call, int position) {
-    int index = call.isRepeatable() ? calls.indexOf(call) : -1;
+    return add(call, false, position);
+  }
+
+  /** Adds a call that, if {@code isShared}, means an equal one even when that is volatile. */
+  Placeholder add(Call call, boolean isShared, int position) {
+    int index = isShared || call.isRepeatable() ? calls.indexOf(call) : -1;
     if (index < 0) {
       firstPosition = calls.isEmpty() ? position : firstPosition;
       index = calls.size();

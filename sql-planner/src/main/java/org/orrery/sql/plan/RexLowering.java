@@ -25,6 +25,7 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
@@ -236,9 +237,9 @@ final class RexLowering {
     } else if (subquery.kind() == Expr.Subquery.Kind.ANY && subquery.correlation() < 0) {
       plan = deciding(plan, subquery.operators().getFirst());
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
-        && subquery.correlation() < 0
-        && isJoin(plan)) {
-      // A limit lets the join look up the partners of its first rows.
+        && ((subquery.correlation() < 0 && isJoin(plan))
+            || Plans.hasExpression(plan, Exprs::changesState))) {
+      // A limit lets a join look up the partners of its first rows, and saves calls with effects.
       plan =
           new PhysicalPlan.Limit(plan, null, new Expr.Constant(1L, BuiltinTypes.INT8), List.of());
     }

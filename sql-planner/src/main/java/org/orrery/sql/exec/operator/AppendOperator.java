@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class AppendOperator implements Operator {
   private final PhysicalPlan.Append append;
   private final OperatorFactory factory;
   private final List<KeyFilter> filters;
+  private final Function<PhysicalPlan, Operator> start;
   private @Nullable List<List<Object>> wanted;
   private @Nullable Operator current;
   private int nextInput;
@@ -35,6 +37,25 @@ final class AppendOperator implements Operator {
 
   /** An operator that may leave out the rows that fail some filters. */
   AppendOperator(PhysicalPlan.Append append, OperatorFactory factory, List<KeyFilter> filters) {
+    this(
+        append,
+        factory,
+        filters,
+        filters.isEmpty() ? factory::create : input -> SharedInput.alone(input, factory, filters));
+  }
+
+  /** An operator whose inputs another starts. */
+  AppendOperator(
+      PhysicalPlan.Append append, OperatorFactory factory, Function<PhysicalPlan, Operator> start) {
+    this(append, factory, List.of(), start);
+  }
+
+  private AppendOperator(
+      PhysicalPlan.Append append,
+      OperatorFactory factory,
+      List<KeyFilter> filters,
+      Function<PhysicalPlan, Operator> start) {
+    this.start = start;
     this.filters = filters;
     this.append = append;
     this.factory = factory;
@@ -47,9 +68,7 @@ final class AppendOperator implements Operator {
         if (!hasInput()) {
           return null;
         }
-        PhysicalPlan input = append.inputs().get(nextInput++);
-        current =
-            filters.isEmpty() ? factory.create(input) : SharedInput.alone(input, factory, filters);
+        current = start.apply(append.inputs().get(nextInput++));
       }
       Batch batch = current.next();
       if (batch != null) {

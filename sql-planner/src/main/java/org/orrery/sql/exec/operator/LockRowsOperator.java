@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -26,15 +28,21 @@ final class LockRowsOperator implements Operator {
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final long rowsNeeded;
+  private long count;
   private RowStore.@Nullable Reader locked;
 
+  /** Locks the rows of an input that may ask how many more are needed. */
   LockRowsOperator(
-      PhysicalPlan.LockRows plan, Operator input, ExecutionContext context, long rowsNeeded) {
+      PhysicalPlan.LockRows plan,
+      Function<LongSupplier, Operator> input,
+      ExecutionContext context,
+      long rowsNeeded) {
     this.plan = plan;
-    this.input = input;
+
     this.context = context;
     this.memory = context.memory().share("FOR UPDATE");
     this.rowsNeeded = rowsNeeded;
+    this.input = input.apply(() -> rowsNeeded - count);
   }
 
   @Override
@@ -47,7 +55,6 @@ final class LockRowsOperator implements Operator {
 
   private RowStore lockAll() {
     var rows = new RowStore(plan.types());
-    long count = 0;
     while (count < rowsNeeded) {
       Batch batch = input.next();
       if (batch == null) {
@@ -101,13 +108,13 @@ final class LockRowsOperator implements Operator {
           });
     }
     int[] positions = new int[isLocked.length];
-    int count = 0;
+    int kept = 0;
     for (int i = 0; i < isLocked.length; i++) {
       if (isLocked[i]) {
-        positions[count++] = batch.position(from + i);
+        positions[kept++] = batch.position(from + i);
       }
     }
-    return batch.at(positions, count);
+    return batch.at(positions, kept);
   }
 
   @Override

@@ -1,14 +1,11 @@
 package org.orrery.sql.exec.operator;
 
-import static java.util.Objects.requireNonNull;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -45,7 +42,6 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
-import org.orrery.sql.exec.stream.SliceOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
@@ -123,7 +119,9 @@ public final class OperatorFactory implements Operators {
   /** Starts the whole plan of a cursor, whose first rows should come soon. */
   public Operator startCursor(PhysicalPlan plan) {
     return whole(
-        isOverSort(plan) && !hasEffects(plan) ? overSort(plan, this::ofCursor) : create(plan));
+        isOverSort(plan) && !NeededRows.matter(plan)
+            ? overSort(plan, this::ofCursor)
+            : create(plan));
   }
 
   private Operator ofCursor(PhysicalPlan.Sort sort) {
@@ -208,7 +206,7 @@ public final class OperatorFactory implements Operators {
   }
 
   /** The input of expressions, read in advance when they may write what it scans. */
-  private Operator input(PhysicalPlan input, List<Expr> computed) {
+  Operator input(PhysicalPlan input, List<Expr> computed) {
     for (Expr each : computed) {
       if (Exprs.mayWrite(each) && Plans.scansStorage(input)) {
         return new KeptInputOperator(input, this);
@@ -248,7 +246,10 @@ public final class OperatorFactory implements Operators {
   }
 
   private Operator limit(PhysicalPlan.Limit limit) {
-    if (limit.tieKeys().isEmpty() && isOverSort(limit.input())) {
+    boolean isCounted = limit.fetch() != null && isCounted(limit.input());
+    boolean isOverSort =
+        isOverSort(limit.input()) && !(isCounted && NeededRows.isTestedInOrder(limit.input()));
+    if (limit.tieKeys().isEmpty() && isOverSort) {
       Operator known = repeated(limit);
       if (known != null) {
         return known;
@@ -265,7 +266,7 @@ public final class OperatorFactory implements Operators {
         return new LimitOperator(first, limit, expressions);
       }
     }
-    if (!limit.tieKeys().isEmpty() && isOverSort(limit.input())) {
+    if (!limit.tieKeys().isEmpty() && isOverSort) {
       long rows = LimitOperator.rowsNeeded(limit, expressions);
       return new LimitOperator(
           overSort(limit.input(), sort -> inOrder(sort, rows)), limit, expressions);
@@ -274,9 +275,9 @@ public final class OperatorFactory implements Operators {
       long rows = LimitOperator.rowsNeeded(limit, expressions);
       return new LimitOperator(lockRows(lock, rows), limit, expressions);
     }
-    if (limit.fetch() != null && context.measures() == null && hasEffects(limit.input())) {
+    if (isCounted) {
       return new LimitOperator(
-          limit, expressions, needed -> sliced(limit.input(), needed, List.of()));
+          limit, expressions, needed -> new NeededRows(this, needed).of(limit.input()));
     }
     if (limit.fetch() != null && JoinInRounds.suits(limit.input(), this)) {
       return new LimitOperator(
@@ -285,9 +286,14 @@ public final class OperatorFactory implements Operators {
     return new LimitOperator(create(limit.input()), limit, expressions);
   }
 
+  /** Whether a plan below a limit must run for the needed rows only. */
+  private boolean isCounted(PhysicalPlan plan) {
+    return context.measures() == null && NeededRows.matter(plan);
+  }
+
   /** The rows that a limit needs of a sorted DISTINCT ON; null for other plans and many rows. */
   private @Nullable Operator firstDistinct(PhysicalPlan plan, PhysicalPlan.Limit limit) {
-    if (plan instanceof PhysicalPlan.Project project && !hasEffects(plan)) {
+    if (plan instanceof PhysicalPlan.Project project && !NeededRows.matter(plan)) {
       Operator input = firstDistinct(project.input(), limit);
       return input == null ? null : new ProjectOperator(input, project.expressions(), expressions);
     }
@@ -298,44 +304,6 @@ public final class OperatorFactory implements Operators {
     return rows > SortOperator.TOP_ROWS_MAX
         ? null
         : TopByKeys.of(new PhysicalPlan.Sort(plan, sort.keys()), (int) rows, this);
-  }
-
-  /** Whether the filters and projections at the top of a plan must see no row in vain. */
-  private static boolean hasEffects(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Project project ->
-          Exprs.any(project.expressions(), Exprs::hasEffects) || hasEffects(project.input());
-      case PhysicalPlan.Filter filter ->
-          Exprs.hasEffects(filter.condition()) || hasEffects(filter.input());
-      case PhysicalPlan.TableScan scan -> scan.filter() != null && Exprs.hasEffects(scan.filter());
-      default -> false;
-    };
-  }
-
-  /**
-   * Filters and projections that get no more rows than a limit needs.
-   *
-   * @param above what is computed of the plan's rows
-   */
-  private Operator sliced(PhysicalPlan plan, LongSupplier needed, List<Expr> above) {
-    var computed = new ArrayList<>(above);
-    if (plan instanceof PhysicalPlan.Project project && hasEffects(plan)) {
-      computed.addAll(project.expressions());
-      return new ProjectOperator(
-          sliced(project.input(), needed, computed), project.expressions(), expressions);
-    }
-    if (plan instanceof PhysicalPlan.Filter filter && hasEffects(plan)) {
-      computed.add(filter.condition());
-      return new FilterOperator(
-          sliced(filter.input(), needed, computed), filter.condition(), expressions);
-    }
-    if (plan instanceof PhysicalPlan.TableScan scan && hasEffects(plan)) {
-      return sliced(
-          new PhysicalPlan.Filter(scan.withFilter(null), requireNonNull(scan.filter())),
-          needed,
-          above);
-    }
-    return new SliceOperator(input(plan, above), needed);
   }
 
   /** What a subquery that is run again and again has kept; null when a plain run is better. */
@@ -351,11 +319,17 @@ public final class OperatorFactory implements Operators {
   }
 
   private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {
+    if (rowsNeeded < Long.MAX_VALUE
+        && isCounted(lock.input())
+        && (!isOverSort(lock.input()) || NeededRows.isTestedInOrder(lock.input()))) {
+      return new LockRowsOperator(
+          lock, needed -> new NeededRows(this, needed).of(lock.input()), context, rowsNeeded);
+    }
     Operator input =
         isOverSort(lock.input())
             ? overSort(lock.input(), sort -> inOrder(sort, rowsNeeded))
             : create(lock.input());
-    return new LockRowsOperator(lock, input, context, rowsNeeded);
+    return new LockRowsOperator(lock, _ -> input, context, rowsNeeded);
   }
 
   /** Whether a plan is a sort, maybe below projections, which keep the number of rows. */
@@ -380,7 +354,7 @@ public final class OperatorFactory implements Operators {
   }
 
   /** All rows of a sort, although the reader may stop after the first rows. */
-  private Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
+  Operator inOrder(PhysicalPlan.Sort sort, long rowsNeeded) {
     Operator ordered = OrderedScanOperator.all(sort, rowsNeeded, this);
     return ordered == null ? EarlyRows.of(sort, rowsNeeded, this) : ordered;
   }

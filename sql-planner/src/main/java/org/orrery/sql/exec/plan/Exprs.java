@@ -195,6 +195,13 @@ public final class Exprs {
                 && (function.runsStatements() || function.hasEffects()));
   }
 
+  /** Whether a node itself is a call of a volatile function with {@link #hasEffects effects}. */
+  public static boolean changesState(Expr node) {
+    return node instanceof Expr.Call(FunctionDef function, var _, var _)
+        && function.isVolatile()
+        && (function.runsStatements() || function.hasEffects());
+  }
+
   /** Whether an expression calls a volatile function, apart from the plans of its subqueries. */
   public static boolean isVolatile(Expr expression) {
     return has(expression, Exprs::isVolatileCall);

@@ -1,0 +1,80 @@
+create table jobs (id int primary key, state int);
+insert into jobs select g, g % 2 from generate_series(3000, 1, -1) g;
+--> 3000 rows
+analyze jobs;
+create sequence s;
+create function calls() returns int8 language sql as $$select nextval('s') - setval('s', 1, false)$$;
+create function taken(id int) returns bool language plpgsql cost 1000 as $$begin perform nextval('s'); return id % 3 = 0; end$$;
+select id from jobs where state = 0 and taken(id) order by id limit 2;
+--> (id int4)
+--> 6
+--> 12
+select calls();
+--> (calls int8)
+--> 6
+select id + 1 from jobs where nextval('s') > 2 order by id desc limit 1 offset 1;
+--> (?column? int4)
+--> 2998
+select calls();
+--> (calls int8)
+--> 4
+select id from jobs where taken(id) order by id limit 1 for update skip locked;
+--> (id int4)
+--> 3
+select calls();
+--> (calls int8)
+--> 3
+select id from jobs where state = 1 and pg_try_advisory_lock(id) order by id limit 1 for update;
+--> (id int4)
+--> 1
+select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid();
+--> (count int8)
+--> 1
+select pg_advisory_unlock_all();
+--> (pg_advisory_unlock_all void)
+--> «»
+select true from jobs where nextval('s') > 3 limit 2 for update;
+--> (?column? bool)
+--> t
+--> t
+select calls();
+--> (calls int8)
+--> 5
+select exists (select from jobs where nextval('s') > 2);
+--> (exists bool)
+--> t
+select calls();
+--> (calls int8)
+--> 3
+select g, exists (select from jobs where nextval('s') > g) from generate_series(1, 2) g;
+--> (g int4, exists bool)
+--> 1 | t
+--> 2 | t
+select calls();
+--> (calls int8)
+--> 3
+select g from generate_series(1, 9) g where (select taken(g)) limit 1;
+--> (g int4)
+--> 3
+select calls();
+--> (calls int8)
+--> 3
+select * from generate_series(1, 9) g, lateral taken(g) where taken limit 1;
+--> (g int4, taken bool)
+--> 3 | t
+select calls();
+--> (calls int8)
+--> 3
+select nextval('s') from jobs union all select nextval('s') from jobs limit 2;
+--> (nextval int8)
+--> 1
+--> 2
+select calls();
+--> (calls int8)
+--> 2
+select count(*) from (select sum(nextval('s')) from jobs where id < 5 group by state order by sum(nextval('s'))) x;
+--> (count int8)
+--> 2
+select calls();
+--> (calls int8)
+--> 4

@@ -1,0 +1,164 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.SliceOperator;
+
+/**
+ * Runs a plan whose calls have effects for no more rows than its reader needs. So {@code WHERE
+ * pg_try_advisory_lock(id) LIMIT 1} takes one lock, not one for each row of a batch.
+ *
+ * @param needed how many more rows the reader needs
+ */
+record NeededRows(OperatorFactory factory, LongSupplier needed) {
+
+  /** Whether the calls at the top of a plan must see no row in vain. */
+  static boolean matter(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project ->
+          Exprs.any(project.expressions(), NeededRows::matter) || matter(project.input());
+      case PhysicalPlan.Filter filter -> matter(filter.condition()) || matter(filter.input());
+      case PhysicalPlan.TableScan scan -> scan.filter() != null && matter(scan.filter());
+      case PhysicalPlan.NestedLoop join ->
+          join.correlation() >= 0 && Plans.hasExpression(join.right(), Exprs::changesState);
+      // Partitions all compute the same.
+      case PhysicalPlan.Append append ->
+          Plans.hasExpression(
+              append.choice() == null || append.inputs().isEmpty()
+                  ? append
+                  : append.inputs().getFirst(),
+              Exprs::changesState);
+      case PhysicalPlan.Sort sort -> indexedScan(sort) != null;
+      default -> false;
+    };
+  }
+
+  private static boolean matter(Expr expression) {
+    return Exprs.has(
+        expression,
+        node ->
+            switch (node) {
+              case Expr.Call call ->
+                  call.function().runsStatements() || call.function().hasEffects();
+              case Expr.Subquery subquery ->
+                  Plans.hasExpression(subquery.plan(), Exprs::changesState);
+              default -> false;
+            });
+  }
+
+  /** Whether a sort is of a scan whose filter PostgreSQL would test in the order of an index. */
+  static boolean isTestedInOrder(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Project project
+        ? isTestedInOrder(project.input())
+        : plan instanceof PhysicalPlan.Sort sort && indexedScan(sort) != null;
+  }
+
+  private static PhysicalPlan.@Nullable TableScan indexedScan(PhysicalPlan.Sort sort) {
+    PhysicalPlan below =
+        sort.input() instanceof PhysicalPlan.Project project ? project.input() : sort.input();
+    if (!(below instanceof PhysicalPlan.TableScan scan)
+        || scan.filter() == null
+        || !Exprs.has(scan.filter(), Exprs::changesState)) {
+      return null;
+    }
+    List<SortKey> keys = keysOfScan(sort);
+    return !keys.isEmpty()
+            && keys.getFirst().column() < scan.columns().size()
+            && scan.indexes()
+                .byFirstColumn()
+                .containsKey(scan.columns().get(keys.getFirst().column()))
+        ? scan
+        : null;
+  }
+
+  /** The keys of a sort as columns below its input's projection; none if one is computed. */
+  private static List<SortKey> keysOfScan(PhysicalPlan.Sort sort) {
+    if (!(sort.input() instanceof PhysicalPlan.Project project)) {
+      return sort.keys();
+    }
+    var keys = new ArrayList<SortKey>();
+    for (SortKey key : sort.keys()) {
+      if (!(project.expressions().get(key.column()) instanceof Expr.Input column)) {
+        return List.of();
+      }
+      keys.add(new SortKey(column.index(), key.lessThan(), key.isDescending(), key.nullsFirst()));
+    }
+    return keys;
+  }
+
+  Operator of(PhysicalPlan plan) {
+    return matter(plan) ? of(plan, List.of()) : factory.create(plan);
+  }
+
+  /** {@code above} is what is computed of the plan's rows. */
+  private Operator of(PhysicalPlan plan, List<Expr> above) {
+    if (!matter(plan)) {
+      return new SliceOperator(factory.input(plan, above), needed);
+    }
+    return switch (plan) {
+      case PhysicalPlan.Project project ->
+          new ProjectOperator(
+              of(project.input(), with(above, project.expressions())),
+              project.expressions(),
+              factory.expressions());
+      case PhysicalPlan.Filter filter ->
+          new FilterOperator(
+              of(filter.input(), with(above, List.of(filter.condition()))),
+              filter.condition(),
+              factory.expressions());
+      case PhysicalPlan.TableScan scan -> of(filterApart(scan), above);
+      case PhysicalPlan.Sort sort -> inOrder(sort, above);
+      case PhysicalPlan.NestedLoop join when !Exprs.any(above, Exprs::mayWrite) ->
+          new SliceOperator(
+              new NestedLoopOperator(join, factory, of(join.left(), List.of())), needed);
+      case PhysicalPlan.Append append when !Exprs.any(above, Exprs::mayWrite) ->
+          new SliceOperator(new AppendOperator(append, factory, this::of), needed);
+      default -> new SliceOperator(factory.input(plan, above), needed);
+    };
+  }
+
+  private Operator inOrder(PhysicalPlan.Sort sort, List<Expr> above) {
+    PhysicalPlan.Filter filter = filterApart(Objects.requireNonNull(indexedScan(sort)));
+    var sorted = new PhysicalPlan.Sort(filter.input(), keysOfScan(sort));
+    List<Expr> columns =
+        sort.input() instanceof PhysicalPlan.Project project ? project.expressions() : null;
+    boolean mayWrite =
+        Exprs.mayWrite(filter.condition())
+            || Exprs.any(above, Exprs::mayWrite)
+            || (columns != null && Exprs.any(columns, Exprs::mayWrite));
+    Operator rows = mayWrite ? factory.create(sorted) : factory.inOrder(sorted, needed.getAsLong());
+    var kept =
+        new FilterOperator(
+            new SliceOperator(rows, needed), filter.condition(), factory.expressions());
+    return columns == null ? kept : new ProjectOperator(kept, columns, factory.expressions());
+  }
+
+  /** A scan below its conditions, from the first one with effects on. */
+  private static PhysicalPlan.Filter filterApart(PhysicalPlan.TableScan scan) {
+    List<Expr> all = Exprs.conjuncts(Objects.requireNonNull(scan.filter()));
+    List<Expr> plain = all.stream().takeWhile(each -> !matter(each)).toList();
+    return new PhysicalPlan.Filter(
+        scan.withFilter(plain.isEmpty() ? null : and(plain)),
+        and(all.subList(plain.size(), all.size())));
+  }
+
+  private static Expr and(List<Expr> conditions) {
+    return conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
+  }
+
+  private static List<Expr> with(List<Expr> above, List<Expr> more) {
+    return Stream.concat(above.stream(), more.stream()).toList();
+  }
+}
