@@ -1,5 +1,6 @@
 package org.orrery.pgwire.port;
 
+import org.orrery.base.error.SqlState;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,12 +34,22 @@ public final class Refusal {
       for (int message = 0; message < MESSAGES_MAX && asksForEncryption(client); message++) {
         int _ = client.write(ByteBuffer.wrap(new byte[] {'N'}));
       }
-      var sink = new ByteSink(0);
-      new BackendEncoder(sink).error(ReportFields.fatal(error));
-      int _ = client.write(ByteBuffer.wrap(sink.array(), 0, sink.length()));
+      int _ = client.write(ByteBuffer.wrap(message(error)));
     } finally {
       deadline.cancel();
     }
+  }
+
+  /** The message that ends a connection with an error. */
+  public static byte[] message(OrreryException error) {
+    var sink = new ByteSink(256);
+    new BackendEncoder(sink).error(ReportFields.fatal(error));
+    return sink.toByteArray();
+  }
+
+  /** PostgreSQL's error for a client that finds no place. */
+  public static OrreryException tooManyClients() {
+    return OrreryException.of(SqlState.TOO_MANY_CONNECTIONS, "sorry, too many clients already");
   }
 
   private static boolean asksForEncryption(SocketChannel client) throws IOException {

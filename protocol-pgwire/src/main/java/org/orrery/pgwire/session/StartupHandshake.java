@@ -1,5 +1,6 @@
 package org.orrery.pgwire.session;
 
+import org.orrery.pgwire.port.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +103,7 @@ final class StartupHandshake {
 
   private void admit() {
     if (!server.counts().admit(connection)) {
-      throw OrreryException.of(SqlState.TOO_MANY_CONNECTIONS, "sorry, too many clients already");
+      throw Refusal.tooManyClients();
     }
     connection.inbound().limit(WireLimits.INBOUND_BYTES_MAX);
     encoder.authenticationOk();

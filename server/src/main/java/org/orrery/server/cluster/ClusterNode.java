@@ -78,7 +78,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.engines = engines;
     this.tls = setup.certificates().get();
     this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
-    this.relay = new Relay(network, this::view, this::serving, signal, setup);
+    this.relay = new Relay(network, this::view, this::serving, signal, setup, Relay.CLIENTS_MAX);
     this.passwords = new PasswordWatch(this, setup);
     this.workshop =
         new Workshop(

@@ -52,8 +52,11 @@ final class Relay implements ClientPort.Receiver {
   /** How long a session that is to be resumed waits for a leader that is elected and recovers. */
   static final long RECOVERY_NANOS_MAX = 60_000_000_000L;
 
-  /** Clients that wait or are relayed, each with a thread; more are closed at once. */
+  /** Clients that wait or are relayed, each with a thread; more are refused. */
   static final int CLIENTS_MAX = 4_096;
+
+  /** New clients that are being refused, each with a thread; more are closed at once. */
+  private static final int REFUSALS_MAX = 64;
 
   /** Without a leader for this long, the sessions that the last one had are taken for lost. */
   private static final long ORPHANED_NANOS = 3_000_000_000L;
@@ -70,7 +73,8 @@ final class Relay implements ClientPort.Receiver {
   private final Clock clock;
   private final Scheduler scheduler;
   private final LongAdder packedRows = new LongAdder();
-  private final Semaphore places = new Semaphore(CLIENTS_MAX);
+  private final Semaphore places;
+  private final Semaphore refusals = new Semaphore(REFUSALS_MAX);
 
   /** With the term of the leader that each goes to. */
   private final Map<Tunnel, Long> tunnels = new ConcurrentHashMap<>();
@@ -82,7 +86,7 @@ final class Relay implements ClientPort.Receiver {
       Supplier<RaftView> views,
       Supplier<@Nullable Engine> engines,
       Signal signal,
-      NodeSetup setup) {
+      NodeSetup setup, int clientsMax) {
     this.network = network;
     this.views = views;
     this.engines = engines;
@@ -92,6 +96,7 @@ final class Relay implements ClientPort.Receiver {
     this.packer = new RowPacker(packedRows::add);
     this.clock = setup.clock();
     this.scheduler = setup.scheduler();
+    this.places = new Semaphore(clientsMax);
   }
 
   @Override
@@ -101,8 +106,20 @@ final class Relay implements ClientPort.Receiver {
       own.accept(socket, arrival);
     } else if (places.tryAcquire()) {
       var _ = scheduler.spawn("relay", () -> run(socket, arrival));
+    } else if (refusals.tryAcquire()) {
+      var _ = scheduler.spawn("refusal", () -> refuse(socket));
     } else {
       close(socket);
+    }
+  }
+
+  private void refuse(SocketChannel socket) {
+    try (socket) {
+      Refusal.send(socket, Refusal.tooManyClients(), scheduler);
+    } catch (IOException e) {
+      LOG.debug("relay.ended", e);
+    } finally {
+      refusals.release();
     }
   }
 
@@ -130,17 +147,18 @@ final class Relay implements ClientPort.Receiver {
 
   /** Takes over a client of the own engine, whose term ends. Does not wait. */
   void adopt(Handover client, long term) {
-    if (places.tryAcquire()) {
-      var _ = scheduler.spawn("relay", () -> run(client, term));
-    } else {
-      close(client.socket());
-    }
+    var _ = scheduler.spawn("relay", () -> run(client, term));
   }
 
   private void run(Handover handed, long term) {
+    boolean hasPlace = places.tryAcquire();
     try (var client = new SplicedSocket(handed.socket())) {
       if (handed.tls() != null) {
         client.goOnEncrypted(handed.tls(), handed.encrypted());
+      }
+      if (!hasPlace) {
+        client.finish(Refusal.message(Refusal.tooManyClients()));
+        return;
       }
       var session = RelayedSession.of(handed, packer);
       Way way = session.resume() ? reopen(handed.arrival(), term + 1, clock.nanos()) : null;
@@ -148,7 +166,9 @@ final class Relay implements ClientPort.Receiver {
     } catch (IOException e) {
       LOG.debug("relay.ended", e);
     } finally {
-      places.release();
+      if (hasPlace) {
+        places.release();
+      }
       close(handed.socket());
     }
   }
