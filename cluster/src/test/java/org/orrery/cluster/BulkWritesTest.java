@@ -1,5 +1,6 @@
 package org.orrery.cluster;
 
+import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.cluster.TestTables.KEYED;
@@ -54,18 +55,18 @@ class BulkWritesTest {
 
   /** Runs a test, cuts the power, and returns the rows that a new node finds. */
   private static List<Row> afterCrash(TableSchema schema, Consumer<Lab> test) {
-    return afterCrash(schema, () -> Fault.NONE, test);
+    return afterCrash(schema, OPTIONS, () -> Fault.NONE, test);
   }
 
   private static List<Row> afterCrash(
-      TableSchema schema, Supplier<Fault> faults, Consumer<Lab> test) {
+      TableSchema schema, NodeOptions options, Supplier<Fault> faults, Consumer<Lab> test) {
     List<Row> found = new ArrayList<>();
     Simulation.run(
         SEED,
         (scheduler, clock) -> {
           var disk = new SimFileStore();
           var followers = new SimFollowers(disk, scheduler, clock, SEED, faults);
-          LocalNode node = LocalNode.open(disk, scheduler, clock, OPTIONS, followers, _ -> {});
+          LocalNode node = LocalNode.open(disk, scheduler, clock, options, followers, _ -> {});
           SimFileStore left;
           try {
             test.accept(new Lab(node, disk, followers, clock));
@@ -73,7 +74,7 @@ class BulkWritesTest {
           } finally {
             node.abandon();
           }
-          try (LocalNode next = LocalNode.open(left, scheduler, clock, OPTIONS, _ -> {})) {
+          try (LocalNode next = LocalNode.open(left, scheduler, clock, options, _ -> {})) {
             found.addAll(rows(next.tables(), schema));
           }
           return true;
@@ -120,6 +121,50 @@ class BulkWritesTest {
               assertThat(lab.loggedBytes()).isLessThan(written.size());
               assertThat(lab.followers().seals() > 0).isEqualTo(isLeaderShort);
             });
+    assertSame(found, written);
+  }
+
+  /** The first segment takes nearly all memory for held rows, and the second is a small one. */
+  @Test
+  void wideRowsThatHardlyCompressSkipTheLog() {
+    NodeOptions base = NodeOptions.DEFAULT;
+    var options =
+        new NodeOptions(
+            base.log(),
+            base.limits().withHotBytesMax(32 << 20),
+            base.compaction(),
+            base.hotBytesMax(),
+            25 << 20,
+            base.openSegmentsMax(),
+            base.maintenanceNanos(),
+            base.restNanos(),
+            base.volumeBytes(),
+            base.keyFormatter());
+    int rowCount = 38_000;
+    var random = new SplittableRandom(SEED);
+    List<Row> written = new ArrayList<>();
+    for (int i = 0; i < rowCount; i++) {
+      var noise = new byte[750];
+      random.nextBytes(noise);
+      written.add(row(i % BATCH_ROWS, Base64.getEncoder().encodeToString(noise), i));
+    }
+
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            options,
+            () -> Fault.NONE,
+            lab -> {
+              lab.followers().relieveLeader();
+              try (Transaction open = lab.begin()) {
+                for (int from = 0; from < rowCount; from += 100) {
+                  open.append(SERIES, TestTables.batch(written.subList(from, from + 100)));
+                }
+                open.commit();
+              }
+              assertThat(lab.loggedBytes()).isLessThan(rowCount);
+            });
+
     assertSame(found, written);
   }
 
@@ -188,8 +233,7 @@ class BulkWritesTest {
     var calls = new AtomicInteger();
     List<Row> found =
         afterCrash(
-            SERIES,
-            () -> calls.getAndIncrement() < answeredCalls ? Fault.NONE : Fault.FROZEN,
+            SERIES, OPTIONS, () -> calls.getAndIncrement() < answeredCalls ? Fault.NONE : Fault.FROZEN,
             lab -> {
               TableAccess tables = lab.node().tables();
               var timeout = new Timeout(lab.clock(), lab.clock().nanos() + SECOND_NANOS);

@@ -23,4 +23,9 @@ public record BulkContext(
   long bytesMin() {
     return limits.hotBytesMax() / SMALLEST_SHARE;
   }
+
+  /** Rows that hardly compress are worth one sooner: in the log they would hold up all commits. */
+  boolean isWorthASegment(long decodedBytes, long encodedBytes) {
+    return decodedBytes >= bytesMin() || encodedBytes >= bytesMin() / SMALLEST_SHARE;
+  }
 }

@@ -101,7 +101,10 @@ final class BulkWrites {
     load.bytes += write.rows().length;
     load.lastWrite = ++writeCount;
     context.memory().add(write.rows().length);
-    while (!running.isEmpty() && running.getFirst().job().isDone()) {
+    // Segments in the making free their memory first. If the few rows that are held went to the log
+    // instead, all later rows of their chunks would have to follow them there.
+    while (!running.isEmpty()
+        && (running.getFirst().job().isDone() || context.memory().isFull())) {
       publishOldest();
     }
     if (context.memory().isFull()) {
@@ -124,7 +127,7 @@ final class BulkWrites {
     if (load == null) {
       return;
     }
-    BulkSealer.Job job = load.decodedBytes < context.bytesMin() ? null : begin(load);
+    BulkSealer.Job job = context.isWorthASegment(load.decodedBytes, load.bytes) ? begin(load) : null;
     loads.remove(chunkId);
     if (job != null) {
       running.addLast(new Running(chunkId, job, load.bytes));
