@@ -1,5 +1,8 @@
 package org.orrery.bench.cluster;
 
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -29,6 +32,9 @@ final class Outages {
   /** A gigabyte that cannot be compressed, for a wiped node to copy. */
   private static final String BALLAST =
       "CREATE TABLE ballast AS SELECT gen_random_bytes(1024) FROM generate_series(1, 1000000)";
+
+  private static final Pattern COPIED =
+      Pattern.compile("cluster\\.copied .*bytes=(\\d+) micros=(\\d+)");
 
   private final NodeProcesses nodes;
   private final FigureTable table;
@@ -131,8 +137,12 @@ final class Outages {
     String leader = url(names.getFirst());
     String name = names.getLast();
     OrreryServer follower = nodes.node(name);
-    readings.load(leader, "kept");
-    Clients.execute(leader, "CREATE EXTENSION pgcrypto", BALLAST, "CHECKPOINT");
+    try (var writer = SteadyWriter.start(List.of(leader), ledger)) {
+      readings.load(leader, "kept");
+      Clients.execute(leader, "CREATE EXTENSION pgcrypto", BALLAST);
+      putPause("another client loads a gigabyte", writer.pause());
+    }
+    Clients.execute(leader, "CHECKPOINT");
     var _ = SteadyCosts.atRest(nodes::processorTime);
     long bytes;
     try (var writer = SteadyWriter.start(List.of(leader), ledger)) {
@@ -166,14 +176,33 @@ final class Outages {
           "%.1f s for %,d MB of files",
           seconds,
           bytes / 1_000_000);
+      putCopy(follower, seconds);
       putPause("follower comes back, killed and wiped", writer.pause());
     }
+    double plain = secondsToWrite(follower.data().resolveSibling("plain"), bytes);
     table.put(
         Setup.THREE,
         "the disk: writing and syncing as many bytes",
-        "%.1f s",
-        secondsToWrite(follower.data().resolveSibling("plain"), bytes));
+        "%.1f s, %.0f MB/s",
+        plain,
+        bytes / 1e6 / plain);
     Clients.execute(leader, "DROP TABLE ballast");
+  }
+
+  /** Splits the time that a wiped node has taken, by what its log says of the copy. */
+  private void putCopy(OrreryServer node, double allSeconds) throws IOException {
+    MatchResult copied = COPIED.matcher(Files.readString(node.log())).results().toList().getLast();
+    double megabytes = Long.parseLong(copied.group(1)) / 1e6;
+    double copy = Long.parseLong(copied.group(2)) / 1e6;
+    double start = node.lastStart().toNanos() / 1e9;
+    table.put(
+        Setup.THREE,
+        "wiped node: its start; its copy; joining, catching up and its vote",
+        "%.1f s; %.1f s, %.0f MB/s; %.1f s",
+        start,
+        copy,
+        megabytes / copy,
+        allSeconds - start - copy);
   }
 
   private static double secondsToWrite(Path file, long bytes) throws IOException {

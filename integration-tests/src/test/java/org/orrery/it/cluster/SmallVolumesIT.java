@@ -60,10 +60,30 @@ class SmallVolumesIT {
         }
         clients.awaitProgress();
         cluster.awaitWhole();
+        copyToFullVolume(cluster, first, volumes.get(NAMES.indexOf(first)), clients);
         clients.verify(first);
         assertThat(cluster.ask(first, "SELECT to_regclass('ballast')")).containsExactly("null");
       }
     }
+  }
+
+  /** Empties a follower, leaves it room for a part of the copy only, and in the end has it lead. */
+  private static void copyToFullVolume(
+      OrreryCluster cluster, String name, SmallVolume volume, Workloads clients)
+      throws IOException, SQLException {
+    cluster.node(name).wipe();
+    volume.fill(24);
+    cluster.node(name).start();
+    String state = "SELECT state FROM orrery.cluster WHERE node = '" + name + "'";
+    OrreryCluster.eventually("a full node", () -> cluster.ask(name, state).contains("full"));
+    clients.awaitProgress();
+
+    volume.free();
+    cluster.awaitWhole();
+    String drain =
+        "SELECT orrery.drain(node) FROM orrery.cluster WHERE is_leader AND node <> '" + name + "'";
+    OrreryCluster.eventually(
+        "the copy leads", () -> cluster.ask(name, drain).isEmpty());
   }
 
   private static boolean refusesRows(OrreryCluster cluster, String node) {
