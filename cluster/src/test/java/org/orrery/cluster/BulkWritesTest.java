@@ -1,6 +1,5 @@
 package org.orrery.cluster;
 
-import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.orrery.cluster.TestTables.KEYED;
@@ -10,6 +9,7 @@ import static org.orrery.cluster.TestTables.rows;
 import static org.orrery.cluster.TestTables.segmentFiles;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -233,7 +233,9 @@ class BulkWritesTest {
     var calls = new AtomicInteger();
     List<Row> found =
         afterCrash(
-            SERIES, OPTIONS, () -> calls.getAndIncrement() < answeredCalls ? Fault.NONE : Fault.FROZEN,
+            SERIES,
+            OPTIONS,
+            () -> calls.getAndIncrement() < answeredCalls ? Fault.NONE : Fault.FROZEN,
             lab -> {
               TableAccess tables = lab.node().tables();
               var timeout = new Timeout(lab.clock(), lab.clock().nanos() + SECOND_NANOS);

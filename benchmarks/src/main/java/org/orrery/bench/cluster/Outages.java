@@ -1,11 +1,9 @@
 package org.orrery.bench.cluster;
 
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.orrery.bench.cluster.SteadyWriter.Pause;
 import org.orrery.bench.process.CommandFailed;
 import org.orrery.bench.process.Commands;

@@ -76,6 +76,7 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
   private final Listener listener;
   private final List<Scheduler.Task> threads = new ArrayList<>();
   private final Deque<Waiter> proposals = new ArrayDeque<>();
+  private final Deque<Waiter> commits = new ArrayDeque<>();
   private final Deque<Waiter> confirmations = new ArrayDeque<>();
 
   /** Nodes of which the log has said that they are not understood. */
@@ -222,10 +223,12 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
     if (leadership == null || view.term() != seat.term()) {
       leaseEndNanos = 0;
       release(proposals, Long.MAX_VALUE, false);
+      release(commits, Long.MAX_VALUE, false);
       release(confirmations, Long.MAX_VALUE, false);
     } else {
       long confirmed = leadership.confirmedNanos();
       leaseEndNanos = confirmed + Timing.LEASE_NANOS;
+      release(commits, usableIndex(), true);
       release(proposals, appliedIndex, true);
       release(confirmations, confirmed + Timing.LEASE_NANOS, true);
     }
@@ -359,6 +362,20 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
           var waiter = new Waiter(leadership.append(false, body), new CompletableFuture<>());
           proposals.add(waiter);
           return waiter.done();
+        });
+  }
+
+  /**
+   * As the answer of {@link #propose} for all entries until now, but true as soon as they are
+   * committed and in this node's journal. They may not have been acted on.
+   */
+  public CompletableFuture<Boolean> whenCommitted(long term) {
+    return lead(
+        term,
+        CompletableFuture.completedFuture(false),
+        _ -> {
+          commits.add(new Waiter(journal.last().index(), new CompletableFuture<>()));
+          return commits.getLast().done();
         });
   }
 

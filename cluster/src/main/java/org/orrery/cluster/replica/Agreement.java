@@ -15,6 +15,12 @@ interface Agreement {
   CompletableFuture<?> propose(Change change);
 
   /**
+   * Done when most replicas have all proposed changes for good. The files here may be behind. Fails
+   * as a proposal does.
+   */
+  CompletableFuture<?> whenDurable();
+
+  /**
    * Checks that no other replica leads by now.
    *
    * @throws org.orrery.base.error.OrreryException {@code 57P01} when one may

@@ -296,13 +296,21 @@ public final class ClusterMember implements AutoCloseable {
 
     @Override
     public CompletableFuture<?> propose(Change change) {
-      return raft.propose(term, change.encode())
-          .thenAccept(
-              isMade -> {
-                if (!isMade) {
-                  throw new CompletionException(ClusterMember.deposed());
-                }
-              });
+      return orDeposed(raft.propose(term, change.encode()));
+    }
+
+    @Override
+    public CompletableFuture<?> whenDurable() {
+      return orDeposed(raft.whenCommitted(term));
+    }
+
+    private static CompletableFuture<?> orDeposed(CompletableFuture<Boolean> outcome) {
+      return outcome.thenAccept(
+          isInTerm -> {
+            if (!isInTerm) {
+              throw new CompletionException(ClusterMember.deposed());
+            }
+          });
     }
 
     @Override

@@ -136,9 +136,14 @@ final class ReplicatedFile implements StoredFile {
     }
   }
 
+  /**
+   * Does not wait until the file here is changed. That may come after another file's rename, zeros
+   * or removal, each of which can take a tenth of a second.
+   */
   @Override
   public void sync() throws IOException {
-    settle();
+    CompletableFuture<?> made = proposeAll();
+    ReplicatedFiles.await(made.isDone() ? made : files.whenDurable());
   }
 
   /** Gives the file another name, by which it is written from now on. */

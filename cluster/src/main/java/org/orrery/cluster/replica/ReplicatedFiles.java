@@ -17,7 +17,8 @@ import org.orrery.base.seam.StoredFile;
 
 /**
  * The files of the engine that leads. Whatever it changes is agreed on first; names change at once,
- * content when it is synced, or read by others, or much of it has gathered. Safe for all threads.
+ * content when it is synced, or read by others, or much of it has gathered. A reader sees what was
+ * written before it opened the file. Safe for all threads.
  */
 final class ReplicatedFiles implements FileStore {
 
@@ -184,6 +185,11 @@ final class ReplicatedFiles implements FileStore {
   /** Has a change made everywhere. */
   void agree(Change change) throws IOException {
     await(agreement.propose(change));
+  }
+
+  /** As {@link Agreement#whenDurable}. */
+  CompletableFuture<?> whenDurable() {
+    return agreement.whenDurable();
   }
 
   /** Proposes a write, first waiting while too much is under way. */

@@ -103,8 +103,7 @@ final class BulkWrites {
     context.memory().add(write.rows().length);
     // Segments in the making free their memory first. If the few rows that are held went to the log
     // instead, all later rows of their chunks would have to follow them there.
-    while (!running.isEmpty()
-        && (running.getFirst().job().isDone() || context.memory().isFull())) {
+    while (!running.isEmpty() && (running.getFirst().job().isDone() || context.memory().isFull())) {
       publishOldest();
     }
     if (context.memory().isFull()) {
@@ -127,7 +126,8 @@ final class BulkWrites {
     if (load == null) {
       return;
     }
-    BulkSealer.Job job = context.isWorthASegment(load.decodedBytes, load.bytes) ? begin(load) : null;
+    BulkSealer.Job job =
+        context.isWorthASegment(load.decodedBytes, load.bytes) ? begin(load) : null;
     loads.remove(chunkId);
     if (job != null) {
       running.addLast(new Running(chunkId, job, load.bytes));

@@ -34,12 +34,18 @@ class CommitLatencyTest {
   /** Agrees on a change when the test says so. */
   private static final class SlowAgreement implements Agreement {
     private final BlockingQueue<CompletableFuture<Boolean>> awaited = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Boolean> durable = new CompletableFuture<>();
 
     @Override
     public CompletableFuture<?> propose(Change change) {
       var agreed = new CompletableFuture<Boolean>();
       awaited.add(agreed);
       return agreed;
+    }
+
+    @Override
+    public CompletableFuture<?> whenDurable() {
+      return durable;
     }
 
     @Override
@@ -88,6 +94,19 @@ class CommitLatencyTest {
       agreement.awaited.take().complete(true);
     }
     assertThat(merge.get()).isTrue();
+  }
+
+  @Test
+  void aSyncWaitsForTheReplicasJournalsAndNotForTheFile() throws IOException {
+    disk.open(LOG, FileStore.Mode.CREATE).close();
+    var agreement = new SlowAgreement();
+    StoredFile log = new ReplicatedFiles(disk, agreement).open(LOG, FileStore.Mode.WRITE);
+    log.write(0, ByteBuffer.allocate(100));
+    agreement.durable.complete(true);
+
+    log.sync();
+
+    assertThat(agreement.awaited).singleElement().matches(made -> !made.isDone());
   }
 
   @Test

@@ -266,19 +266,25 @@ class KeepingSimulationTest {
           settle(shelves);
           SimCluster cluster = shelves.cluster();
           cluster.stop();
-          SimFileStore disk = cluster.node("b").disk();
+          List<SimFileStore> disks = cluster.nodes().stream().map(Node::disk).toList();
+          int lacking = disks.stream().map(KeepingSimulationTest::hasStubs).toList().indexOf(true);
+          SimFileStore disk = disks.get(lacking);
           var directory = new ClusterDirectory(disk, time.rng());
           KeptFiles kept = KeptFiles.ofStopped(disk, List.of(Shelves.DIRECTORY), time.clock());
           assertThatThrownBy(() -> directory.detach(kept, missing -> assertThat(missing).isEmpty()))
               .hasMessageContaining(".oseg");
           assertThat(directory.ballot()).isNotNull();
 
-          assertThat(new Homecoming(kept).takeFrom(cluster.node("c").disk())).isPositive();
+          assertThat(new Homecoming(kept).takeFrom(disks.get((lacking + 1) % 4))).isPositive();
           var _ = directory.detach(kept, missing -> assertThat(missing).isEmpty());
 
           shelves.requireAll(disk.crash(1));
-          assertThat(disk.list(Shelves.DIRECTORY))
-              .noneMatch(name -> name.toString().endsWith(".away"));
+          assertThat(hasStubs(disk)).isFalse();
         });
+  }
+
+  private static boolean hasStubs(SimFileStore disk) {
+    return disk.list(Shelves.DIRECTORY).stream()
+        .anyMatch(name -> name.toString().endsWith(".away"));
   }
 }

@@ -107,10 +107,11 @@ final class Ledger {
       ByteBuffer record = ByteBuffer.allocate(2 * Long.BYTES).putLong(place).putLong(number).flip();
       log.write(2L * Long.BYTES * (place % LOG_RECORDS), record);
       log.sync();
+      // Before the files are closed, which would wait until this node has changed them.
+      numbers.add(number);
+      assertThat(promises.byPlace.put(place, number)).as("an earlier number %d", place).isNull();
+      promises.count = Math.max(promises.count, place + 1);
     }
-    numbers.add(number);
-    assertThat(promises.byPlace.put(place, number)).as("an earlier number %d", place).isNull();
-    promises.count = Math.max(promises.count, place + 1);
     if (place >= KEPT_FILES) {
       boolean _ = files.delete(fileOf(numbers.get(place - KEPT_FILES)));
     }

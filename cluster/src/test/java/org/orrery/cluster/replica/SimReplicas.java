@@ -44,6 +44,11 @@ public final class SimReplicas {
               }
 
               @Override
+              public CompletableFuture<?> whenDurable() {
+                return CompletableFuture.completedFuture(null);
+              }
+
+              @Override
               public void requireLeading() {}
 
               @Override

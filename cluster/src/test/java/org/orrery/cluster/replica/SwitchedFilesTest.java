@@ -40,6 +40,11 @@ class SwitchedFilesTest {
                   }
 
                   @Override
+                  public CompletableFuture<?> whenDurable() {
+                    return CompletableFuture.completedFuture(null);
+                  }
+
+                  @Override
                   public void requireLeading() {}
 
                   @Override

@@ -82,8 +82,7 @@ class SmallVolumesIT {
     cluster.awaitWhole();
     String drain =
         "SELECT orrery.drain(node) FROM orrery.cluster WHERE is_leader AND node <> '" + name + "'";
-    OrreryCluster.eventually(
-        "the copy leads", () -> cluster.ask(name, drain).isEmpty());
+    OrreryCluster.eventually("the copy leads", () -> cluster.ask(name, drain).isEmpty());
   }
 
   private static boolean refusesRows(OrreryCluster cluster, String node) {

@@ -1,11 +1,11 @@
 package org.orrery.pgwire.port;
 
-import org.orrery.base.error.SqlState;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.codec.BackendEncoder;

@@ -1,6 +1,5 @@
 package org.orrery.pgwire.session;
 
-import org.orrery.pgwire.port.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import org.orrery.pgwire.codec.FrontendMessage.Startup;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.SaslResponses;
 import org.orrery.pgwire.codec.WireLimits;
+import org.orrery.pgwire.port.Refusal;
 import org.orrery.pgwire.relay.Resumption;
 import org.orrery.pgwire.spi.BackendSession;
 import org.orrery.pgwire.spi.SessionBackend.Credential;

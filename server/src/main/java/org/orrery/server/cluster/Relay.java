@@ -86,7 +86,8 @@ final class Relay implements ClientPort.Receiver {
       Supplier<RaftView> views,
       Supplier<@Nullable Engine> engines,
       Signal signal,
-      NodeSetup setup, int clientsMax) {
+      NodeSetup setup,
+      int clientsMax) {
     this.network = network;
     this.views = views;
     this.engines = engines;

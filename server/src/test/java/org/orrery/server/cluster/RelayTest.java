@@ -14,22 +14,22 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.orrery.pgwire.spi.Arrival;
-import org.orrery.pgwire.spi.Origin;
-import org.orrery.pgwire.relay.SessionNote;
-import org.orrery.pgwire.relay.Handover;
-import org.orrery.base.seam.system.SystemScheduler;
-import org.orrery.cluster.rpc.NodeNetwork;
-import org.orrery.cluster.raft.RaftView;
+import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
-import org.orrery.cluster.replica.SharedFiles;
+import org.orrery.base.seam.sim.SimRng;
+import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.base.setting.ServerFacts;
 import org.orrery.base.setting.ServerSettings;
 import org.orrery.base.setting.SettingsRegistry;
-import org.orrery.base.setting.ServerFacts;
-import org.orrery.sql.builtin.BuiltinFunctions;
-import org.orrery.base.seam.sim.SimClock;
-import org.orrery.base.seam.sim.SimRng;
+import org.orrery.cluster.raft.RaftView;
 import org.orrery.cluster.replica.NodeDescription.Version;
+import org.orrery.cluster.replica.SharedFiles;
+import org.orrery.cluster.rpc.NodeNetwork;
+import org.orrery.pgwire.relay.Handover;
+import org.orrery.pgwire.relay.SessionNote;
+import org.orrery.pgwire.spi.Arrival;
+import org.orrery.pgwire.spi.Origin;
+import org.orrery.sql.builtin.BuiltinFunctions;
 
 /** What clients get from a relay that has no place left. */
 @Timeout(60)
@@ -40,7 +40,8 @@ class RelayTest {
 
   @Test
   void aNewClientIsToldThatThereAreTooMany() throws IOException {
-    String answer = answerTo(ASKS_FOR_TLS + STARTUP, (relay, socket) -> relay.accept(socket, ARRIVAL));
+    String answer =
+        answerTo(ASKS_FOR_TLS + STARTUP, (relay, socket) -> relay.accept(socket, ARRIVAL));
 
     assertThat(answer).startsWith("NE").contains("FATAL", "C53300", "too many clients");
   }
@@ -53,7 +54,8 @@ class RelayTest {
         answerTo(
             "",
             (relay, socket) ->
-                relay.adopt(new Handover(socket, ARRIVAL, null, new byte[0], new byte[0], note), 1));
+                relay.adopt(
+                    new Handover(socket, ARRIVAL, null, new byte[0], new byte[0], note), 1));
 
     assertThat(answer).startsWith("E").contains("FATAL", "C53300", "too many clients");
   }
