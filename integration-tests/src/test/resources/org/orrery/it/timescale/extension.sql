@@ -59,3 +59,22 @@ CREATE VIEW v WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', time
 --> hint: Use CREATE MATERIALIZED VIEW to create a continuous aggregate.
 CREATE MATERIALIZED VIEW v WITH (timescaledb.materialized_only) AS SELECT 1;
 --> ERROR | 22023 | unrecognized parameter namespace "timescaledb"
+
+-- The extension goes with its schema, unless something elsewhere needs it.
+BEGIN;
+SET LOCAL client_min_messages = warning;
+CREATE EXTENSION IF NOT EXISTS timescaledb;
+CREATE SCHEMA elsewhere;
+CREATE TABLE elsewhere.stays (at date NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+DROP SCHEMA public CASCADE;
+CREATE SCHEMA public;
+SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'timescaledb';
+--> (extnamespace regnamespace)
+--> public
+DROP EXTENSION timescaledb CASCADE;
+CREATE EXTENSION timescaledb;
+DROP SCHEMA public CASCADE;
+SELECT count(*) FROM pg_extension WHERE extname = 'timescaledb';
+--> (count int8)
+--> 0
+ROLLBACK;

@@ -60,6 +60,17 @@ public record ExtensionEntry(
     return available != null && available.isRelocatable();
   }
 
+  /**
+   * The schema that catalogs show it in. {@code timescaledb} outlives its schema while it is in
+   * use; it then counts as in {@code public}, or else in {@code pg_catalog}. pg_dump passes over an
+   * extension without a schema.
+   */
+  public int shownSchemaOid(Catalog catalog) {
+    SchemaEntry own = catalog.schema(schemaOid);
+    SchemaEntry shown = own == null ? catalog.schema("public") : own;
+    return shown == null ? SystemSchemas.PG_CATALOG : shown.oid();
+  }
+
   /** A copy in another schema. */
   public ExtensionEntry withSchema(int schema) {
     return new ExtensionEntry(

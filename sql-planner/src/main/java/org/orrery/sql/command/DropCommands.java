@@ -10,11 +10,13 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.Dependency;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ExtensionViews;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
@@ -25,6 +27,7 @@ import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.table.IndexCommands;
+import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.DdlStatement.Drop;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
@@ -65,9 +68,33 @@ final class DropCommands {
       }
     }
     named.forEach(object -> requireWhole(object, named));
+    ExtensionEntry timescaledb = session.catalog().extension(ExtensionEntry.TIMESCALEDB);
+    SchemaEntry home =
+        timescaledb == null
+            ? null
+            : session.catalog().schema(timescaledb.shownSchemaOid(session.catalog()));
     new Drops(session).drop(named, drop.cascade());
+    if (timescaledb != null
+        && home != null
+        && drop.cascade()
+        && named.contains(ObjectAddress.of(home))) {
+      dropIfUnused(timescaledb);
+    }
 
     return "DROP " + drop.kind().sql();
+  }
+
+  /**
+   * {@code timescaledb} goes with its schema, unless other schemas have something that needs it.
+   */
+  private void dropIfUnused(ExtensionEntry timescaledb) {
+    ObjectAddress extension = ObjectAddress.of(timescaledb);
+    if (session.catalog().hypertables().isEmpty()
+        && new JobStore(session).jobs().stream().allMatch(job -> job.id() < JobTables.FIRST_ID)
+        && new Cascade(session.catalog(), List.of(extension)).needing().isEmpty()) {
+      notice("drop cascades to extension " + timescaledb.name());
+      new Drops(session).dropSilently(extension);
+    }
   }
 
   /** A continuous aggregate is dropped by its name, not by the names of its parts alone. */

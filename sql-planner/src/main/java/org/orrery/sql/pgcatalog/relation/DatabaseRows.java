@@ -77,7 +77,7 @@ final class DatabaseRows {
           .set("extname", extension.name())
           .set(
               "extowner", extension.ownerOid() == 0 ? ClassRows.SYSTEM_OWNER : extension.ownerOid())
-          .set("extnamespace", extension.schemaOid())
+          .set("extnamespace", extension.shownSchemaOid(catalog))
           .set("extrelocatable", extension.isRelocatable())
           .set("extversion", extension.version())
           .set("extconfig", isDumped ? dumped : null)
