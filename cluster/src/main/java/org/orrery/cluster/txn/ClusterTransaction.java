@@ -1,9 +1,7 @@
 package org.orrery.cluster.txn;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +49,6 @@ import org.orrery.storage.chunk.StagedRowIds;
  */
 public final class ClusterTransaction implements Transaction {
 
-  /** Savepoints released before storage is told, so that what it keeps of them stays little. */
-  private static final int RELEASED_MAX = 64;
-
   private final ClusterContext context;
   private final Isolation isolation;
   private final SessionLocks locks;
@@ -68,12 +63,9 @@ public final class ClusterTransaction implements Transaction {
   private final UnseenCommits unseen;
   private final StagingWindow window;
   private final CatalogEdits edits = new CatalogEdits();
+  private final Savepoints savepoints = new Savepoints();
   private final OwnChunks ownChunks;
   private final List<LongConsumer> commitActions = new ArrayList<>();
-  private final List<Undo> undos = new ArrayList<>();
-
-  /** An action to run when a sub-transaction is undone. */
-  private record Undo(int sub, Runnable action) {}
 
   /** Shards that hold intents, the first one touched first. */
   private final Set<Integer> participants = new LinkedHashSet<>();
@@ -82,13 +74,6 @@ public final class ClusterTransaction implements Transaction {
 
   private long transactionId;
   private long number;
-  private int sub;
-
-  /** Numbers of savepoints that may be rolled back to, in their order. */
-  private final Deque<Integer> savepoints = new ArrayDeque<>();
-
-  /** How many were released since storage last joined what came after them. */
-  private int releasedCount;
 
   /** Whether it has changed anything that a crash must keep, as it need not temporary tables. */
   private boolean isLasting;
@@ -111,7 +96,7 @@ public final class ClusterTransaction implements Transaction {
         new WriteBuffers(
             context,
             this::stage,
-            () -> new BulkWrites.Owner(this::stage, window, locks, this::id, () -> sub));
+            () -> new BulkWrites.Owner(this::stage, window, locks, this::id, savepoints::sub));
     this.ownChunks = new OwnChunks(context, this::change);
     this.router = new BatchRouter(context, locks, ownChunks);
     TimestampOracle oracle = context.oracle();
@@ -231,7 +216,7 @@ public final class ClusterTransaction implements Transaction {
     writes.forEach(unseen::staging);
     participants.add(shard);
     long transaction = id();
-    int stagedSub = sub;
+    int stagedSub = savepoints.sub();
     ShardOwners owners = context.shard(shard);
     window.propose(() -> owners.stage(transaction, stagedSub, writes), bytes);
   }
@@ -290,7 +275,7 @@ public final class ClusterTransaction implements Transaction {
     for (OwnerWrite write : writes) {
       window.reserve(write.decodedBytes());
       StagedInsert answer =
-          waits.await(() -> owners.insert(transaction, sub, write, arbiters, lock));
+          waits.await(() -> owners.insert(transaction, savepoints.sub(), write, arbiters, lock));
       window.propose(answer::applied, write.decodedBytes());
       System.arraycopy(answer.conflicts(), 0, ids, done, answer.conflicts().length);
       done += answer.conflicts().length;
@@ -370,7 +355,8 @@ public final class ClusterTransaction implements Transaction {
           schema, place.info(), ids.length, keys -> read(schema, chunkId, keys, ids, ids.length));
     }
     return waits.await(
-        () -> owners.delete(transaction, sub, snapshot, schema, place, ids, isReplaced));
+        () ->
+            owners.delete(transaction, savepoints.sub(), snapshot, schema, place, ids, isReplaced));
   }
 
   /** Where a chunk is whose rows are to be changed. */
@@ -397,7 +383,12 @@ public final class ClusterTransaction implements Transaction {
     ChunkPlace place = lockedPlace(schema, chunkId);
     var request =
         new RowLockRequest(
-            id(), sub, snapshot, Arrays.copyOf(rowIds, count), lock, wait == RowWait.SKIP_LOCKED);
+            id(),
+            savepoints.sub(),
+            snapshot,
+            Arrays.copyOf(rowIds, count),
+            lock,
+            wait == RowWait.SKIP_LOCKED);
     ShardOwners owners = lockedShards.add(place.shard(), count);
     if (wait == RowWait.BLOCK) {
       return waits.await(() -> owners.lock(schema, place, request));
@@ -436,7 +427,8 @@ public final class ClusterTransaction implements Transaction {
     long transaction = id();
     ShardOwners owners = lockedShards.add(place.shard(), wanted.size());
     Batch part = keys.at(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
-    long[] ids = waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, sub));
+    long[] ids =
+        waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, savepoints.sub()));
     Chunk chunk = chunk(place.info().chunkId());
     var oldest = new Snapshot(snapshots.oldest(), transaction);
     unseen.lookedUp(chunk, ids, transaction);
@@ -482,7 +474,7 @@ public final class ClusterTransaction implements Transaction {
 
   private void add(CatalogEdit edit) {
     requireOpen();
-    edits.add(sub, edit);
+    edits.add(savepoints.sub(), edit);
     if (serial != null) {
       serial.changed(edit, context.meta()::place);
     }
@@ -503,25 +495,13 @@ public final class ClusterTransaction implements Transaction {
   public int savepoint() {
     requireOpen();
     buffers.stage();
-    sub++;
-    savepoints.addLast(sub);
-    return sub;
+    return savepoints.add();
   }
 
   @Override
   public void release(int savepoint) {
-    forgetFrom(savepoint);
-    releasedCount++;
-    if (releasedCount >= RELEASED_MAX && !isDone) {
-      releasedCount = 0;
-      int owner = savepoints.isEmpty() ? 0 : savepoints.getLast();
-      proposeToAll(() -> new EntryBuilder(32).joinSubs(transactionId, owner));
-    }
-  }
-
-  private void forgetFrom(int savepoint) {
-    while (!savepoints.isEmpty() && savepoints.getLast() >= savepoint) {
-      savepoints.removeLast();
+    if (savepoints.release(savepoint) && !isDone) {
+      proposeToAll(() -> new EntryBuilder(32).joinSubs(transactionId, savepoints.innermost()));
     }
   }
 
@@ -550,8 +530,7 @@ public final class ClusterTransaction implements Transaction {
 
   private void undo(int savepoint) {
     requireOpen();
-    Invariant.check(savepoint >= 1 && savepoint <= sub, "number of a savepoint");
-    forgetFrom(savepoint + 1);
+    savepoints.returnTo(savepoint);
     buffers.clear();
     window.abandon();
     edits.rollbackTo(savepoint);
@@ -559,7 +538,7 @@ public final class ClusterTransaction implements Transaction {
       ownChunks.follow(id(), edits);
     }
     proposeToAll(() -> new EntryBuilder(32).hideSub(transactionId, savepoint));
-    runUndos(savepoint);
+    savepoints.runUndos(savepoint);
   }
 
   // ---------------------------------------------------------------- ending
@@ -628,7 +607,7 @@ public final class ClusterTransaction implements Transaction {
   /** What others have done with this transaction, which was prepared. */
   private void endPrepared(long timestamp) {
     if (timestamp == 0) {
-      runUndos(0);
+      savepoints.runUndos(0);
     } else {
       commitActions.forEach(action -> action.accept(timestamp));
     }
@@ -655,7 +634,7 @@ public final class ClusterTransaction implements Transaction {
     window.abandon();
     protocol.abort(transactionId, List.copyOf(participants), edits.created());
     end(0);
-    runUndos(0);
+    savepoints.runUndos(0);
     AbandonedChunks.drop(context, router.made());
   }
 
@@ -681,15 +660,6 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public void onRollback(Runnable action) {
-    undos.add(new Undo(sub, action));
-  }
-
-  private void runUndos(int firstSub) {
-    for (Undo each : undos) {
-      if (each.sub >= firstSub) {
-        each.action.run();
-      }
-    }
-    undos.removeIf(each -> each.sub >= firstSub);
+    savepoints.onRollback(action);
   }
 }

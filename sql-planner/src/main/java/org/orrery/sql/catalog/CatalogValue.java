@@ -328,7 +328,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     return stored.entrySet().stream()
         .filter(each -> DatabaseKeys.isShared(each.getKey().kind()) == isShared)
         .map(each -> each.getValue().entry())
-        .sorted((a, b) -> Integer.compareUnsigned(a.oid(), b.oid()))
+        .sorted(BY_OID)
         .toList();
   }
 
@@ -412,105 +412,36 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public @Nullable Relation relation(int schemaOid, String name) {
     Relation relation = relationsByName.get(new Name(schemaOid, name));
-    if (relation != null) {
-      return relation;
-    }
-    ChunkEntry named = hypertables.isEmpty() ? null : find(ChunkEntry.class, schemaOid, name);
-    ChunkRelation chunk = named == null ? chunkNamed(name) : chunkOf(named.oid());
-    return chunk != null && chunk.schemaOid() == schemaOid && chunk.name().equals(name)
-        ? chunk
-        : null;
+    return relation != null ? relation : chunks().named(schemaOid, name);
   }
 
-  private @Nullable ChunkRelation chunkNamed(String name) {
-    long ofChunk = ChunkNames.number(name);
-    if (ofChunk >= 0) {
-      for (TableEntry table : hypertables.values()) {
-        TableEntry.Hypertable hypertable = Objects.requireNonNull(table.hypertable());
-        if (ChunkNames.name(hypertable, ofChunk).equals(name)) {
-          ChunkInfo info = fixed.chunks().numbered(table.storageId(), ofChunk);
-          return info == null ? null : chunk(info);
-        }
-      }
-    }
-    return null;
+  private ChunkRelations chunks() {
+    return new ChunkRelations(this, hypertables, fixed.chunks());
   }
 
   @Override
   public @Nullable Relation relation(int oid) {
-    return ChunkNames.isChunk(oid) ? chunk(ChunkNames.chunkId(oid)) : relations.get(oid);
-  }
-
-  private @Nullable ChunkRelation chunk(long chunkId) {
-    ChunkInfo info = hypertables.isEmpty() ? null : fixed.chunks().chunk(chunkId);
-    return info == null ? null : chunk(info);
+    return ChunkNames.isChunk(oid) ? chunkOf(oid) : relations.get(oid);
   }
 
   @Override
   public @Nullable ChunkRelation chunkOf(int oid) {
-    return ChunkNames.isChunk(oid) ? chunk(ChunkNames.chunkId(oid)) : chunkOfIndex(oid);
-  }
-
-  private @Nullable ChunkRelation chunkOfIndex(int oid) {
-    if (ChunkIndexes.isOid(oid)) {
-      return chunk(ChunkIndexes.chunkId(oid));
-    }
-    IndexEntry own = find(IndexEntry.class, oid);
-    return own != null && ChunkNames.isChunk(own.tableOid()) ? chunkOf(own.tableOid()) : null;
+    return chunks().byOid(oid);
   }
 
   @Override
   public @Nullable ChunkRelation chunkOfConstraint(int oid) {
-    return ChunkNames.isChunk(oid) ? chunk(ChunkNames.chunkIdOfCheck(oid)) : chunkOfIndex(oid);
+    return chunks().ofConstraint(oid);
   }
 
   @Override
   public List<ChunkRelation> chunksOf(String name) {
-    var found = new ArrayList<@Nullable ChunkRelation>();
-    found.add(chunkNamed(name));
-    found.add(chunkOfIndex(name));
-    for (SchemaEntry schema :
-        all(ChunkEntry.class).isEmpty() ? List.<SchemaEntry>of() : schemas()) {
-      ChunkEntry named = find(ChunkEntry.class, schema.oid(), name);
-      IndexEntry index = find(IndexEntry.class, schema.oid(), name);
-      found.add(named == null ? null : chunkOf(named.oid()));
-      found.add(index == null ? null : chunkOf(index.oid()));
-    }
-    return found.stream().filter(Objects::nonNull).distinct().toList();
-  }
-
-  /** The chunk that has an index of a name, or would have it. */
-  private @Nullable ChunkRelation chunkOfIndex(String name) {
-    long ofChunk = ChunkIndexes.chunkNumber(name);
-    for (TableEntry table : ofChunk < 0 ? List.<TableEntry>of() : hypertables.values()) {
-      ChunkInfo info = fixed.chunks().numbered(table.storageId(), ofChunk);
-      if (info != null) {
-        return chunk(info);
-      }
-    }
-    return null;
+    return chunks().inAnySchema(name);
   }
 
   @Override
   public @Nullable ChunkRelation chunk(ChunkInfo info) {
-    TableEntry table = hypertables.get(info.storageId());
-    TableEntry.Hypertable hypertable = table == null ? null : table.hypertable();
-    if (table == null || hypertable == null) {
-      return null;
-    }
-    ChunkEntry own = find(ChunkEntry.class, ChunkNames.oid(info.chunkId()));
-    String name = own == null ? null : own.ownName();
-    SchemaEntry schema =
-        own == null || name == null ? schema(hypertable.chunkSchema()) : schema(own.schemaOid());
-    return schema == null
-        ? null
-        : new ChunkRelation(
-            table,
-            info,
-            fixed.chunks().slices(info.chunkId()),
-            schema.oid(),
-            schema.name(),
-            name == null ? ChunkNames.name(hypertable, info) : name);
+    return chunks().of(info);
   }
 
   @Override
@@ -525,7 +456,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public @Nullable IndexEntry index(int schemaOid, String name) {
     IndexEntry index = find(IndexEntry.class, schemaOid, name);
-    ChunkRelation chunk = index == null ? chunkOfIndex(name) : null;
+    ChunkRelation chunk = index == null ? chunks().ofIndex(name) : null;
     if (chunk != null && chunk.schemaOid() == schemaOid) {
       for (IndexEntry each : indexes(chunk.oid())) {
         index = each.name().equals(name) ? each : index;

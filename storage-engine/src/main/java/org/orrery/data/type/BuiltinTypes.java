@@ -49,11 +49,9 @@ import org.orrery.data.xml.XmlCodec;
  */
 public final class BuiltinTypes {
 
-  /** {@code bool}. */
   public static final SqlType BOOL =
       base(16, "bool", 'B', true, 1, PhysicalKind.LONG, new BoolCodec());
 
-  /** {@code bytea}. */
   public static final SqlType BYTEA =
       base(17, "bytea", 'U', false, -1, PhysicalKind.BYTES, new ByteaCodec());
 
@@ -61,78 +59,59 @@ public final class BuiltinTypes {
   public static final SqlType CHAR =
       base(18, "char", 'Z', false, 1, PhysicalKind.LONG, new CharCodec());
 
-  /** {@code name}. */
   public static final SqlType NAME =
       base(19, "name", 'S', false, 64, PhysicalKind.BYTES, new TextCodec(TextCodec.Rule.NAME));
 
-  /** {@code int8}. */
   public static final SqlType INT8 =
       base(20, "int8", 'N', false, 8, PhysicalKind.LONG, new IntCodec("bigint", 8));
 
-  /** {@code int2}. */
   public static final SqlType INT2 =
       base(21, "int2", 'N', false, 2, PhysicalKind.LONG, new IntCodec("smallint", 2));
 
-  /** {@code int4}. */
   public static final SqlType INT4 =
       base(23, "int4", 'N', false, 4, PhysicalKind.LONG, new IntCodec("integer", 4));
 
-  /** {@code text}. */
   public static final SqlType TEXT =
       base(25, "text", 'S', true, -1, PhysicalKind.BYTES, new TextCodec(TextCodec.Rule.UNLIMITED));
 
-  /** {@code oid}. */
   public static final SqlType OID =
       base(26, "oid", 'N', true, 4, PhysicalKind.LONG, new UnsignedCodec("oid", 4, false));
 
-  /** {@code tid}. */
   public static final SqlType TID =
       base(27, "tid", 'U', false, 6, PhysicalKind.LONG, new TidCodec());
 
-  /** {@code xid}. */
   public static final SqlType XID =
       base(28, "xid", 'U', false, 4, PhysicalKind.LONG, new UnsignedCodec("xid", 4, true));
 
-  /** {@code cid}. */
   public static final SqlType CID =
       base(29, "cid", 'U', false, 4, PhysicalKind.LONG, new UnsignedCodec("cid", 4, true));
 
-  /** {@code xid8}. */
   public static final SqlType XID8 =
       base(5069, "xid8", 'U', false, 8, PhysicalKind.LONG, new UnsignedCodec("xid8", 8, true));
 
-  /** {@code json}. */
   public static final SqlType JSON =
       base(114, "json", 'U', false, -1, PhysicalKind.BYTES, new JsonCodec());
 
-  /** {@code jsonb}. */
   public static final SqlType JSONB =
       base(3802, "jsonb", 'U', false, -1, PhysicalKind.BYTES, new JsonbCodec());
 
-  /** {@code xml}. */
   public static final SqlType XML =
       base(142, "xml", 'U', false, -1, PhysicalKind.BYTES, new XmlCodec());
 
-  /** {@code jsonpath}. */
   public static final SqlType JSONPATH =
       base(4072, "jsonpath", 'U', false, -1, PhysicalKind.BYTES, new JsonPathCodec());
 
-  /** {@code tsvector}. */
   public static final SqlType TSVECTOR =
       base(3614, "tsvector", 'U', false, -1, PhysicalKind.BYTES, SearchCodec.VECTOR);
 
-  /** {@code tsquery}. */
   public static final SqlType TSQUERY =
       base(3615, "tsquery", 'U', false, -1, PhysicalKind.BYTES, SearchCodec.QUERY);
 
-  /** {@code pg_node_tree}. */
   public static final SqlType PG_NODE_TREE = text(194, "pg_node_tree", 'Z', -1);
 
-  /** {@code float4}. */
   public static final SqlType FLOAT4 =
       base(700, "float4", 'N', false, 4, PhysicalKind.DOUBLE, new FloatCodec(true));
 
-  /** {@code float8}. */
   public static final SqlType FLOAT8 =
       base(701, "float8", 'N', true, 8, PhysicalKind.DOUBLE, new FloatCodec(false));
 
@@ -140,12 +119,10 @@ public final class BuiltinTypes {
   public static final SqlType ACLITEM =
       base(1033, "aclitem", 'U', false, 12, PhysicalKind.BYTES, new AclItemCodec());
 
-  /** {@code bpchar}. */
   public static final SqlType BPCHAR =
       base(
           1042, "bpchar", 'S', false, -1, PhysicalKind.BYTES, new TextCodec(TextCodec.Rule.PADDED));
 
-  /** {@code varchar}. */
   public static final SqlType VARCHAR =
       base(
           1043,
@@ -156,46 +133,35 @@ public final class BuiltinTypes {
           PhysicalKind.BYTES,
           new TextCodec(TextCodec.Rule.LIMITED));
 
-  /** {@code date}. */
   public static final SqlType DATE =
       base(1082, "date", 'D', false, 4, PhysicalKind.LONG, new DateCodec());
 
-  /** {@code time}. */
   public static final SqlType TIME =
       base(1083, "time", 'D', false, 8, PhysicalKind.LONG, new TimeCodec());
 
-  /** {@code timestamp}. */
   public static final SqlType TIMESTAMP =
       base(1114, "timestamp", 'D', false, 8, PhysicalKind.LONG, new TimestampCodec(false));
 
-  /** {@code timestamptz}. */
   public static final SqlType TIMESTAMPTZ =
       base(1184, "timestamptz", 'D', true, 8, PhysicalKind.LONG, new TimestampCodec(true));
 
-  /** {@code interval}. */
   public static final SqlType INTERVAL =
       base(1186, "interval", 'T', true, 16, PhysicalKind.INTERVAL, new IntervalCodec());
 
-  /** {@code timetz}. */
   public static final SqlType TIMETZ =
       base(1266, "timetz", 'D', false, 12, PhysicalKind.BYTES, new TimetzCodec());
 
-  /** {@code numeric}. */
   public static final SqlType NUMERIC =
       base(1700, "numeric", 'N', false, -1, PhysicalKind.NUMERIC, new NumericCodec());
 
-  /** {@code refcursor}. */
   public static final SqlType REFCURSOR = text(1790, "refcursor", 'U', -1);
 
-  /** {@code uuid}. */
   public static final SqlType UUID =
       base(2950, "uuid", 'U', false, 16, PhysicalKind.BYTES, new UuidCodec());
 
-  /** {@code pg_lsn}. */
   public static final SqlType PG_LSN =
       base(3220, "pg_lsn", 'U', false, 8, PhysicalKind.LONG, new PgLsnCodec());
 
-  /** {@code pg_snapshot}. */
   public static final SqlType PG_SNAPSHOT =
       base(5038, "pg_snapshot", 'U', false, -1, PhysicalKind.BYTES, new SnapshotCodec());
 
@@ -203,19 +169,15 @@ public final class BuiltinTypes {
   public static final SqlType TXID_SNAPSHOT =
       base(2970, "txid_snapshot", 'U', false, -1, PhysicalKind.BYTES, new SnapshotCodec());
 
-  /** {@code inet}. */
   public static final SqlType INET =
       base(869, "inet", 'I', true, -1, PhysicalKind.BYTES, new InetCodec(false));
 
-  /** {@code cidr}. */
   public static final SqlType CIDR =
       base(650, "cidr", 'I', false, -1, PhysicalKind.BYTES, new InetCodec(true));
 
-  /** {@code macaddr}. */
   public static final SqlType MACADDR =
       base(829, "macaddr", 'U', false, 6, PhysicalKind.LONG, new MacaddrCodec());
 
-  /** {@code macaddr8}. */
   public static final SqlType MACADDR8 =
       base(774, "macaddr8", 'U', false, 8, PhysicalKind.LONG, new Macaddr8Codec());
 
@@ -223,7 +185,6 @@ public final class BuiltinTypes {
   public static final SqlType BIT =
       base(1560, "bit", 'V', false, -1, PhysicalKind.BYTES, new BitCodec(false));
 
-  /** {@code varbit}. */
   public static final SqlType VARBIT =
       base(1562, "varbit", 'V', true, -1, PhysicalKind.BYTES, new BitCodec(true));
 
@@ -231,382 +192,192 @@ public final class BuiltinTypes {
   public static final SqlType MONEY =
       base(790, "money", 'N', false, 8, PhysicalKind.LONG, new MoneyCodec());
 
-  /** {@code int4range}. */
   public static final SqlType INT4RANGE = range(3904, "int4range", INT4);
 
-  /** {@code int4multirange}. */
   public static final SqlType INT4MULTIRANGE = multirange(4451, "int4multirange", INT4RANGE);
 
-  /** {@code int8range}. */
   public static final SqlType INT8RANGE = range(3926, "int8range", INT8);
 
-  /** {@code int8multirange}. */
   public static final SqlType INT8MULTIRANGE = multirange(4536, "int8multirange", INT8RANGE);
 
-  /** {@code numrange}. */
   public static final SqlType NUMRANGE = range(3906, "numrange", NUMERIC);
 
-  /** {@code nummultirange}. */
   public static final SqlType NUMMULTIRANGE = multirange(4532, "nummultirange", NUMRANGE);
 
-  /** {@code tsrange}. */
   public static final SqlType TSRANGE = range(3908, "tsrange", TIMESTAMP);
 
-  /** {@code tsmultirange}. */
   public static final SqlType TSMULTIRANGE = multirange(4533, "tsmultirange", TSRANGE);
 
-  /** {@code tstzrange}. */
   public static final SqlType TSTZRANGE = range(3910, "tstzrange", TIMESTAMPTZ);
 
-  /** {@code tstzmultirange}. */
   public static final SqlType TSTZMULTIRANGE = multirange(4534, "tstzmultirange", TSTZRANGE);
 
-  /** {@code daterange}. */
   public static final SqlType DATERANGE = range(3912, "daterange", DATE);
 
-  /** {@code datemultirange}. */
   public static final SqlType DATEMULTIRANGE = multirange(4535, "datemultirange", DATERANGE);
 
-  /** {@code regproc}. */
   public static final SqlType REGPROC = reference(24, "regproc", RegCodec.Target.FUNCTION);
 
-  /** {@code regprocedure}. */
   public static final SqlType REGPROCEDURE =
       reference(2202, "regprocedure", RegCodec.Target.FUNCTION);
 
-  /** {@code regoper}. */
   public static final SqlType REGOPER = reference(2203, "regoper", RegCodec.Target.OPERATOR);
 
-  /** {@code regoperator}. */
   public static final SqlType REGOPERATOR =
       reference(2204, "regoperator", RegCodec.Target.OPERATOR);
 
-  /** {@code regclass}. */
   public static final SqlType REGCLASS = reference(2205, "regclass", RegCodec.Target.RELATION);
 
-  /** {@code regtype}. */
   public static final SqlType REGTYPE = reference(2206, "regtype", RegCodec.Target.TYPE);
 
-  /** {@code regconfig}. */
   public static final SqlType REGCONFIG =
       reference(3734, "regconfig", RegCodec.Target.TEXT_SEARCH_CONFIGURATION);
 
-  /** {@code regdictionary}. */
   public static final SqlType REGDICTIONARY =
       reference(3769, "regdictionary", RegCodec.Target.TEXT_SEARCH_DICTIONARY);
 
-  /** {@code regnamespace}. */
   public static final SqlType REGNAMESPACE =
       reference(4089, "regnamespace", RegCodec.Target.NAMESPACE);
 
-  /** {@code regrole}. */
   public static final SqlType REGROLE = reference(4096, "regrole", RegCodec.Target.ROLE);
 
-  /** {@code regcollation}. */
   public static final SqlType REGCOLLATION =
       reference(4191, "regcollation", RegCodec.Target.COLLATION);
 
-  /** {@code int2vector}. */
   public static final SqlType INT2VECTOR = numberVector(22, "int2vector", INT2);
 
-  /** {@code oidvector}. */
   public static final SqlType OIDVECTOR = numberVector(30, "oidvector", OID);
 
-  /** {@code unknown}. */
   public static final SqlType UNKNOWN =
       pseudo(705, "unknown", 'X', -2, PhysicalKind.BYTES, new TextCodec(TextCodec.Rule.UNLIMITED));
 
-  /** {@code record}. */
   public static final SqlType RECORD =
       pseudo(2249, "record", 'P', -1, PhysicalKind.BYTES, new RecordCodec());
 
-  /** {@code cstring}. */
   public static final SqlType CSTRING =
       pseudo(2275, "cstring", 'P', -2, PhysicalKind.BYTES, new TextCodec(TextCodec.Rule.UNLIMITED));
 
-  /** {@code void}. */
   public static final SqlType VOID =
       pseudo(2278, "void", 'P', 4, PhysicalKind.LONG, new VoidCodec());
 
-  /** {@code any}. */
   public static final SqlType ANY = placeholder(2276, "any", 4);
 
-  /** {@code anyarray}. */
   public static final SqlType ANYARRAY = placeholder(2277, "anyarray", -1);
 
-  /** {@code trigger}. */
   public static final SqlType TRIGGER = placeholder(2279, "trigger", 4);
 
-  /** {@code event_trigger}. */
   public static final SqlType EVENT_TRIGGER = placeholder(3838, "event_trigger", 4);
 
-  /** {@code language_handler}. */
   public static final SqlType LANGUAGE_HANDLER = placeholder(2280, "language_handler", 4);
 
-  /** {@code internal}. */
   public static final SqlType INTERNAL = placeholder(2281, "internal", 8);
 
-  /** {@code anyelement}. */
   public static final SqlType ANYELEMENT = placeholder(2283, "anyelement", 4);
 
-  /** {@code anynonarray}. */
   public static final SqlType ANYNONARRAY = placeholder(2776, "anynonarray", 4);
 
-  /** {@code anyenum}. */
   public static final SqlType ANYENUM = placeholder(3500, "anyenum", 4);
 
-  /** {@code anyrange}. */
   public static final SqlType ANYRANGE = placeholder(3831, "anyrange", -1);
 
-  /** {@code anymultirange}. */
   public static final SqlType ANYMULTIRANGE = placeholder(4537, "anymultirange", -1);
 
-  /** {@code anycompatible}. */
   public static final SqlType ANYCOMPATIBLE = placeholder(5077, "anycompatible", 4);
 
-  /** {@code anycompatiblearray}. */
   public static final SqlType ANYCOMPATIBLEARRAY = placeholder(5078, "anycompatiblearray", -1);
 
-  /** {@code anycompatiblenonarray}. */
   public static final SqlType ANYCOMPATIBLENONARRAY = placeholder(5079, "anycompatiblenonarray", 4);
 
-  /** {@code anycompatiblerange}. */
   public static final SqlType ANYCOMPATIBLERANGE = placeholder(5080, "anycompatiblerange", -1);
 
-  /** {@code anycompatiblemultirange}. */
   public static final SqlType ANYCOMPATIBLEMULTIRANGE =
       placeholder(4538, "anycompatiblemultirange", -1);
 
-  /** {@code fdw_handler}. */
   public static final SqlType FDW_HANDLER = placeholder(3115, "fdw_handler", 4);
 
-  /** {@code index_am_handler}. */
   public static final SqlType INDEX_AM_HANDLER = placeholder(325, "index_am_handler", 4);
 
-  /** {@code table_am_handler}. */
   public static final SqlType TABLE_AM_HANDLER = placeholder(269, "table_am_handler", 4);
 
-  /** {@code tsm_handler}. */
   public static final SqlType TSM_HANDLER = placeholder(3310, "tsm_handler", 4);
 
-  /** {@code pg_ddl_command}. */
   public static final SqlType PG_DDL_COMMAND = placeholder(32, "pg_ddl_command", 8);
 
-  /** {@code _bool}. */
   public static final SqlType BOOL_ARRAY = array(1000, BOOL);
-
-  /** {@code _bytea}. */
   public static final SqlType BYTEA_ARRAY = array(1001, BYTEA);
-
-  /** {@code _char}. */
   public static final SqlType CHAR_ARRAY = array(1002, CHAR);
-
-  /** {@code _name}. */
   public static final SqlType NAME_ARRAY = array(1003, NAME);
-
-  /** {@code _int8}. */
   public static final SqlType INT8_ARRAY = array(1016, INT8);
-
-  /** {@code _int2}. */
   public static final SqlType INT2_ARRAY = array(1005, INT2);
-
-  /** {@code _int4}. */
   public static final SqlType INT4_ARRAY = array(1007, INT4);
-
-  /** {@code _text}. */
   public static final SqlType TEXT_ARRAY = array(1009, TEXT);
-
-  /** {@code _oid}. */
   public static final SqlType OID_ARRAY = array(1028, OID);
-
-  /** {@code _tid}. */
   public static final SqlType TID_ARRAY = array(1010, TID);
-
-  /** {@code _xid}. */
   public static final SqlType XID_ARRAY = array(1011, XID);
-
-  /** {@code _cid}. */
   public static final SqlType CID_ARRAY = array(1012, CID);
-
-  /** {@code _xid8}. */
   public static final SqlType XID8_ARRAY = array(271, XID8);
-
-  /** {@code _json}. */
   public static final SqlType JSON_ARRAY = array(199, JSON);
-
-  /** {@code _xml}. */
   public static final SqlType XML_ARRAY = array(143, XML);
-
-  /** {@code _jsonb}. */
   public static final SqlType JSONB_ARRAY = array(3807, JSONB);
-
-  /** {@code _jsonpath}. */
   public static final SqlType JSONPATH_ARRAY = array(4073, JSONPATH);
-
-  /** {@code _tsvector}. */
   public static final SqlType TSVECTOR_ARRAY = array(3643, TSVECTOR);
-
-  /** {@code _tsquery}. */
   public static final SqlType TSQUERY_ARRAY = array(3645, TSQUERY);
-
-  /** {@code _macaddr8}. */
   public static final SqlType MACADDR8_ARRAY = array(775, MACADDR8);
-
-  /** {@code _bit}. */
   public static final SqlType BIT_ARRAY = array(1561, BIT);
-
-  /** {@code _varbit}. */
   public static final SqlType VARBIT_ARRAY = array(1563, VARBIT);
-
-  /** {@code _money}. */
   public static final SqlType MONEY_ARRAY = array(791, MONEY);
-
-  /** {@code _float4}. */
   public static final SqlType FLOAT4_ARRAY = array(1021, FLOAT4);
-
-  /** {@code _float8}. */
   public static final SqlType FLOAT8_ARRAY = array(1022, FLOAT8);
-
-  /** {@code _aclitem}. */
   public static final SqlType ACLITEM_ARRAY = array(1034, ACLITEM);
-
-  /** {@code _bpchar}. */
   public static final SqlType BPCHAR_ARRAY = array(1014, BPCHAR);
-
-  /** {@code _varchar}. */
   public static final SqlType VARCHAR_ARRAY = array(1015, VARCHAR);
-
-  /** {@code _date}. */
   public static final SqlType DATE_ARRAY = array(1182, DATE);
-
-  /** {@code _time}. */
   public static final SqlType TIME_ARRAY = array(1183, TIME);
-
-  /** {@code _timestamp}. */
   public static final SqlType TIMESTAMP_ARRAY = array(1115, TIMESTAMP);
-
-  /** {@code _timestamptz}. */
   public static final SqlType TIMESTAMPTZ_ARRAY = array(1185, TIMESTAMPTZ);
-
-  /** {@code _interval}. */
   public static final SqlType INTERVAL_ARRAY = array(1187, INTERVAL);
-
-  /** {@code _timetz}. */
   public static final SqlType TIMETZ_ARRAY = array(1270, TIMETZ);
-
-  /** {@code _numeric}. */
   public static final SqlType NUMERIC_ARRAY = array(1231, NUMERIC);
-
-  /** {@code _refcursor}. */
   public static final SqlType REFCURSOR_ARRAY = array(2201, REFCURSOR);
-
-  /** {@code _uuid}. */
   public static final SqlType UUID_ARRAY = array(2951, UUID);
-
-  /** {@code _pg_lsn}. */
   public static final SqlType PG_LSN_ARRAY = array(3221, PG_LSN);
-
-  /** {@code _pg_snapshot}. */
   public static final SqlType PG_SNAPSHOT_ARRAY = array(5039, PG_SNAPSHOT);
-
-  /** {@code _txid_snapshot}. */
   public static final SqlType TXID_SNAPSHOT_ARRAY = array(2949, TXID_SNAPSHOT);
-
-  /** {@code _inet}. */
   public static final SqlType INET_ARRAY = array(1041, INET);
-
-  /** {@code _cidr}. */
   public static final SqlType CIDR_ARRAY = array(651, CIDR);
-
-  /** {@code _macaddr}. */
   public static final SqlType MACADDR_ARRAY = array(1040, MACADDR);
-
-  /** {@code _int4range}. */
   public static final SqlType INT4RANGE_ARRAY = array(3905, INT4RANGE);
-
-  /** {@code _int4multirange}. */
   public static final SqlType INT4MULTIRANGE_ARRAY = array(6150, INT4MULTIRANGE);
-
-  /** {@code _int8range}. */
   public static final SqlType INT8RANGE_ARRAY = array(3927, INT8RANGE);
-
-  /** {@code _int8multirange}. */
   public static final SqlType INT8MULTIRANGE_ARRAY = array(6157, INT8MULTIRANGE);
-
-  /** {@code _numrange}. */
   public static final SqlType NUMRANGE_ARRAY = array(3907, NUMRANGE);
-
-  /** {@code _nummultirange}. */
   public static final SqlType NUMMULTIRANGE_ARRAY = array(6151, NUMMULTIRANGE);
-
-  /** {@code _tsrange}. */
   public static final SqlType TSRANGE_ARRAY = array(3909, TSRANGE);
-
-  /** {@code _tsmultirange}. */
   public static final SqlType TSMULTIRANGE_ARRAY = array(6152, TSMULTIRANGE);
-
-  /** {@code _tstzrange}. */
   public static final SqlType TSTZRANGE_ARRAY = array(3911, TSTZRANGE);
-
-  /** {@code _tstzmultirange}. */
   public static final SqlType TSTZMULTIRANGE_ARRAY = array(6153, TSTZMULTIRANGE);
-
-  /** {@code _daterange}. */
   public static final SqlType DATERANGE_ARRAY = array(3913, DATERANGE);
-
-  /** {@code _datemultirange}. */
   public static final SqlType DATEMULTIRANGE_ARRAY = array(6155, DATEMULTIRANGE);
-
-  /** {@code _regproc}. */
   public static final SqlType REGPROC_ARRAY = array(1008, REGPROC);
-
-  /** {@code _regprocedure}. */
   public static final SqlType REGPROCEDURE_ARRAY = array(2207, REGPROCEDURE);
-
-  /** {@code _regoper}. */
   public static final SqlType REGOPER_ARRAY = array(2208, REGOPER);
-
-  /** {@code _regoperator}. */
   public static final SqlType REGOPERATOR_ARRAY = array(2209, REGOPERATOR);
-
-  /** {@code _regclass}. */
   public static final SqlType REGCLASS_ARRAY = array(2210, REGCLASS);
-
-  /** {@code _regtype}. */
   public static final SqlType REGTYPE_ARRAY = array(2211, REGTYPE);
-
-  /** {@code _regconfig}. */
   public static final SqlType REGCONFIG_ARRAY = array(3735, REGCONFIG);
-
-  /** {@code _regdictionary}. */
   public static final SqlType REGDICTIONARY_ARRAY = array(3770, REGDICTIONARY);
-
-  /** {@code _regnamespace}. */
   public static final SqlType REGNAMESPACE_ARRAY = array(4090, REGNAMESPACE);
-
-  /** {@code _regrole}. */
   public static final SqlType REGROLE_ARRAY = array(4097, REGROLE);
-
-  /** {@code _regcollation}. */
   public static final SqlType REGCOLLATION_ARRAY = array(4192, REGCOLLATION);
-
-  /** {@code _int2vector}. */
   public static final SqlType INT2VECTOR_ARRAY = array(1006, INT2VECTOR);
-
-  /** {@code _oidvector}. */
   public static final SqlType OIDVECTOR_ARRAY = array(1013, OIDVECTOR);
-
-  /** {@code _record}. */
   public static final SqlType RECORD_ARRAY = array(2287, RECORD);
-
-  /** {@code _cstring}. */
   public static final SqlType CSTRING_ARRAY = array(1263, CSTRING);
 
   /** {@code timeweightsummary} of the {@code timescaledb_toolkit} extension. */
   public static final SqlType TIMEWEIGHTSUMMARY =
       base(14_201, "timeweightsummary", 'U', false, -1, PhysicalKind.BYTES, new TimeWeightCodec());
 
-  /** {@code _timeweightsummary}. */
   public static final SqlType TIMEWEIGHTSUMMARY_ARRAY = array(14_202, TIMEWEIGHTSUMMARY);
 
   /** {@code citext} of the extension of that name: {@code FoldedText} compares it. */
@@ -620,14 +391,12 @@ public final class BuiltinTypes {
           PhysicalKind.BYTES,
           new TextCodec(TextCodec.Rule.UNLIMITED));
 
-  /** {@code _citext}. */
   public static final SqlType CITEXT_ARRAY = array(16_081, CITEXT);
 
   /** {@code hstore} of the extension of that name: {@code Hstore}. */
   public static final SqlType HSTORE =
       base(16_180, "hstore", 'U', false, -1, PhysicalKind.BYTES, new HstoreCodec());
 
-  /** {@code _hstore}. */
   public static final SqlType HSTORE_ARRAY = array(16_181, HSTORE);
 
   /** {@code _timescaledb_internal.dimension_info}: a column to partition by, and how. */

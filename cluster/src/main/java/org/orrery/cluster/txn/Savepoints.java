@@ -1,0 +1,82 @@
+package org.orrery.cluster.txn;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.orrery.base.error.Invariant;
+
+/**
+ * The savepoints of a transaction, and what to do when its work is undone. Each savepoint begins a
+ * sub-transaction, whose number is greater than all before it; the first has 0.
+ */
+final class Savepoints {
+  /** Savepoints released before storage is told, so that what it keeps of them stays little. */
+  private static final int RELEASED_MAX = 64;
+
+  /** An action to run when a sub-transaction is undone. */
+  private record Undo(int sub, Runnable action) {}
+
+  private final List<Undo> undos = new ArrayList<>();
+
+  /** Numbers of savepoints that may be rolled back to, in their order. */
+  private final Deque<Integer> open = new ArrayDeque<>();
+
+  private int sub;
+
+  /** How many were released since storage last joined what came after them. */
+  private int releasedCount;
+
+  /** The sub-transaction that writes now. */
+  int sub() {
+    return sub;
+  }
+
+  /** The newest savepoint that may be rolled back to; 0 without one. */
+  int innermost() {
+    return open.isEmpty() ? 0 : open.getLast();
+  }
+
+  /** Sets a savepoint and returns its number. */
+  int add() {
+    open.addLast(++sub);
+    return sub;
+  }
+
+  /**
+   * Releases a savepoint and all later ones.
+   *
+   * @return whether storage should now join the sub-transactions after {@link #innermost}
+   */
+  boolean release(int savepoint) {
+    forgetFrom(savepoint);
+    releasedCount = (releasedCount + 1) % RELEASED_MAX;
+    return releasedCount == 0;
+  }
+
+  /** Forgets the savepoints after one that is rolled back to. */
+  void returnTo(int savepoint) {
+    Invariant.check(savepoint >= 1 && savepoint <= sub, "number of a savepoint");
+    forgetFrom(savepoint + 1);
+  }
+
+  private void forgetFrom(int savepoint) {
+    while (!open.isEmpty() && open.getLast() >= savepoint) {
+      open.removeLast();
+    }
+  }
+
+  void onRollback(Runnable action) {
+    undos.add(new Undo(sub, action));
+  }
+
+  /** Runs the actions of a sub-transaction and of all later ones, once. */
+  void runUndos(int firstSub) {
+    for (Undo each : undos) {
+      if (each.sub >= firstSub) {
+        each.action.run();
+      }
+    }
+    undos.removeIf(each -> each.sub >= firstSub);
+  }
+}
