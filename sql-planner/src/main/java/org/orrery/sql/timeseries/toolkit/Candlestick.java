@@ -58,6 +58,7 @@ final class Candlestick implements Summary<Candlestick> {
     functions.aggregateWithOptional(
         "candlestick_agg",
         List.of(TIMESTAMPTZ, FLOAT8, FLOAT8),
+        2,
         (a, row) -> {
           long time = ((LongVector) a[0]).getLong(row);
           var price = new Price(time, ((DoubleVector) a[1]).getDouble(row));

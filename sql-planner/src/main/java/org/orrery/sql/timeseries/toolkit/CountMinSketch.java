@@ -7,11 +7,10 @@ import static org.orrery.sql.function.FunctionList.required;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.storage.kernel.PartitionHash;
 
@@ -35,18 +34,15 @@ final class CountMinSketch implements Summary<CountMinSketch> {
   /** With the probability given, an estimate is too high by more than that share of all rows. */
   private static CountMinSketch of(double error, double probability) {
     if (!(error > 0 && error < 1 && probability > 0 && probability < 1)) {
-      throw invalid("error and probability must be between 0 and 1");
+      throw Errors.invalidParameter("error and probability must be between 0 and 1");
     }
     double width = Math.ceil(Math.E / error);
     double depth = Math.ceil(-Math.log(probability));
     if (width * depth > COUNTERS_MAX) {
-      throw invalid("a count-min sketch can have at most " + COUNTERS_MAX + " counters");
+      throw Errors.invalidParameter(
+          "a count-min sketch can have at most " + COUNTERS_MAX + " counters");
     }
     return new CountMinSketch((int) width, new long[(int) (width * depth)]);
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   static void declare(FunctionList list) {
@@ -85,7 +81,7 @@ final class CountMinSketch implements Summary<CountMinSketch> {
   @Override
   public void merge(CountMinSketch other) {
     if (width != other.width || counters.length != other.counters.length) {
-      throw invalid("error and probability must be the same in all rows");
+      throw Errors.invalidParameter("error and probability must be the same in all rows");
     }
     for (int i = 0; i < counters.length; i++) {
       counters[i] += other.counters[i];
@@ -96,7 +92,8 @@ final class CountMinSketch implements Summary<CountMinSketch> {
     long width = bytes.getLong();
     var counters = new long[bytes.remaining() / Long.BYTES];
     if (width < 1 || width > counters.length || counters.length % width != 0) {
-      throw invalid("the counters of a count-min sketch must fill rows of its width");
+      throw Errors.invalidParameter(
+          "the counters of a count-min sketch must fill rows of its width");
     }
     bytes.asLongBuffer().get(counters);
     return new CountMinSketch((int) width, counters);

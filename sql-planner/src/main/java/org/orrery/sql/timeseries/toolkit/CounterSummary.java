@@ -79,6 +79,7 @@ final class CounterSummary implements Summary<CounterSummary> {
     functions.aggregateWithOptional(
         kind + "_agg",
         List.of(TIMESTAMPTZ, FLOAT8, TSTZRANGE),
+        2,
         (a, row) -> {
           var counter = new CounterSummary(isGauge);
           counter.bounds = a[2].isNull(row) ? Bounds.NONE : bounds(a[2], row);

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.SummaryTypes;
@@ -24,6 +22,7 @@ import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.FunctionList.Parameter;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.RowsOf;
 
@@ -70,7 +69,8 @@ final class Frequencies implements Summary<Frequencies> {
 
   private Frequencies(long wanted, long capacity) {
     if (capacity < Math.max(1, wanted) || capacity > CAPACITY_MAX) {
-      throw invalid("mcv aggregate can track from n to " + CAPACITY_MAX + " values");
+      throw Errors.invalidParameter(
+          "mcv aggregate can track from n to " + CAPACITY_MAX + " values");
     }
     this.wanted = wanted;
     this.capacity = capacity;
@@ -79,10 +79,10 @@ final class Frequencies implements Summary<Frequencies> {
   /** Room for all values that are as common as the n-th under Zipf's law. */
   private static Frequencies of(long wanted, double skew) {
     if (!(skew > 1)) {
-      throw invalid("mcv aggregate requires a skew factor > 1.0");
+      throw Errors.invalidParameter("mcv aggregate requires a skew factor > 1.0");
     }
     if (wanted <= 0) {
-      throw invalid("mcv aggregate requires an n value > 0");
+      throw Errors.invalidParameter("mcv aggregate requires an n value > 0");
     }
     // Riemann's zeta function of s is less than s / (s - 1).
     return new Frequencies(
@@ -92,13 +92,10 @@ final class Frequencies implements Summary<Frequencies> {
   /** Room for all values that have at least a share of the rows. */
   private static Frequencies ofShare(double share) {
     if (!(share > 0 && share < 1)) {
-      throw invalid("frequency aggregate requires a frequency in the range (0.0, 1.0)");
+      throw Errors.invalidParameter(
+          "frequency aggregate requires a frequency in the range (0.0, 1.0)");
     }
     return new Frequencies(-Math.round(share * PARTS), (long) Math.ceil(1 / share));
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   static void declare(FunctionList list) {
@@ -231,13 +228,13 @@ final class Frequencies implements Summary<Frequencies> {
   private List<Counter> top(@Nullable Object asked) {
     if (wanted < 0) {
       if (!(asked instanceof Long count) || count < 0) {
-        throw invalid("topn of a frequency aggregate requires an n value >= 0");
+        throw Errors.invalidParameter("topn of a frequency aggregate requires an n value >= 0");
       }
       return common().stream().limit(count).toList();
     }
     long count = asked instanceof Long given ? given : wanted;
     if (count < 0 || count > wanted) {
-      throw invalid(
+      throw Errors.invalidParameter(
           "n must be between 0 and the " + wanted + " values that the aggregate was made for");
     }
     return sorted().stream().limit(count).toList();
@@ -250,7 +247,7 @@ final class Frequencies implements Summary<Frequencies> {
   @Override
   public void merge(Frequencies other) {
     if (wanted != other.wanted || capacity != other.capacity) {
-      throw invalid("mcv aggregates must have the same n and skew to be combined");
+      throw Errors.invalidParameter("mcv aggregates must have the same n and skew to be combined");
     }
     other.counters.keySet().forEach(value -> keep(counter(value)));
     for (Counter counter : counters.values()) {

@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.Vector;
@@ -52,14 +50,11 @@ final class Heartbeats implements Summary<Heartbeats> {
 
   private Heartbeats(long start, long end) {
     if (!Timestamps.isFinite(start) || !Timestamps.isFinite(end) || end < start) {
-      throw invalid("the window of a heartbeat aggregate must be finite and not negative");
+      throw Errors.invalidParameter(
+          "the window of a heartbeat aggregate must be finite and not negative");
     }
     this.start = start;
     this.end = end;
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   static void declare(FunctionList list) {
@@ -159,11 +154,11 @@ final class Heartbeats implements Summary<Heartbeats> {
     }
     long time = Kernels.longAt(a, 0, row);
     if (time < all.start || time >= all.end) {
-      throw invalid("all heartbeats must lie within agg_duration after agg_start");
+      throw Errors.invalidParameter("all heartbeats must lie within agg_duration after agg_start");
     }
     long until = TimeArithmetic.plus(time, Kernels.intervalAt(a, 3, row), zone);
     if (until <= time) {
-      throw invalid("heartbeat_liveness must be greater than 0");
+      throw Errors.invalidParameter("heartbeat_liveness must be greater than 0");
     }
     all.add(time, until);
     return all;
@@ -182,7 +177,7 @@ final class Heartbeats implements Summary<Heartbeats> {
   private void addRanges(Heartbeats other) {
     other.ranges.forEach(
         (from, to) -> {
-          if (to > start && from < end) {
+          if (Math.max(from, start) < Math.min(to, end)) {
             add(Math.max(from, start), to);
           }
         });
@@ -192,7 +187,8 @@ final class Heartbeats implements Summary<Heartbeats> {
     long from = newStart instanceof Long given ? given : start;
     long to = length instanceof Interval given ? TimeArithmetic.plus(from, given, zone) : end;
     if (from < start || to > end) {
-      throw invalid("a heartbeat aggregate cannot be trimmed to more than its window");
+      throw Errors.invalidParameter(
+          "a heartbeat aggregate cannot be trimmed to more than its window");
     }
     var trimmed = new Heartbeats(from, to);
     trimmed.addRanges(this);
@@ -201,7 +197,7 @@ final class Heartbeats implements Summary<Heartbeats> {
 
   private boolean isLiveAt(long time) {
     if (time < start || time > end) {
-      throw invalid("the time lies outside of the heartbeat aggregate's window");
+      throw Errors.invalidParameter("the time lies outside of the heartbeat aggregate's window");
     }
     Map.Entry<Long, Long> range = ranges.floorEntry(time);
     return range != null && time < range.getValue();
@@ -249,7 +245,7 @@ final class Heartbeats implements Summary<Heartbeats> {
       long from = bytes.getLong();
       long to = bytes.getLong();
       if (from < all.start || from >= all.end || to <= from) {
-        throw invalid("a range lies outside of the heartbeat aggregate's window");
+        throw Errors.invalidParameter("a range lies outside of the heartbeat aggregate's window");
       }
       all.add(from, to);
     }

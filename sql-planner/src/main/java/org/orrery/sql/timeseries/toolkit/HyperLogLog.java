@@ -13,6 +13,7 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.term.Hashes;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
 
@@ -76,7 +77,7 @@ final class HyperLogLog implements Summary<HyperLogLog> {
           case BytesVector bytes -> hash(bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
           default -> String.valueOf(values.get(row)).hashCode();
         };
-    return mixed(hash);
+    return Hashes.mixed(hash + 0x9E37_79B9_7F4A_7C15L);
   }
 
   private static long hash(byte[] bytes, int offset, int length) {
@@ -86,14 +87,6 @@ final class HyperLogLog implements Summary<HyperLogLog> {
       hash ^= hash >>> 32;
     }
     return hash;
-  }
-
-  /** Spreads a number over all bits. */
-  private static long mixed(long number) {
-    long mixed = number + 0x9E37_79B9_7F4A_7C15L;
-    mixed = (mixed ^ mixed >>> 30) * 0xBF58_476D_1CE4_E5B9L;
-    mixed = (mixed ^ mixed >>> 27) * 0x94D0_49BB_1331_11EBL;
-    return mixed ^ mixed >>> 31;
   }
 
   private void add(long hash) {

@@ -7,7 +7,6 @@ import static org.orrery.sql.function.FunctionList.optional;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.type.SummaryTypes;
@@ -47,8 +46,8 @@ final class PairMoments implements Summary<PairMoments> {
     }
     functions.rollup();
     functions.rollup("rolling");
-    declareOf(functions, "_x", pair -> pair.x);
-    declareOf(functions, "_y", pair -> pair.y);
+    Moments.declareReaders(functions, "_x", pair -> pair.x);
+    Moments.declareReaders(functions, "_y", pair -> pair.y);
     functions.reader("num_vals", INT8, pair -> pair.x.count());
     functions.reader(
         "covariance",
@@ -63,11 +62,6 @@ final class PairMoments implements Summary<PairMoments> {
         "determination_coeff",
         FLOAT8,
         pair -> pair.correlation() instanceof Double r ? (Object) (r * r) : null);
-  }
-
-  private static void declareOf(
-      SummaryFunctions<PairMoments> functions, String suffix, Function<PairMoments, Moments> part) {
-    Moments.declareReaders(functions, suffix, part);
   }
 
   private @Nullable Object slope() {

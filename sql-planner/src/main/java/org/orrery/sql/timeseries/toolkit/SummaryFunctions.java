@@ -76,13 +76,13 @@ record SummaryFunctions<S extends Summary<S>>(
 
   /** An aggregate that makes summaries of the rows without NULLs. */
   void aggregate(String name, List<SqlType> types, Maker<S> maker, RowReader<S> reader) {
-    list.aggregate(name, types, type, (_, _, _) -> accumulator(new RowStep<>(maker, reader, -1)));
+    aggregateWithOptional(name, types, -1, maker, reader);
   }
 
-  /** An aggregate whose last argument may be NULL. */
+  /** An aggregate whose argument at the index {@code optional} may be NULL. */
   void aggregateWithOptional(
-      String name, List<SqlType> types, Maker<S> maker, RowReader<S> reader) {
-    var step = new RowStep<>(maker, reader, types.size() - 1);
+      String name, List<SqlType> types, int optional, Maker<S> maker, RowReader<S> reader) {
+    var step = new RowStep<>(maker, reader, optional);
     list.aggregate(name, types, type, (_, _, _) -> accumulator(step));
   }
 

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TimeWeight;
@@ -34,16 +33,7 @@ final class TimeWeights {
   private TimeWeights() {}
 
   static void declare(FunctionList list) {
-    list.aggregate(
-        "time_weight",
-        List.of(TEXT, TIMESTAMPTZ, FLOAT8),
-        TIMEWEIGHTSUMMARY,
-        (_, _, _) -> new TimeWeightAccumulator());
-    list.aggregate(
-        "rollup",
-        List.of(TIMEWEIGHTSUMMARY),
-        TIMEWEIGHTSUMMARY,
-        (_, _, _) -> new TimeWeightRollup());
+    TimeWeightSummary.declare(list);
     reader(list, "average", FLOAT8, TimeWeights::average);
     reader(list, "first_val", FLOAT8, TimeWeight::firstValue);
     reader(list, "last_val", FLOAT8, TimeWeight::lastValue);
@@ -142,10 +132,6 @@ final class TimeWeights {
   private static TimeWeight of(Object bytes) {
     byte[] data = (byte[]) bytes;
     return TimeWeight.decode(data, 0, data.length);
-  }
-
-  static TimeWeight at(BytesVector summaries, int row) {
-    return TimeWeight.decode(summaries.data(), summaries.offsets()[row], summaries.lengths()[row]);
   }
 
   /** µs of a unit of time by name. */

@@ -179,7 +179,11 @@ final class UddSketch implements Summary<UddSketch> {
       }
     }
     size = kept;
-    setError(2 * error / (1 + error * error));
+    setError(widerError());
+  }
+
+  private double widerError() {
+    return 2 * error / (1 + error * error);
   }
 
   private static long wider(long bucket) {
@@ -192,15 +196,18 @@ final class UddSketch implements Summary<UddSketch> {
 
   @Override
   public void merge(UddSketch other) {
-    // The errors of two sketches are the same number of widenings apart, but for rounding.
+    // Errors that began alike are a whole number of widenings apart, but for rounding.
     while (error < other.error * SAME) {
       widen();
     }
-    while (other.error < error * SAME) {
+    while (other.error < error * SAME && other.widerError() * SAME <= error) {
       other.widen();
     }
+    // Sketches that began with other errors have other buckets. Their values are off by both
+    // errors.
+    boolean isAlike = other.error >= error * SAME;
     for (int i = 0; i < other.size; i++) {
-      add(other.buckets[i], other.counts[i]);
+      add(isAlike ? other.buckets[i] : bucket(other.value(other.buckets[i])), other.counts[i]);
     }
     shrink();
     count += other.count;
