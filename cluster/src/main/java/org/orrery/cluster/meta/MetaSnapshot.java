@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.orrery.base.seam.FileStore;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.data.ByteSink;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.manifest.AtomicFiles;
+import org.orrery.storage.segment.Crc;
 
 /**
  * The meta group's state in a file, replaced whole, big-endian:
@@ -68,9 +68,7 @@ final class MetaSnapshot {
   }
 
   private static int checksum(byte[] bytes, int length) {
-    var crc = new CRC32C();
-    crc.update(bytes, BODY_AT, length - BODY_AT);
-    return (int) crc.getValue();
+    return Crc.of(bytes, BODY_AT, length - BODY_AT);
   }
 
   static void write(FileStore files, Path file, byte[] content) {

@@ -3,9 +3,9 @@ package org.orrery.cluster.shard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.orrery.base.seam.FileStore;
 import org.orrery.storage.manifest.AtomicFiles;
+import org.orrery.storage.segment.Crc;
 
 /**
  * From where a shard's log is replayed; in a file of its own, replaced whole: {@code u32 magic, u32
@@ -37,9 +37,7 @@ public record ShardCheckpoint(long index, long timestamp) {
   }
 
   private static int checksum(byte[] bytes) {
-    var crc = new CRC32C();
-    crc.update(bytes, 8, BYTES - 8);
-    return (int) crc.getValue();
+    return Crc.of(bytes, 8, BYTES - 8);
   }
 
   /** Makes the file durable. */

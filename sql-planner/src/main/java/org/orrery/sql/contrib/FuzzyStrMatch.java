@@ -11,6 +11,7 @@ import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -96,17 +97,13 @@ final class FuzzyStrMatch {
     return characters;
   }
 
-  private static boolean isLetter(char c) {
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-  }
-
   private static char sound(char c) {
-    return isLetter(c) ? SOUNDS.charAt((c & ~0x20) - 'A') : c;
+    return Ascii.isLetter(c) ? SOUNDS.charAt((c & ~0x20) - 'A') : c;
   }
 
   private static String soundex(String text) {
     int at = 0;
-    while (at < text.length() && !isLetter(text.charAt(at))) {
+    while (at < text.length() && !Ascii.isLetter(text.charAt(at))) {
       at++;
     }
     if (at == text.length()) {
@@ -115,7 +112,7 @@ final class FuzzyStrMatch {
     var code = new StringBuilder().append((char) (text.charAt(at) & ~0x20));
     for (int i = at + 1; i < text.length() && code.length() < SOUNDEX_LENGTH; i++) {
       char sound = sound(text.charAt(i));
-      if (isLetter(text.charAt(i)) && sound != sound(text.charAt(i - 1)) && sound != '0') {
+      if (Ascii.isLetter(text.charAt(i)) && sound != sound(text.charAt(i - 1)) && sound != '0') {
         code.append(sound);
       }
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.ClientEncoding;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
 
@@ -220,13 +221,14 @@ public record CopyOptions(
       boolean isCsv = format == Format.CSV;
       single(separator, "COPY delimiter must be a single one-byte character");
       if (separator.indexOf('\r') >= 0 || separator.indexOf('\n') >= 0) {
-        throw invalid("COPY delimiter cannot be newline or carriage return");
+        throw Errors.invalidParameter("COPY delimiter cannot be newline or carriage return");
       }
       if (missing.indexOf('\r') >= 0 || missing.indexOf('\n') >= 0) {
-        throw invalid("COPY null representation cannot use newline or carriage return");
+        throw Errors.invalidParameter(
+            "COPY null representation cannot use newline or carriage return");
       }
       if (!isCsv && FORBIDDEN.indexOf(separator.charAt(0)) >= 0) {
-        throw invalid("COPY delimiter cannot be \"" + separator + "\"");
+        throw Errors.invalidParameter("COPY delimiter cannot be \"" + separator + "\"");
       }
       onlyCsv(quote != null, "COPY quote available only in CSV mode");
       onlyCsv(escape != null, "COPY escape available only in CSV mode");
@@ -238,7 +240,7 @@ public record CopyOptions(
       if (isCsv) {
         single(quotes, "COPY quote must be a single one-byte character");
         if (separator.equals(quotes)) {
-          throw invalid("COPY delimiter and quote must be different");
+          throw Errors.invalidParameter("COPY delimiter and quote must be different");
         }
         single(escapes, "COPY escape must be a single one-byte character");
       }
@@ -274,10 +276,6 @@ public record CopyOptions(
       if (text.getBytes(StandardCharsets.UTF_8).length != 1) {
         throw OrreryException.of(SqlState.FEATURE_NOT_SUPPORTED, "%s", message);
       }
-    }
-
-    private static OrreryException invalid(String message) {
-      return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
     }
   }
 

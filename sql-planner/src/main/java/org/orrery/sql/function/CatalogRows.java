@@ -96,7 +96,7 @@ public final class CatalogRows {
         Volatility.of(flags.charAt(3)),
         flags.charAt(4) == 'l',
         flags.charAt(1) != 's' && implementation instanceof Implementation.SetReturning(var rows)
-            ? new Implementation.Scalar(new OnlyRow(rows, inputs, outputs))
+            ? FunctionList.onlyRow(rows, outputs)
             : implementation);
   }
 

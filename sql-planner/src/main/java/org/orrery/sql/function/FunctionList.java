@@ -111,12 +111,19 @@ public final class FunctionList {
       List<OutputColumn> outputs,
       Volatility volatility,
       SetFunction function) {
+    add(name, parameters, RECORD, outputs, volatility, onlyRow(function, outputs));
+  }
+
+  /** A function that gives one record, made of a function that gives its fields as a row. */
+  static Scalar onlyRow(SetFunction function, List<OutputColumn> outputs) {
     RowFunction first =
         (context, arguments, types) -> {
           Batch batch = function.call(context, arguments, types).next();
-          return batch == null ? null : SetFunction.record(outputs, batch, batch.position(0));
+          return batch == null || batch.size() == 0
+              ? null
+              : SetFunction.record(outputs, batch, batch.position(0));
         };
-    add(name, parameters, RECORD, outputs, volatility, new Scalar(new RowKernel(first, List.of())));
+    return new Scalar(new RowKernel(first, List.of()));
   }
 
   /** Declares a function that gives rows of several columns from its arguments alone. */

@@ -1,6 +1,7 @@
 package org.orrery.sql.function;
 
 import org.orrery.base.seam.Rng;
+import org.orrery.data.term.Hashes;
 
 /**
  * The numbers of {@code random()} in a session, which {@code setseed} makes repeatable: the same as
@@ -31,15 +32,8 @@ public final class RandomNumbers {
   public void seed(double seed) {
     long state = (long) (SEED_SCALE * seed) + GOLDEN;
     isSeeded = true;
-    low = mixed(state);
-    high = mixed(state + GOLDEN);
-  }
-
-  /** SplitMix64's output function. */
-  private static long mixed(long state) {
-    long value = (state ^ (state >>> 30)) * 0xBF58_476D_1CE4_E5B9L;
-    value = (value ^ (value >>> 27)) * 0x94D0_49BB_1331_11EBL;
-    return value ^ (value >>> 31);
+    low = Hashes.mixed(state);
+    high = Hashes.mixed(state + GOLDEN);
   }
 
   /** The next number, uniform in [0, 1). */

@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.job.Job.Column;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -101,7 +102,7 @@ final class JobAlteration {
       members.putAll(old);
     }
     if (!(JsonParser.parse(more) instanceof JsonObject(var added))) {
-      throw JobChanges.invalid("config_merge must be a JSON object");
+      throw Errors.invalidParameter("config_merge must be a JSON object");
     }
     members.putAll(added);
     return JsonObject.of(members).toText();
@@ -110,7 +111,7 @@ final class JobAlteration {
   private void setNextStart(Job before, Job after, @Nullable Object asked) {
     if (asked instanceof Long micros) {
       if (micros == JobStatistics.NEVER) {
-        throw JobChanges.invalid("next_start cannot be -infinity");
+        throw Errors.invalidParameter("next_start cannot be -infinity");
       }
       store.setNextStart(after.id(), micros);
       return;

@@ -7,6 +7,7 @@ import org.orrery.data.Interval;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.job.Job.Column;
 import org.orrery.sql.pgcatalog.text.SqlNames;
@@ -41,10 +42,12 @@ public final class JobChanges {
   int add(@Nullable Object[] a) {
     FunctionDef procedure = function(a[0]);
     if (procedure == null) {
-      throw a[0] == null ? invalid("function or procedure cannot be NULL") : unknownFunction(0);
+      throw a[0] == null
+          ? Errors.invalidParameter("function or procedure cannot be NULL")
+          : unknownFunction(0);
     }
     if (!(a[1] instanceof Interval interval)) {
-      throw invalid("schedule interval cannot be NULL");
+      throw Errors.invalidParameter("schedule interval cannot be NULL");
     }
     boolean isFixed = !isFalse(a[6]);
     int id = store.nextId();
@@ -92,7 +95,7 @@ public final class JobChanges {
   void check(Job job) {
     Interval interval = job.interval(Column.SCHEDULE_INTERVAL);
     if (interval.compareTo(NO_TIME) <= 0) {
-      throw invalid("schedule interval must be greater than 0");
+      throw Errors.invalidParameter("schedule interval must be greater than 0");
     }
     if (job.isFixed()
         && interval.months() != 0
@@ -215,9 +218,5 @@ public final class JobChanges {
 
   static boolean isFalse(@Nullable Object value) {
     return value instanceof Long flag && flag == 0;
-  }
-
-  static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 }

@@ -21,6 +21,7 @@ import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.function.kernel.Errors;
 
 /** The configuration of a job: a JSON object. Immutable. */
 public record JobConfig(Map<String, JsonValue> members) {
@@ -40,7 +41,7 @@ public record JobConfig(Map<String, JsonValue> members) {
             instanceof JsonObject(var members)) {
       return new JobConfig(members);
     }
-    throw JobChanges.invalid("config must not be NULL");
+    throw Errors.invalidParameter("config must not be NULL");
   }
 
   /**
@@ -113,7 +114,7 @@ public record JobConfig(Map<String, JsonValue> members) {
         && number.value().stripTrailingZeros().scale() <= 0) {
       return number.value().longValue();
     }
-    throw JobChanges.invalid("invalid value for " + key + " in config for job");
+    throw Errors.invalidParameter("invalid value for " + key + " in config for job");
   }
 
   /** A text, or null. */

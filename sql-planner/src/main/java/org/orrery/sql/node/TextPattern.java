@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.Ascii;
 import org.orrery.sql.node.SharedStatement.Literal;
 import org.orrery.sql.node.SharedStatement.Span;
 
@@ -49,8 +50,8 @@ final class TextPattern {
     for (int i = 0; i < query.length(); i++) {
       char c = query.charAt(i);
       isInString ^= c == '\'';
-      isInName = c > '9' ? Character.isJavaIdentifierPart(c) : isInName && isDigit(c);
-      if (!isInString && (isInName || !isDigit(c))) {
+      isInName = c > '9' ? Character.isJavaIdentifierPart(c) : isInName && Ascii.isDigit(c);
+      if (!isInString && (isInName || !Ascii.isDigit(c))) {
         hash = 31 * hash + c;
       }
     }
@@ -131,13 +132,9 @@ final class TextPattern {
 
   private static int digitsEnd(String text, int from) {
     int end = from;
-    while (end < text.length() && isDigit(text.charAt(end))) {
+    while (end < text.length() && Ascii.isDigit(text.charAt(end))) {
       end++;
     }
     return end;
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * A session's side of LISTEN and NOTIFY: what its transaction has asked for takes effect when it
@@ -70,13 +70,13 @@ public final class SessionChannels implements AutoCloseable {
    */
   public void send(String channel, String payload) {
     if (channel.isEmpty()) {
-      throw invalid("channel name cannot be empty");
+      throw Errors.invalidParameter("channel name cannot be empty");
     }
     if (bytes(channel) > NAME_BYTES_MAX) {
-      throw invalid("channel name too long");
+      throw Errors.invalidParameter("channel name too long");
     }
     if (bytes(payload) > PAYLOAD_BYTES_MAX) {
-      throw invalid("payload string too long");
+      throw Errors.invalidParameter("payload string too long");
     }
     var notification = new Notification(processId, channel, payload);
     if (distinct.add(notification)) {
@@ -90,10 +90,6 @@ public final class SessionChannels implements AutoCloseable {
 
   private static int bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   /** Whether the transaction has asked for anything that its commit would do. */

@@ -3,6 +3,7 @@ package org.orrery.data.json;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.form.Ascii;
 
 /** Splits JSON into tokens, with PostgreSQL's errors. */
 final class JsonLexer {
@@ -79,7 +80,7 @@ final class JsonLexer {
         token = Token.STRING;
       }
       default -> {
-        if (c == '-' || isDigit(c)) {
+        if (c == '-' || Ascii.isDigit(c)) {
           number();
           token = Token.NUMBER;
         } else {
@@ -92,10 +93,6 @@ final class JsonLexer {
   private void single(Token kind) {
     at++;
     token = kind;
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
   }
 
   private static boolean isWordPart(char c) {
@@ -157,7 +154,7 @@ final class JsonLexer {
 
   private boolean digits() {
     int first = at;
-    while (isDigit(peek())) {
+    while (Ascii.isDigit(peek())) {
       at++;
     }
     return at > first;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonBoolean;
 import org.orrery.data.json.JsonValue.JsonNull;
@@ -30,8 +31,8 @@ public final class JsonOrder {
   public static int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
     int fromA = a.offsets()[rowA];
     int fromB = b.offsets()[rowB];
-    if (isDigit(a.data()[fromA])
-        && isDigit(b.data()[fromB])
+    if (Ascii.isDigit(a.data()[fromA])
+        && Ascii.isDigit(b.data()[fromB])
         && !has(a, rowA, '.')
         && !has(b, rowB, '.')) {
       int longer = Integer.compare(a.lengths()[rowA], b.lengths()[rowB]);
@@ -107,10 +108,6 @@ public final class JsonOrder {
       key.writeByte(digits.charAt(i) ^ inverted);
     }
     key.writeByte(inverted);
-  }
-
-  private static boolean isDigit(byte character) {
-    return character >= '0' && character <= '9';
   }
 
   private static boolean has(BytesVector texts, int row, char character) {

@@ -3,6 +3,7 @@ package org.orrery.data.term;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
@@ -71,9 +72,7 @@ final class Elements {
     }
     int end = from + size;
     if (type == BuiltinTypes.BPCHAR.oid()) {
-      while (end > from && data[end - 1] == ' ') {
-        end--;
-      }
+      end = from + CharacterTypes.trimmedLength(data, from, size);
     } else if (type == BuiltinTypes.FLOAT4.oid() || type == BuiltinTypes.FLOAT8.oid()) {
       boolean isSingle = size == Float.BYTES;
       ByteBuffer in = ByteBuffer.wrap(data, from, size);

@@ -4,11 +4,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.zip.CRC32C;
 
 /** CRC-32C (Castagnoli) of bytes. */
-final class Crc {
+public final class Crc {
 
   private Crc() {}
 
-  static int of(byte[] bytes, int from, int count) {
+  public static int of(byte[] bytes, int from, int count) {
     var crc = new CRC32C();
     crc.update(bytes, from, count);
     return (int) crc.getValue();

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.ViewEntry;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 
@@ -115,7 +116,7 @@ public final class StorageParameters {
     } else if (method.equals("gist") && (name.equals("tsvector_ops") || name.startsWith("gist_"))) {
       return Map.of("siglen", new Kind.Whole(1, 2024));
     }
-    throw invalid("operator class " + name + " has no options");
+    throw Errors.invalidParameter("operator class " + name + " has no options");
   }
 
   /** Leaves out {@code oids = false}, which dumps of old releases say of every table. */
@@ -139,7 +140,7 @@ public final class StorageParameters {
         Kind kind =
             name.contains("vacuum") && !name.contains("analyze") ? OF_TABLES.get(name) : null;
         if (kind == null) {
-          throw invalid("unrecognized parameter \"" + name + "\"");
+          throw Errors.invalidParameter("unrecognized parameter \"" + name + "\"");
         }
         check(name, kind, Objects.requireNonNullElse(option.text(), "true"));
       }
@@ -151,7 +152,7 @@ public final class StorageParameters {
     for (Option option : options) {
       String namespace = option.namespace();
       if (namespace != null && !namespace.equals("toast")) {
-        throw invalid("unrecognized parameter namespace \"" + namespace + "\"");
+        throw Errors.invalidParameter("unrecognized parameter namespace \"" + namespace + "\"");
       }
     }
   }
@@ -172,9 +173,9 @@ public final class StorageParameters {
       String name = option.name();
       Kind kind = known.get(name);
       if (kind == null) {
-        throw invalid("unrecognized parameter \"" + name + "\"");
+        throw Errors.invalidParameter("unrecognized parameter \"" + name + "\"");
       } else if (!names.add(name)) {
-        throw invalid("parameter \"" + name + "\" specified more than once");
+        throw Errors.invalidParameter("parameter \"" + name + "\" specified more than once");
       }
       String value = Objects.requireNonNullElse(option.text(), "true");
       check(name, kind, value);
@@ -222,7 +223,7 @@ public final class StorageParameters {
       case Kind.Word(List<String> words) -> {
         String word = value.toLowerCase(Locale.ROOT);
         if (!words.contains(word) && !(name.equals("vacuum_index_cleanup") && isFlag(word))) {
-          throw invalid("invalid value for enum option \"" + name + "\": " + value)
+          throw Errors.invalidParameter("invalid value for enum option \"" + name + "\": " + value)
               .withDetail("Valid values are \"on\", \"off\", and \"auto\".");
         }
       }
@@ -233,18 +234,16 @@ public final class StorageParameters {
     try {
       return Double.parseDouble(value);
     } catch (NumberFormatException e) {
-      throw invalid("invalid value for " + type + " option \"" + name + "\": " + value).causedBy(e);
+      throw Errors.invalidParameter(
+              "invalid value for " + type + " option \"" + name + "\": " + value)
+          .causedBy(e);
     }
   }
 
   private static OrreryException outOfBounds(
       String name, String value, String least, String greatest) {
-    return invalid("value " + value + " out of bounds for option \"" + name + "\"")
+    return Errors.invalidParameter("value " + value + " out of bounds for option \"" + name + "\"")
         .withDetail("Valid values are between \"" + least + "\" and \"" + greatest + "\".");
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   /** Whether a word in lower case says yes or no. */
@@ -255,7 +254,7 @@ public final class StorageParameters {
   /** A boolean as it was written; {@code 22023} for what is none. */
   public static String flag(String name, String value) {
     if (!isFlag(value.toLowerCase(Locale.ROOT))) {
-      throw invalid("invalid value for boolean option \"" + name + "\": " + value);
+      throw Errors.invalidParameter("invalid value for boolean option \"" + name + "\": " + value);
     }
     return value;
   }

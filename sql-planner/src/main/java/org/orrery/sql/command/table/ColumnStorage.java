@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.RelationStorageEntry.Column;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.command.object.StorageParameters;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.session.SessionAccess;
@@ -95,7 +96,7 @@ final class ColumnStorage {
   /** The target of SET STATISTICS, within its limits. */
   int target(int target) {
     if (target < -1) {
-      throw invalid("statistics target " + target + " is too low");
+      throw Errors.invalidParameter("statistics target " + target + " is too low");
     }
     if (target > STATISTICS_TARGET_MAX) {
       session.notice(
@@ -138,7 +139,7 @@ final class ColumnStorage {
           case "external" -> "e";
           case "extended" -> "x";
           case "main" -> "m";
-          default -> throw invalid("invalid storage type \"" + name + "\"");
+          default -> throw Errors.invalidParameter("invalid storage type \"" + name + "\"");
         };
     if (!code.equals("p") && isPlain(type)) {
       throw OrreryException.notSupported(
@@ -157,16 +158,12 @@ final class ColumnStorage {
           "column data type %s does not support compression", TypeNames.format(type, Typmods.NONE));
     }
     if (!name.equals("pglz") && !name.equals("lz4")) {
-      throw invalid("invalid compression method \"" + name + "\"");
+      throw Errors.invalidParameter("invalid compression method \"" + name + "\"");
     }
     return name.substring(0, 1);
   }
 
   private static boolean isPlain(SqlType type) {
     return type.length() > 0;
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 }

@@ -22,6 +22,7 @@ import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
@@ -161,7 +162,7 @@ public final class SequenceCommands {
     SqlType type = checkedType(old, given);
     long increment = number(options.increment(), old.increment());
     if (increment == 0) {
-      throw invalid("INCREMENT must not be zero");
+      throw Errors.invalidParameter("INCREMENT must not be zero");
     }
     boolean isUp = increment > 0;
     boolean wasTypeMax = old.max() == old.type().integerMax();
@@ -182,7 +183,7 @@ public final class SequenceCommands {
     checkWithin("START", start, min, max);
     long cache = number(options.cache(), old.cache());
     if (cache <= 0) {
-      throw invalid("CACHE (" + cache + ") must be greater than zero");
+      throw Errors.invalidParameter("CACHE (" + cache + ") must be greater than zero");
     }
     Boolean cycle = options.cycle();
     var changed =
@@ -221,7 +222,7 @@ public final class SequenceCommands {
 
   private static SqlType checkedType(SequenceEntry sequence, SqlType type) {
     if (type != BuiltinTypes.INT2 && type != BuiltinTypes.INT4 && type != BuiltinTypes.INT8) {
-      throw invalid(
+      throw Errors.invalidParameter(
           (sequence.isIdentity() ? "identity column type" : "sequence type")
               + " must be smallint, integer, or bigint");
     }
@@ -249,29 +250,30 @@ public final class SequenceCommands {
     }
   }
 
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
-  }
-
   private static void checkRange(SqlType type, long min, long max) {
     String typeName = TypeNames.format(type, Typmods.NONE);
     if (max > type.integerMax() || max < -type.integerMax() - 1) {
-      throw invalid("MAXVALUE (" + max + ") is out of range for sequence data type " + typeName);
+      throw Errors.invalidParameter(
+          "MAXVALUE (" + max + ") is out of range for sequence data type " + typeName);
     }
     if (min > type.integerMax() || min < -type.integerMax() - 1) {
-      throw invalid("MINVALUE (" + min + ") is out of range for sequence data type " + typeName);
+      throw Errors.invalidParameter(
+          "MINVALUE (" + min + ") is out of range for sequence data type " + typeName);
     }
     if (min >= max) {
-      throw invalid("MINVALUE (" + min + ") must be less than MAXVALUE (" + max + ")");
+      throw Errors.invalidParameter(
+          "MINVALUE (" + min + ") must be less than MAXVALUE (" + max + ")");
     }
   }
 
   private static void checkWithin(String what, long value, long min, long max) {
     if (value < min) {
-      throw invalid(what + " value (" + value + ") cannot be less than MINVALUE (" + min + ")");
+      throw Errors.invalidParameter(
+          what + " value (" + value + ") cannot be less than MINVALUE (" + min + ")");
     }
     if (value > max) {
-      throw invalid(what + " value (" + value + ") cannot be greater than MAXVALUE (" + max + ")");
+      throw Errors.invalidParameter(
+          what + " value (" + value + ") cannot be greater than MAXVALUE (" + max + ")");
     }
   }
 

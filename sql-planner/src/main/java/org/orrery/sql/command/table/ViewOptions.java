@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.object.StorageParameters;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.DdlStatement.CheckOption;
 import org.orrery.sql.parser.ast.Option;
@@ -39,7 +39,8 @@ final class ViewOptions {
 
   private static void add(List<String> options, Option option) {
     if (option.namespace() != null) {
-      throw invalid("unrecognized parameter namespace \"" + option.namespace() + "\"");
+      throw Errors.invalidParameter(
+          "unrecognized parameter namespace \"" + option.namespace() + "\"");
     }
     String text = option.value() == null ? "true" : String.valueOf(option.text());
     switch (option.name()) {
@@ -51,24 +52,20 @@ final class ViewOptions {
       case CHECK_OPTION -> {
         String value = text.toLowerCase(Locale.ROOT);
         if (!value.equals("local") && !value.equals("cascaded")) {
-          throw invalid("invalid value for enum option \"check_option\": " + text)
+          throw Errors.invalidParameter("invalid value for enum option \"check_option\": " + text)
               .withDetail("Valid values are \"local\" and \"cascaded\".");
         }
         add(options, CHECK_OPTION, value);
       }
-      default -> throw invalid("unrecognized parameter \"" + option.name() + "\"");
+      default -> throw Errors.invalidParameter("unrecognized parameter \"" + option.name() + "\"");
     }
   }
 
   private static void add(List<String> options, String name, String value) {
     if (options.stream().anyMatch(each -> each.startsWith(name + "="))) {
-      throw invalid("parameter \"" + name + "\" specified more than once");
+      throw Errors.invalidParameter("parameter \"" + name + "\" specified more than once");
     }
     options.add(name + "=" + value);
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   /** SET DEFAULT and DROP DEFAULT of a view's column. */

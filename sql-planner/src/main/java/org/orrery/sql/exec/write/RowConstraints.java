@@ -13,6 +13,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ChunkTables;
 import org.orrery.sql.exec.ExecutionContext;
@@ -270,11 +271,7 @@ final class RowConstraints {
     var text = new ByteSink(32);
     type.codec().formatText(values, position, context.format(), text);
     if (text.length() > SHOWN_BYTES_MAX) {
-      int end = SHOWN_BYTES_MAX;
-      while ((text.array()[end] & 0xc0) == 0x80) {
-        end--;
-      }
-      text.truncate(end);
+      text.truncate(CharacterTypes.clip(text.array(), 0, text.length(), SHOWN_BYTES_MAX));
       text.writeString("...");
     }
     return text.toString();

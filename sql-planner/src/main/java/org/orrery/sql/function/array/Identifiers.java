@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.IdentifierList;
+import org.orrery.data.form.Ascii;
 
 /** Takes qualified names apart as PostgreSQL's {@code parse_ident} does. */
 final class Identifiers {
@@ -76,7 +77,7 @@ final class Identifiers {
 
   private @Nullable String plain() {
     int start = at;
-    while (isLetter(peek()) || (at > start && (peek() == '$' || isDigit(peek())))) {
+    while (isLetter(peek()) || (at > start && (peek() == '$' || Ascii.isDigit(peek())))) {
       at++;
     }
     return at == start ? null : IdentifierList.folded(text.substring(start, at));
@@ -95,10 +96,6 @@ final class Identifiers {
 
   private static boolean isLetter(char c) {
     return (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || c >= 0x80;
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
   }
 
   /** ASCII letters only, as PostgreSQL folds names in UTF-8. */

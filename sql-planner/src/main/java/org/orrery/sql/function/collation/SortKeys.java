@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -130,8 +131,8 @@ public final class SortKeys {
     byte[] data = values.data();
     int start = values.offsets()[row];
     int length = values.lengths()[row];
-    while (textType == BuiltinTypes.BPCHAR && length > 0 && data[start + length - 1] == ' ') {
-      length--;
+    if (textType == BuiltinTypes.BPCHAR) {
+      length = CharacterTypes.trimmedLength(data, start, length);
     }
     if (collator != null) {
       collator.getRawCollationKey(new String(data, start, length, StandardCharsets.UTF_8), raw);

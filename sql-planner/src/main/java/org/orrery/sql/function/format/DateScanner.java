@@ -1,8 +1,8 @@
 package org.orrery.sql.function.format;
 
-import static org.orrery.sql.function.format.DateTemplate.isDigit;
+import static org.orrery.data.form.Ascii.isDigit;
+import static org.orrery.data.form.Ascii.isSpace;
 import static org.orrery.sql.function.format.DateTemplate.isSeparator;
-import static org.orrery.sql.function.format.DateTemplate.isSpace;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

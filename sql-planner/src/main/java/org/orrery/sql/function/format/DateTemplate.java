@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.Ascii;
 
 /** A parsed template for times. */
 final class DateTemplate {
@@ -130,19 +131,15 @@ final class DateTemplate {
     if (isSeparator(c)) {
       return Kind.SEPARATOR;
     }
-    return isSpace(c) ? Kind.SPACE : Kind.TEXT;
+    return Ascii.isSpace(c) ? Kind.SPACE : Kind.TEXT;
   }
 
   /** Printable ASCII that is neither letter nor digit. */
   static boolean isSeparator(char c) {
-    return c > ' ' && c < 0x7f && !isDigit(c) && !(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z');
-  }
-
-  static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
-  }
-
-  static boolean isSpace(char c) {
-    return c == ' ' || (c >= '\t' && c <= '\r');
+    return c > ' '
+        && c < 0x7f
+        && !Ascii.isDigit(c)
+        && !(c >= 'a' && c <= 'z')
+        && !(c >= 'A' && c <= 'Z');
   }
 }

@@ -1,6 +1,6 @@
 package org.orrery.sql.function.format;
 
-import static org.orrery.sql.function.format.DateTemplate.isDigit;
+import static org.orrery.data.form.Ascii.isDigit;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.function.format.NumberTemplate.Part;

@@ -13,6 +13,7 @@ import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.data.cube.Cube;
 import org.orrery.data.json.JsonParser;
+import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -113,10 +114,8 @@ public final class CanonicalValue {
         } else {
           int length = source.lengths()[row];
           int start = source.offsets()[row];
-          while (type.oid() == BuiltinTypes.BPCHAR.oid()
-              && length > 0
-              && source.data()[start + length - 1] == ' ') {
-            length--;
+          if (type.oid() == BuiltinTypes.BPCHAR.oid()) {
+            length = CharacterTypes.trimmedLength(source.data(), start, length);
           }
           sink.writeBytes(source.data(), start, length);
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.Ascii;
 import org.orrery.sql.function.search.Token.Kind;
 
 /**
@@ -76,24 +77,16 @@ final class DocumentParser {
     return position;
   }
 
-  static boolean isDigit(int c) {
-    return c >= '0' && c <= '9';
-  }
-
-  static boolean isAsciiLetter(int c) {
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-  }
-
   private static boolean isAsciiAlphanumeric(int c) {
-    return isAsciiLetter(c) || isDigit(c);
+    return Ascii.isLetter(c) || Ascii.isDigit(c);
   }
 
   private static boolean isLetter(int c) {
-    return c < 0x80 ? isAsciiLetter(c) : Character.isAlphabetic(c) || Character.isDigit(c);
+    return c < 0x80 ? Ascii.isLetter(c) : Character.isAlphabetic(c) || Character.isDigit(c);
   }
 
   static boolean isAlphanumeric(int c) {
-    return isLetter(c) || isDigit(c);
+    return isLetter(c) || Ascii.isDigit(c);
   }
 
   /** Combining marks go on with a word, though they cannot begin one. */
@@ -106,7 +99,7 @@ final class DocumentParser {
   }
 
   private static boolean isInWord(int c) {
-    return isLetterOrMark(c) || isDigit(c);
+    return isLetterOrMark(c) || Ascii.isDigit(c);
   }
 
   private int endOfBlank(int start) {
@@ -130,17 +123,17 @@ final class DocumentParser {
       case '-', '+' -> signed(start + 1);
       case '~', '/' -> file(start);
       case '.' -> (at(start + 1) == '.' || at(start + 1) == '/') && fileFrom(start, FileStep.SLASH);
-      default -> isDigit(c) ? number(start) : isLetter(c) && word(start);
+      default -> Ascii.isDigit(c) ? number(start) : isLetter(c) && word(start);
     };
   }
 
   private boolean word(int start) {
-    int ascii = skip(start, DocumentParser::isAsciiLetter);
+    int ascii = skip(start, Ascii::isLetter);
     int letters = skip(ascii, DocumentParser::isLetterOrMark);
     if (ascii == letters && host(ascii)) {
       return true;
     }
-    if (isDigit(at(letters))) {
+    if (Ascii.isDigit(at(letters))) {
       return numberedWord(start, letters);
     }
     if (hyphenated(start, letters)) {
@@ -164,7 +157,7 @@ final class DocumentParser {
   }
 
   private boolean number(int start) {
-    int after = skip(start, DocumentParser::isDigit);
+    int after = skip(start, Ascii::isDigit);
     if (exponent(after) || host(after)) {
       return true;
     }
@@ -185,7 +178,7 @@ final class DocumentParser {
   }
 
   private boolean signed(int digits) {
-    int after = skip(digits, DocumentParser::isDigit);
+    int after = skip(digits, Ascii::isDigit);
     if (after == digits) {
       return false;
     }
@@ -198,16 +191,16 @@ final class DocumentParser {
   }
 
   private int endOfFraction(int point) {
-    return at(point) == '.' && isDigit(at(point + 1))
-        ? skip(point + 1, DocumentParser::isDigit)
+    return at(point) == '.' && Ascii.isDigit(at(point + 1))
+        ? skip(point + 1, Ascii::isDigit)
         : point;
   }
 
   private boolean exponent(int from) {
     int digits = at(from + 1) == '+' || at(from + 1) == '-' ? from + 2 : from + 1;
     return (at(from) == 'e' || at(from) == 'E')
-        && isDigit(at(digits))
-        && found(Kind.SFLOAT, skip(digits, DocumentParser::isDigit));
+        && Ascii.isDigit(at(digits))
+        && found(Kind.SFLOAT, skip(digits, Ascii::isDigit));
   }
 
   /**
@@ -220,8 +213,8 @@ final class DocumentParser {
     for (int c = at(position);
         (c == '.' || c == '-' || c == '_') && isAsciiAlphanumeric(at(position + 1));
         c = at(position)) {
-      int letters = skip(position + 1, DocumentParser::isAsciiLetter);
-      boolean isDomain = c == '.' && letters > position + 2 && !isDigit(at(letters));
+      int letters = skip(position + 1, Ascii::isLetter);
+      boolean isDomain = c == '.' && letters > position + 2 && !Ascii.isDigit(at(letters));
       position = skip(letters, DocumentParser::isAsciiAlphanumeric);
       hostEnd = isDomain ? position : hostEnd;
     }
@@ -231,8 +224,8 @@ final class DocumentParser {
     if (hostEnd == 0) {
       return false;
     }
-    if (at(hostEnd) == ':' && isDigit(at(hostEnd + 1))) {
-      hostEnd = skip(hostEnd + 1, DocumentParser::isDigit);
+    if (at(hostEnd) == ':' && Ascii.isDigit(at(hostEnd + 1))) {
+      hostEnd = skip(hostEnd + 1, Ascii::isDigit);
     }
     if (addressDepth == 0 && at(hostEnd) == '/' && isInUrl(at(hostEnd + 1))) {
       pathStart = hostEnd;
@@ -309,7 +302,7 @@ final class DocumentParser {
 
   /** Where a part of a hyphenated word ends; a number alone is none. */
   private int endOfPart(int start) {
-    int digits = skip(start, DocumentParser::isDigit);
+    int digits = skip(start, Ascii::isDigit);
     boolean isPart = digits > start ? isLetterOrMark(at(digits)) : isLetter(at(start));
     return isPart ? skip(digits, DocumentParser::isInWord) : start;
   }
@@ -341,7 +334,7 @@ final class DocumentParser {
   private Kind byLetters(int from, int to, Kind ascii, Kind letters, Kind withDigits) {
     Kind result = ascii;
     for (int i = from; i < to; i++) {
-      if (isDigit(text.charAt(i))) {
+      if (Ascii.isDigit(text.charAt(i))) {
         return withDigits;
       }
       result = text.charAt(i) < 0x80 ? result : letters;

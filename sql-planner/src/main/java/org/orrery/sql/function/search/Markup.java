@@ -1,5 +1,7 @@
 package org.orrery.sql.function.search;
 
+import org.orrery.data.form.Ascii;
+
 /** Recognises the XML tags and entities of a document, and where scripts and styles hide text. */
 final class Markup {
 
@@ -21,7 +23,7 @@ final class Markup {
 
   private int endOfName(int start) {
     char first = at(start);
-    if (!DocumentParser.isAsciiLetter(first) && first != ':' && first != '_') {
+    if (!Ascii.isLetter(first) && first != ':' && first != '_') {
       return start;
     }
     int position = start;
@@ -55,7 +57,7 @@ final class Markup {
     if (text.regionMatches(true, start, "<!d", 0, 3) || text.startsWith("<?x", start)) {
       return endOfAttributes(start, start + 3);
     }
-    boolean isClosing = at(start + 1) == '/' && DocumentParser.isAsciiLetter(at(start + 2));
+    boolean isClosing = at(start + 1) == '/' && Ascii.isLetter(at(start + 2));
     int nameStart = start + (isClosing ? 2 : 1);
     int nameEnd = endOfName(nameStart);
     if (nameEnd > nameStart && text.startsWith("/>", nameEnd)) {
@@ -90,8 +92,8 @@ final class Markup {
   }
 
   private static boolean isBetweenAttributes(char c) {
-    return DocumentParser.isAsciiLetter(c)
-        || DocumentParser.isDigit(c)
+    return Ascii.isLetter(c)
+        || Ascii.isDigit(c)
         || Character.isWhitespace(c)
         || "=-_#/:.&?%~".indexOf(c) >= 0;
   }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.ClientEncoding;
+import org.orrery.data.form.Ascii;
 
 /** Resolves the backslash escapes of E'…'. */
 final class EscapeDecoder {
@@ -109,7 +110,7 @@ final class EscapeDecoder {
     int end = first;
     while (end < limit) {
       char c = text.charAt(end);
-      if (hex ? UnicodeDecoder.hex(c) < 0 : c < '0' || c > '7') {
+      if (hex ? Ascii.hexDigit(c) < 0 : c < '0' || c > '7') {
         break;
       }
       end++;

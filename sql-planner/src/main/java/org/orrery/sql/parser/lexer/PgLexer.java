@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.form.Ascii;
+import org.orrery.data.text.CharacterTypes;
 
 /**
  * Splits a query string into tokens by PostgreSQL's rules (scan.l) with standard_conforming_strings
@@ -66,7 +68,7 @@ public final class PgLexer {
     char c = sql.charAt(position);
     if (isIdentifierStart(c)) {
       word(c);
-    } else if (isDigit(c) || (c == '.' && isDigit(at(position + 1)))) {
+    } else if (Ascii.isDigit(c) || (c == '.' && Ascii.isDigit(at(position + 1)))) {
       number();
     } else if (c == '\'') {
       if (hasBackslashes) {
@@ -88,20 +90,12 @@ public final class PgLexer {
     return index < length ? sql.charAt(index) : '\0';
   }
 
-  static boolean isBlank(char c) {
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\u000b';
-  }
-
-  public static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
-  }
-
   private static boolean isIdentifierStart(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c >= '\u0080';
   }
 
   private static boolean isIdentifierPart(char c) {
-    return isIdentifierStart(c) || isDigit(c) || c == '$';
+    return isIdentifierStart(c) || Ascii.isDigit(c) || c == '$';
   }
 
   /** The first index from {@code from} that is neither blank nor in a comment. */
@@ -109,7 +103,7 @@ public final class PgLexer {
     int i = from;
     while (i < length) {
       char c = sql.charAt(i);
-      if (isBlank(c)) {
+      if (Ascii.isSpace(c)) {
         i++;
       } else if (c == '-' && at(i + 1) == '-') {
         i = lineEnd(i);
@@ -247,10 +241,7 @@ public final class PgLexer {
     if (bytes.length <= identifierBytesMax) {
       return name;
     }
-    int end = identifierBytesMax;
-    while ((bytes[end] & 0xC0) == 0x80) {
-      end--;
-    }
+    int end = CharacterTypes.clip(bytes, 0, bytes.length, identifierBytesMax);
     String cut = new String(bytes, 0, end, StandardCharsets.UTF_8);
     String message = "identifier \"%s\" will be truncated to \"%s\"".formatted(name, cut);
     tokens.notices.put(start, Notice.notice(SqlState.NAME_TOO_LONG, message));
@@ -327,7 +318,7 @@ public final class PgLexer {
 
   private int digitsEnd(int from) {
     int i = from;
-    while (i < length && isDigit(sql.charAt(i))) {
+    while (i < length && Ascii.isDigit(sql.charAt(i))) {
       i++;
     }
     return i;
@@ -348,7 +339,7 @@ public final class PgLexer {
       if (at(exponent) == '+' || at(exponent) == '-') {
         exponent++;
       }
-      if (!isDigit(at(exponent))) {
+      if (!Ascii.isDigit(at(exponent))) {
         throw error("trailing junk after numeric literal", start, exponent);
       }
       integer = false;
@@ -383,7 +374,7 @@ public final class PgLexer {
 
   private void dollar() {
     int start = position;
-    if (isDigit(at(start + 1))) {
+    if (Ascii.isDigit(at(start + 1))) {
       int end = digitsEnd(start + 1);
       if (end < length && isIdentifierStart(at(end))) {
         throw error("trailing junk after parameter", start, tokenEnd(end));
@@ -395,7 +386,7 @@ public final class PgLexer {
     }
     int tagEnd = start + 1;
     if (isIdentifierStart(at(tagEnd))) {
-      while (isIdentifierStart(at(tagEnd)) || isDigit(at(tagEnd))) {
+      while (isIdentifierStart(at(tagEnd)) || Ascii.isDigit(at(tagEnd))) {
         tagEnd++;
       }
     }

@@ -1,6 +1,7 @@
 package org.orrery.sql.parser.lexer;
 
 import java.util.Arrays;
+import org.orrery.data.form.Ascii;
 
 /**
  * Reads the inside of a '…' constant with its continuations on following lines. Doubled quotes
@@ -94,7 +95,7 @@ final class QuotedText {
       if (c == '\n' || c == '\r') {
         newline = true;
         i++;
-      } else if (PgLexer.isBlank(c)) {
+      } else if (Ascii.isSpace(c)) {
         i++;
       } else if (c == '-' && i + 1 < sql.length() && sql.charAt(i + 1) == '-') {
         while (i < sql.length() && sql.charAt(i) != '\n' && sql.charAt(i) != '\r') {

@@ -2,6 +2,7 @@ package org.orrery.sql.parser.lexer;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.form.Ascii;
 
 /** Resolves the escapes of U&'…' and U&"…": {@code \0041} and {@code \+000041}. */
 final class UnicodeDecoder {
@@ -10,11 +11,7 @@ final class UnicodeDecoder {
 
   /** Whether UESCAPE may name this character. */
   static boolean isValidEscape(char c) {
-    return hex(c) < 0 && c != '+' && c != '\'' && c != '"' && !PgLexer.isBlank(c);
-  }
-
-  static int hex(char c) {
-    return c < '\u0080' ? Character.digit(c, 16) : -1;
+    return Ascii.hexDigit(c) < 0 && c != '+' && c != '\'' && c != '"' && !Ascii.isSpace(c);
   }
 
   static String decode(String text, char escape, int textStart) {
@@ -58,7 +55,7 @@ final class UnicodeDecoder {
     }
     int value = 0;
     for (int i = from; i < from + size; i++) {
-      int digit = hex(text.charAt(i));
+      int digit = Ascii.hexDigit(text.charAt(i));
       if (digit < 0) {
         return -1;
       }

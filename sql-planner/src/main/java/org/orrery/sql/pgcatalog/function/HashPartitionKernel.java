@@ -20,6 +20,7 @@ import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.NestedHashes;
 import org.orrery.sql.pgcatalog.SessionInfo;
@@ -87,14 +88,15 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
 
   private static void check(long modulus, long remainder) {
     if (modulus <= 0) {
-      throw invalid("modulus for hash partition must be an integer value greater than zero");
+      throw Errors.invalidParameter(
+          "modulus for hash partition must be an integer value greater than zero");
     }
     if (remainder < 0) {
-      throw invalid(
+      throw Errors.invalidParameter(
           "remainder for hash partition must be an integer value greater than or equal to zero");
     }
     if (remainder >= modulus) {
-      throw invalid("remainder for hash partition must be less than modulus");
+      throw Errors.invalidParameter("remainder for hash partition must be less than modulus");
     }
   }
 
@@ -111,11 +113,11 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
     if (key == null
         || key.strategy() != PartitionKey.Strategy.HASH
         || !(relation instanceof TableEntry table)) {
-      throw invalid("\"" + relation.name() + "\" is not a hash partitioned table");
+      throw Errors.invalidParameter("\"" + relation.name() + "\" is not a hash partitioned table");
     }
     List<PartitionKey.Part> parts = key.parts(table);
     if (parts.size() != types.size() - FIRST_VALUE) {
-      throw invalid(
+      throw Errors.invalidParameter(
           "number of partitioning columns (%d) does not match number of partition keys provided (%d)"
               .formatted(parts.size(), types.size() - FIRST_VALUE));
     }
@@ -125,7 +127,7 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
       SqlType given = types.get(FIRST_VALUE + i).base();
       CastDef cast = given == wanted ? null : catalog.functions().cast(given, wanted);
       if (given != wanted && (cast == null || cast.method() != CastDef.Method.BINARY)) {
-        throw invalid(
+        throw Errors.invalidParameter(
             "column %d of the partition key has type %s, but supplied value is of type %s"
                 .formatted(i + 1, TypeNames.format(wanted, -1), TypeNames.format(given, -1)));
       }
@@ -158,9 +160,5 @@ record HashPartitionKernel(List<SqlType> types) implements ScalarKernel {
     return plain == null
         ? (values, row) -> NestedHashes.of(type, values, row, HashShare.SEED)
         : (values, row) -> plain.of(values, row, HashShare.SEED);
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 }

@@ -19,6 +19,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.pgcatalog.SessionInfo;
@@ -65,7 +66,7 @@ final class ObjectAddresses {
     this.context = context;
     this.kind = text(given[0]);
     if (UNSUPPORTED.contains(kind)) {
-      throw invalid("unsupported object type \"" + kind + "\"");
+      throw Errors.invalidParameter("unsupported object type \"" + kind + "\"");
     }
     this.names = texts(given[1]);
     this.arguments = texts(given[2]);
@@ -89,7 +90,7 @@ final class ObjectAddresses {
     if (value instanceof byte[] bytes) {
       return new String(bytes, StandardCharsets.UTF_8);
     }
-    throw invalid("name or argument lists may not contain nulls");
+    throw Errors.invalidParameter("name or argument lists may not contain nulls");
   }
 
   private static List<String> texts(@Nullable Object array) {
@@ -97,10 +98,6 @@ final class ObjectAddresses {
     vector.set(0, array);
     ArrayValue value = ArrayValue.read(BuiltinTypes.TEXT, vector, 0);
     return IntStream.range(0, value.count()).mapToObj(i -> text(value.elements().get(i))).toList();
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   private ObjectAddress find() {
@@ -140,7 +137,8 @@ final class ObjectAddresses {
 
   private List<String> atLeast(int count) {
     if (names.size() < count) {
-      throw invalid("name list length must be at least " + (names.isEmpty() ? 1 : count));
+      throw Errors.invalidParameter(
+          "name list length must be at least " + (names.isEmpty() ? 1 : count));
     }
     return names;
   }
@@ -151,7 +149,7 @@ final class ObjectAddresses {
 
   private static List<String> exactly(List<String> list, int count, String what) {
     if (list.size() != count) {
-      throw invalid(what + " list length must be exactly " + count);
+      throw Errors.invalidParameter(what + " list length must be exactly " + count);
     }
     return list;
   }
@@ -428,7 +426,8 @@ final class ObjectAddresses {
           case "T" -> "types";
           case "n" -> "schemas";
           default ->
-              throw invalid("unrecognized default ACL object type \"" + letter + "\"")
+              throw Errors.invalidParameter(
+                      "unrecognized default ACL object type \"" + letter + "\"")
                   .withHint("Valid object types are \"r\", \"S\", \"f\", \"T\", \"n\".");
         };
     String schema = names.size() > 1 ? names.get(1) : "";
@@ -484,7 +483,7 @@ final class ObjectAddresses {
   private ObjectAddress named() {
     ObjectClass of = ObjectClass.ofKind(kind);
     if (of == null || of.nameColumn() == null) {
-      throw invalid("unrecognized object type \"" + kind + "\"");
+      throw Errors.invalidParameter("unrecognized object type \"" + kind + "\"");
     }
     String sql = "SELECT oid FROM %s WHERE %s = $1".formatted(of.readable(), of.nameColumn());
     String what = "%s \"%s\"".formatted(kind, String.join(".", atLeast(1)));

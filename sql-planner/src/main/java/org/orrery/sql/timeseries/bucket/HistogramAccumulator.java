@@ -13,6 +13,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.RowAccumulator;
 import org.orrery.sql.function.StateTransfer;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * {@code histogram(value, min, max, nbuckets)}: how many values lie below {@code min}, in each of
@@ -37,7 +38,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
       return;
     }
     if (arguments[1].isNull(row) || arguments[2].isNull(row) || arguments[3].isNull(row)) {
-      throw invalid("histogram bounds and number of buckets must not be null");
+      throw Errors.invalidParameter("histogram bounds and number of buckets must not be null");
     }
     double value = ((DoubleVector) arguments[0]).getDouble(row);
     double min = ((DoubleVector) arguments[1]).getDouble(row);
@@ -49,7 +50,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
       target = empty(buckets);
       counts[group] = target;
     } else if (target.length != buckets + 2) {
-      throw invalid("number of buckets must not change between calls");
+      throw Errors.invalidParameter("number of buckets must not change between calls");
     }
     target[index(value, min, max, buckets)]++;
   }
@@ -63,7 +64,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
 
   private static void check(double min, double max) {
     if (min > max) {
-      throw invalid("lower bound cannot exceed upper bound");
+      throw Errors.invalidParameter("lower bound cannot exceed upper bound");
     }
     if (Double.isNaN(min) || Double.isNaN(max)) {
       throw noBucket("operand, lower bound, and upper bound cannot be NaN");
@@ -78,10 +79,6 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
 
   private static OrreryException noBucket(String message) {
     return OrreryException.of(SqlState.INVALID_ARGUMENT_FOR_WIDTH_BUCKET_FUNCTION, "%s", message);
-  }
-
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   private static int index(double value, double min, double max, int buckets) {
@@ -108,7 +105,7 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
         continue;
       }
       if (target.length != source.length) {
-        throw invalid("number of buckets must not change between calls");
+        throw Errors.invalidParameter("number of buckets must not change between calls");
       }
       for (int bucket = 0; bucket < source.length; bucket++) {
         target[bucket] += source[bucket];

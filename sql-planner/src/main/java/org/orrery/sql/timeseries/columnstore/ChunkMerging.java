@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.SettingValue;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -38,6 +37,7 @@ import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.pgcatalog.LateRows;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
@@ -105,10 +105,6 @@ public final class ChunkMerging {
     return both;
   }
 
-  private static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
-  }
-
   private @Nullable Object merge(
       String command, boolean isConcurrent, List<@Nullable Object> oids) {
     session.checkWritable(command);
@@ -116,10 +112,10 @@ public final class ChunkMerging {
       session.refuseBlock(command);
     }
     if (oids.isEmpty()) {
-      throw invalid("no chunks to merge specified");
+      throw Errors.invalidParameter("no chunks to merge specified");
     }
     if (oids.size() < 2) {
-      throw invalid("must specify at least two chunks to merge");
+      throw Errors.invalidParameter("must specify at least two chunks to merge");
     }
     TableEntry table = locked(mergeable(oids.getFirst()));
     SettingValue allowed = session.settings().find(OF_SEVERAL_DIMENSIONS);
@@ -131,10 +127,10 @@ public final class ChunkMerging {
     for (Object oid : oids) {
       ChunkRelation chunk = mergeable(oid);
       if (chunk.table().oid() != table.oid()) {
-        throw invalid("cannot merge chunks across different hypertables");
+        throw Errors.invalidParameter("cannot merge chunks across different hypertables");
       }
       if (chunks.stream().anyMatch(each -> each.oid() == chunk.oid())) {
-        throw invalid("duplicate relation \"" + chunk.name() + "\" in merge");
+        throw Errors.invalidParameter("duplicate relation \"" + chunk.name() + "\" in merge");
       }
       ChunkFreezing.requireThawed(chunk, "merge_chunks");
       chunks.add(chunk);
@@ -148,7 +144,7 @@ public final class ChunkMerging {
 
   private ChunkRelation mergeable(@Nullable Object oid) {
     if (oid == null) {
-      throw invalid("invalid relation");
+      throw Errors.invalidParameter("invalid relation");
     }
     if (Hypertables.relation(session, oid) instanceof ChunkRelation chunk) {
       return chunk;
@@ -307,7 +303,8 @@ public final class ChunkMerging {
     long middle = info.rangeStart() + (info.rangeEnd() - info.rangeStart()) / 2;
     long point = WindowBound.of(context, Hypertables.timeColumn(table).type(), at, type, middle);
     if (point <= info.rangeStart() || point >= info.rangeEnd()) {
-      throw invalid("cannot split chunk at " + text(point, Hypertables.timeColumn(table).type()));
+      throw Errors.invalidParameter(
+          "cannot split chunk at " + text(point, Hypertables.timeColumn(table).type()));
     }
     Snapshot snapshot = session.snapshot();
     CatalogValue before = session.catalog();

@@ -2,6 +2,7 @@ package org.orrery.data.json.path;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.form.Ascii;
 
 /** Splits a path into tokens, with PostgreSQL's errors. */
 final class PathLexer {
@@ -59,7 +60,8 @@ final class PathLexer {
         }
         set(Token.VARIABLE, source.substring(start, at), source.substring(start - 1, at));
       }
-    } else if (isDigit(c) || (c == '.' && at + 1 < source.length() && isDigit(next(1)))) {
+    } else if (Ascii.isDigit(c)
+        || (c == '.' && at + 1 < source.length() && Ascii.isDigit(next(1)))) {
       number();
     } else if (isOther(c) || c == '\\') {
       word();
@@ -86,10 +88,6 @@ final class PathLexer {
 
   private static boolean isBlank(char c) {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f';
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
   }
 
   /** Whether it may be part of a word. */
@@ -126,7 +124,7 @@ final class PathLexer {
 
   private void number() {
     int start = at;
-    boolean isValid = peek() != '0' || !isDigit(next(1));
+    boolean isValid = peek() != '0' || !Ascii.isDigit(next(1));
     at += isValid ? 0 : 1;
     digits();
     if (isValid && peek() == '.') {
@@ -135,7 +133,7 @@ final class PathLexer {
     }
     if (isValid && (peek() == 'e' || peek() == 'E')) {
       int sign = next(1) == '+' || next(1) == '-' ? 1 : 0;
-      if (isDigit(next(1 + sign))) {
+      if (Ascii.isDigit(next(1 + sign))) {
         at += 1 + sign;
         digits();
       } else if (sign > 0) {
@@ -151,7 +149,7 @@ final class PathLexer {
   }
 
   private void digits() {
-    while (isDigit(peek())) {
+    while (Ascii.isDigit(peek())) {
       at++;
     }
   }

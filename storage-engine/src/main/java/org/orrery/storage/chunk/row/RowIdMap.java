@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.manifest.SegmentFile;
+import org.orrery.storage.segment.Crc;
 
 /**
  * The old ids of a segment's rows as bytes, little-endian.
@@ -68,8 +68,6 @@ public final class RowIdMap {
   }
 
   private static int checksum(byte[] bytes) {
-    var crc = new CRC32C();
-    crc.update(bytes, 4, bytes.length - 4);
-    return (int) crc.getValue();
+    return Crc.of(bytes, 4, bytes.length - 4);
   }
 }
