@@ -18,7 +18,7 @@ public final class Evaluation {
   public static final BuiltinFunctions REGISTRY = BuiltinFunctions.create();
 
   /** Where in the vectors the tested row lies; the others must not be looked at. */
-  private static final int ROW = 2;
+  static final int ROW = 2;
 
   private Evaluation() {}
 

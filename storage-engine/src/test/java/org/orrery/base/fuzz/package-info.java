@@ -1,4 +1,7 @@
-/** Damaged inputs for targets of any module, made here or by the coverage-guided fuzzer Jazzer. */
+/**
+ * Random inputs for the tests of any module: values for properties, and damaged bytes that are made
+ * here or by the coverage-guided fuzzer Jazzer.
+ */
 @NullMarked
 package org.orrery.base.fuzz;
 
