@@ -2,13 +2,13 @@ package org.orrery.pgwire.relay;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.ByteSink;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.PackingOffer;
 import org.orrery.pgwire.codec.ValuesOffer;
@@ -155,19 +155,18 @@ final class CopyInterceptor {
 
     /** Holds a Query or Parse until it is whole, and sends it behind its packed rows. */
     private void packText() {
-      int length = 1 + input.getInt(input.position() + 1);
-      var message = new ByteSink(Math.min(length, input.remaining()));
-      while (message.length() < length && hasInput()) {
-        int count = Math.min(length - message.length(), input.remaining());
-        message.ensure(count);
-        input.get(message.array(), message.length(), count);
-        message.advance(count);
+      var message = new byte[1 + input.getInt(input.position() + 1)];
+      int length = 0;
+      while (length < message.length && hasInput()) {
+        int count = Math.min(message.length - length, input.remaining());
+        input.get(message, length, count);
+        length += count;
       }
-      if (message.length() == length) {
+      if (length == message.length) {
         standing.pack(message, this::hold);
       }
-      held.add(message.toByteArray());
-      heldBytes += message.length();
+      held.add(length == message.length ? message : Arrays.copyOf(message, length));
+      heldBytes += length;
       sendHeld();
     }
 

@@ -7,7 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.orrery.data.ByteSink;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.pgwire.codec.MessageKind;
 import org.orrery.pgwire.codec.ValuesOffer;
 import org.orrery.pgwire.spi.CopyPacker;
@@ -23,6 +24,9 @@ final class StandingOffers {
 
   /** A longer message is not held. */
   private static final int MESSAGE_BYTES_MAX = 4 << 20;
+
+  /** A held message is in the heap so many times: as bytes, as text, and on its way out. */
+  private static final int COPIES = 4;
 
   private final CopyPacker packer;
   private volatile List<ValuesOffer> offers = List.of();
@@ -53,17 +57,27 @@ final class StandingOffers {
     int length = input.getInt(input.position() + 1);
     return (tag == MessageKind.QUERY.tag() || tag == MessageKind.PARSE.tag())
         && length >= MESSAGE_BYTES_MIN
-        && length <= MESSAGE_BYTES_MAX;
+        && length <= MESSAGE_BYTES_MAX
+        && hasRoom((long) COPIES * length);
+  }
+
+  private static boolean hasRoom(long bytes) {
+    try {
+      HeapGuard.require(bytes);
+      return true;
+    } catch (OrreryException _) {
+      // The message then passes piece by piece, and the session reads its rows.
+      return false;
+    }
   }
 
   /** Packs the rows of a whole Query or Parse, if an offer fits, and passes key and rows on. */
-  void pack(ByteSink message, BiConsumer<byte[], byte[]> target) {
-    byte[] bytes = message.array();
+  void pack(byte[] bytes, BiConsumer<byte[], byte[]> target) {
     int from = MessageBounds.HEADER_BYTES;
     if (bytes[0] == MessageKind.PARSE.tag()) {
-      from = endOfString(message, from) + 1;
+      from = endOfString(bytes, from) + 1;
     }
-    int to = endOfString(message, from);
+    int to = endOfString(bytes, from);
     for (ValuesOffer offer : offers) {
       byte[] head = offer.head();
       if (to - from > head.length
@@ -80,10 +94,9 @@ final class StandingOffers {
     }
   }
 
-  private static int endOfString(ByteSink message, int from) {
-    byte[] bytes = message.array();
+  private static int endOfString(byte[] bytes, int from) {
     int end = from;
-    while (end < message.length() && bytes[end] != 0) {
+    while (end < bytes.length && bytes[end] != 0) {
       end++;
     }
     return end;
