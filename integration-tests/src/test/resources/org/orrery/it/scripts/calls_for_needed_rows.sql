@@ -78,3 +78,13 @@ select count(*) from (select sum(nextval('s')) from jobs where id < 5 group by s
 select calls();
 --> (calls int8)
 --> 4
+begin;
+declare numbered cursor for select nextval('s') from jobs;
+fetch 2 from numbered;
+--> (nextval int8)
+--> 1
+--> 2
+select currval('s');
+--> (currval int8)
+--> 2
+commit;

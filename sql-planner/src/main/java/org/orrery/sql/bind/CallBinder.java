@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -14,6 +15,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
@@ -108,7 +110,7 @@ final class CallBinder {
       case FunctionDef.Implementation.Window _ -> throw withoutWindow(call);
       case FunctionDef.Implementation.SetReturning _ -> {
         requireFunction(call);
-        yield checked(resolved, set(call, resolved));
+        yield checked(resolved, set(call.position(), resolved));
       }
       case FunctionDef.Implementation.Procedure _ -> {
         if (!isCalled(call)) {
@@ -257,7 +259,7 @@ final class CallBinder {
       throw Invariant.broken("not a function: " + String.join(".", written.name()));
     }
     return resolved.function().implementation() instanceof FunctionDef.Implementation.SetReturning _
-        ? set(call, resolved)
+        ? set(call.position(), resolved)
         : value(call, resolved);
   }
 
@@ -449,24 +451,34 @@ final class CallBinder {
     return new Bound.Value(value.rex(), value.type(), value.typmod(), call.position()).as(target);
   }
 
-  private Bound.Value set(FunctionCall call, Resolved resolved) {
+  /** The call that an operator has become, as a column of rows if its function returns a set. */
+  Bound.Value ofOperator(Bound.Value value) {
+    return value.rex() instanceof RexCall call
+            && call.getOperator() instanceof PgOperator operator
+            && operator.function().returnsSet()
+        ? set(
+            value.position(),
+            new Resolved(operator.function(), call.getOperands(), value.type(), List.of()))
+        : value;
+  }
+
+  private Bound.Value set(int position, Resolved resolved) {
     SetCalls collector = binder.setCalls;
     if (binder.clause == Clause.FROM_FUNCTION) {
       throw OrreryException.notSupported("set-returning functions must appear at top level of FROM")
-          .at(call.position());
+          .at(position);
     }
     if (collector == null) {
       throw OrreryException.notSupported(
               "set-returning functions are not allowed in %s", binder.clause.label())
-          .at(call.position());
+          .at(position);
     }
     RexNode rex = analysis.call(resolved.function(), resolved.type(), resolved.arguments());
     // Other clauses mean the call in the select list, even if it is volatile.
     boolean isApart = resolved.function().isVolatile() && binder.clause == Clause.SELECT;
-    RexNode column =
-        analysis.collations.result(collector.add(rex, isApart, call.position()), resolved);
+    RexNode column = analysis.collations.result(collector.add(rex, isApart, position), resolved);
     SqlType domain = resolved.domain();
-    return new Bound.Value(column, resolved.type().base(), -1, call.position())
+    return new Bound.Value(column, resolved.type().base(), -1, position)
         .as(domain != null && domain.isConstrained() ? domain : resolved.type());
   }
 }

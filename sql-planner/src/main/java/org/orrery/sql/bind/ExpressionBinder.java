@@ -382,7 +382,7 @@ final class ExpressionBinder {
       }
       Bound operand = bind(call.right());
       note(call, null, operand);
-      return operators.call(name, null, operand, call.position());
+      return calls.ofOperator(operators.call(name, null, operand, call.position()));
     }
     Bound left = bind(leftExpression);
     if (call.right() instanceof Expression.FunctionCall accessor
@@ -398,7 +398,7 @@ final class ExpressionBinder {
       return comparisons.rows(name, leftRow, rightRow, call.position());
     }
     note(call, left, right);
-    Bound.Value value = operators.call(name, left, right, call.position());
+    Bound.Value value = calls.ofOperator(operators.call(name, left, right, call.position()));
     return new Bound.Value(
         value.rex(), value.type(), -1, leftmost(call.position(), left), value.declared());
   }

@@ -1,10 +1,14 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -103,10 +107,38 @@ final class WindowCalls {
       windows.computeIfAbsent(calls.get(i).spec(), _ -> new ArrayList<>()).add(i);
     }
     columns = new int[calls.size()];
-    for (var window : windows.entrySet()) {
-      rel = window(rel, window.getKey(), window.getValue(), places);
+    for (Spec spec : inTurn(windows.keySet())) {
+      rel = window(rel, spec, Objects.requireNonNull(windows.get(spec)), places);
     }
     return rel;
+  }
+
+  /**
+   * Windows in the order in which PostgreSQL computes them: those with later keys first, and a
+   * window after those whose keys begin with its own. It shows in a result without ORDER BY, and in
+   * {@code row_number() OVER ()}.
+   */
+  private static List<Spec> inTurn(Set<Spec> written) {
+    var met = new ArrayList<Integer>();
+    for (Spec spec : written) {
+      spec.order().forEach(key -> met.add(key.input()));
+      met.addAll(spec.partition());
+    }
+    Comparator<Spec> byKeys = Comparator.comparing(spec -> ranks(spec, met), Arrays::compare);
+    return written.stream().sorted(byKeys.reversed()).toList();
+  }
+
+  /** For each key of a window: when it was first met, then its direction, then its NULLs. */
+  private static int[] ranks(Spec spec, List<Integer> met) {
+    return IntStream.concat(
+            spec.partition().stream().mapToInt(key -> 4 * met.indexOf(key)),
+            spec.order().stream()
+                .mapToInt(
+                    key ->
+                        4 * met.indexOf(key.input())
+                            + (key.direction().isDescending() ? 2 : 0)
+                            + (key.direction().nullsFirst() ? 1 : 0)))
+        .toArray();
   }
 
   private RelNode window(RelNode input, Spec spec, List<Integer> members, int[] places) {

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.operator;
 
-
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -118,6 +117,9 @@ public final class OperatorFactory implements Operators {
 
   /** Starts the whole plan of a cursor, whose first rows should come soon. */
   public Operator startCursor(PhysicalPlan plan) {
+    if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
+      return whole(new NeededRows(this, () -> 1).of(plan));
+    }
     return whole(
         isOverSort(plan) && !NeededRows.matter(plan)
             ? overSort(plan, this::ofCursor)
