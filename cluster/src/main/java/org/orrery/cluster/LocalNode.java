@@ -111,20 +111,11 @@ public final class LocalNode implements AutoCloseable {
   /**
    * Recovers what is in the store and starts.
    *
+   * @param workshops other nodes that may seal and merge
    * @param fatal told once, on a thread of its own, when the node has failed and must be opened
    *     anew
    * @throws OrreryException {@code XX001} when files are damaged; {@code 53100}, {@code 58030}
    */
-  public static LocalNode open(
-      FileStore files,
-      Scheduler scheduler,
-      Clock clock,
-      NodeOptions options,
-      Consumer<OrreryException> fatal) {
-    return open(files, scheduler, clock, options, Workshops.NONE, fatal);
-  }
-
-  /** Opens a node for which other nodes may seal and merge. */
   public static LocalNode open(
       FileStore files,
       Scheduler scheduler,

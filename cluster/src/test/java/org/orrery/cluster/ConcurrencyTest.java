@@ -27,6 +27,7 @@ import org.orrery.base.seam.sim.SimScheduler;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 
 /** Sessions at the same time, in many interleavings, and disks that fail. */
 class ConcurrencyTest {
@@ -64,7 +65,8 @@ class ConcurrencyTest {
 
   private static void writeAndWatch(Scheduler scheduler, Clock clock) throws InterruptedException {
     var disk = new SimFileStore();
-    try (LocalNode node = LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+    try (LocalNode node =
+        LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
       TableAccess tables = node.tables();
       List<Scheduler.Task> sessions = new ArrayList<>();
       var writing = new AtomicInteger(3);
@@ -133,7 +135,8 @@ class ConcurrencyTest {
 
   private static void raceForKeys(Scheduler scheduler, Clock clock) throws InterruptedException {
     try (LocalNode node =
-        LocalNode.open(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+        LocalNode.open(
+            new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
       var won = new AtomicInteger();
       List<Scheduler.Task> sessions = new ArrayList<>();
       for (int session = 0; session < 4; session++) {
@@ -181,7 +184,12 @@ class ConcurrencyTest {
           var fatal = new AtomicReference<SqlState>();
           try (LocalNode node =
               LocalNode.open(
-                  faulty, scheduler, clock, NodeOptions.DEFAULT, e -> fatal.set(e.state()))) {
+                  faulty,
+                  scheduler,
+                  clock,
+                  NodeOptions.DEFAULT,
+                  Workshops.NONE,
+                  e -> fatal.set(e.state()))) {
             insert(node.tables(), SERIES, batch(row(1, "t", 1)));
             faulty.setPlan(
                 FaultPlan.of(faulty.calls() + 1, FaultPlan.Kind.FAIL, FaultPlan.Operation.SYNC));
@@ -194,7 +202,8 @@ class ConcurrencyTest {
           }
           assertThat(fatal.get()).isEqualTo(SqlState.IO_ERROR);
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             assertThat(rows(node.tables(), SERIES)).contains(row(1, "t", 1));
           }
         });
@@ -207,7 +216,8 @@ class ConcurrencyTest {
         (scheduler, clock) -> {
           var disk = new SimFileStore();
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             int refused = 0;
             List<TestTables.Row> expected = new ArrayList<>();
             for (int i = 0; i < 400; i++) {

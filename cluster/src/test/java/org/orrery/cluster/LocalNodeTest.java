@@ -31,6 +31,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.lock.SessionLocks;
 
 class LocalNodeTest {
@@ -41,7 +42,8 @@ class LocalNodeTest {
   private LocalNode node = open();
 
   private LocalNode open() {
-    return LocalNode.open(disk, scheduler, new SystemClock(), NodeOptions.DEFAULT, failures::add);
+    return LocalNode.open(
+        disk, scheduler, new SystemClock(), NodeOptions.DEFAULT, Workshops.NONE, failures::add);
   }
 
   private TableAccess tables() {

@@ -26,6 +26,7 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 
 /** What a node does by itself. */
 class MaintenanceTest {
@@ -37,7 +38,8 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             insert(node.tables(), SERIES, range(0, 1000, "a"));
             try (Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
               open.snapshot();
@@ -59,7 +61,13 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  new SimFileStore(),
+                  scheduler,
+                  clock,
+                  NodeOptions.DEFAULT,
+                  Workshops.NONE,
+                  _ -> {})) {
             insert(node.tables(), SERIES, range(0, 1000, "a"));
             assertThat(node.usage().hotBytes()).isPositive();
             try (Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
@@ -87,7 +95,8 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             List<TestTables.Row> rows = new ArrayList<>();
             for (int i = 0; i < chunks; i++) {
               rows.add(TestTables.row(i * 1000L, "a", i));
@@ -114,7 +123,8 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             for (int i = 0; i < 3; i++) {
               insert(node.tables(), SERIES, range(i * 300L, i * 300 + 300, "a"));
               node.sealAll();
@@ -129,7 +139,8 @@ class MaintenanceTest {
             assertThat(rows(node.tables(), SERIES)).hasSize(900);
           }
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             assertThat(rows(node.tables(), SERIES)).hasSize(900);
             return true;
           }
@@ -143,7 +154,8 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             for (int i = 0; i < 20; i++) {
               insert(node.tables(), SERIES, range(i * 10L, i * 10 + 10, "a"));
               node.sealAll();
@@ -165,7 +177,8 @@ class MaintenanceTest {
         (scheduler, clock) -> {
           SimFileStore killed;
           try (LocalNode node =
-                  LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {});
+                  LocalNode.open(
+                      disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {});
               Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
             for (int chunk = 0; chunk < NodeOptions.SHARDS; chunk++) {
               open.append(SERIES, range(chunk * 1000L, chunk * 1000 + 10, "open"));
@@ -180,13 +193,15 @@ class MaintenanceTest {
           }
           SimFileStore killedAgain;
           try (LocalNode node =
-              LocalNode.open(killed, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  killed, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             fillOtherChunks(node);
             sleep(clock, CrashWorkload.SMALL.maintenanceNanos() * 3 / 2);
             killedAgain = killed.crash(2);
           }
           try (LocalNode node =
-              LocalNode.open(killedAgain, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  killedAgain, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             assertThat(rows(node.tables(), SERIES)).hasSize(61 * NodeOptions.SHARDS * 250);
             return true;
           }
@@ -200,7 +215,8 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
             insert(node.tables(), SERIES, range(0, 300, "a"));
             insert(node.tables(), SERIES, range(1000, 1300, "b"));
             node.sealAll();
@@ -239,7 +255,8 @@ class MaintenanceTest {
           (scheduler, clock) -> {
             var store = new FaultyFileStore(disk, FaultPlan.NONE);
             try (LocalNode node =
-                LocalNode.open(store, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+                LocalNode.open(
+                    store, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
               insert(node.tables(), SERIES, range(0, 300, "a"));
               try (Transaction old = node.tables().begin(Isolation.READ_COMMITTED)) {
                 old.snapshot();
@@ -256,7 +273,8 @@ class MaintenanceTest {
               sealUnlessFailed(node);
             }
             try (LocalNode node =
-                LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+                LocalNode.open(
+                    disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
               assertThat(rows(node.tables(), SERIES)).as("call %d", after).hasSize(295);
               return true;
             }

@@ -19,6 +19,7 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -101,7 +102,8 @@ class ManyChunksTest {
 
   private static LocalNode open(FileStore store) {
     var clock = new SystemClock();
-    return LocalNode.open(store, new SystemScheduler(), clock, NodeOptions.DEFAULT, _ -> {});
+    return LocalNode.open(
+        store, new SystemScheduler(), clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
   }
 
   /** The serial collector leaves garbage in place, except in every fourth full collection. */

@@ -14,6 +14,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.Slice;
 
 class NodeVerifierTest {
@@ -54,7 +55,8 @@ class NodeVerifierTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             TestTables.insert(node.tables(), TestTables.SERIES, TestTables.range(0, 20, "a"));
             try (Transaction moving = node.tables().begin(Transaction.Isolation.READ_COMMITTED)) {
               ChunkInfo chunk =
@@ -134,7 +136,8 @@ class NodeVerifierTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             for (long time = 0; time < 800; time += 20) {
               TestTables.insert(
                   node.tables(), TestTables.SERIES, TestTables.range(time, time + 20, "a"));
@@ -160,7 +163,8 @@ class NodeVerifierTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode _ =
-              LocalNode.open(store, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  store, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             return true;
           } catch (OrreryException e) {
             state.set(e.state());

@@ -39,6 +39,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.ChunkState;
@@ -74,7 +75,8 @@ class ReplayTest {
           var disk = new SimFileStore();
           SimFileStore left;
           try (LocalNode node =
-              LocalNode.open(disk, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             TableAccess tables = node.tables();
             // These stay hot, so that the log is kept.
             for (long chunk = 1; chunk < 9; chunk++) {
@@ -97,7 +99,8 @@ class ReplayTest {
             left = disk.crash(1);
           }
           try (LocalNode node =
-              LocalNode.open(left, scheduler, clock, CrashWorkload.SMALL, _ -> {})) {
+              LocalNode.open(
+                  left, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
             assertThat(TestTables.rows(node.tables(), TestTables.SERIES)).hasSize(8);
           }
           return true;

@@ -25,6 +25,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.cluster.Workshops;
 
 /**
  * Sessions that move amounts between accounts in chunks of several shards, in many interleavings,
@@ -59,7 +60,13 @@ class TransactionModelTest {
         "test",
         () -> {
           try (LocalNode node =
-              LocalNode.open(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, _ -> {})) {
+              LocalNode.open(
+                  new SimFileStore(),
+                  scheduler,
+                  clock,
+                  NodeOptions.DEFAULT,
+                  Workshops.NONE,
+                  _ -> {})) {
             run(seed, node, scheduler);
             ended.add("test");
           } catch (InterruptedException e) {

@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.catalog.SystemRelationProvider;
 import org.orrery.sql.routine.RoutineRegistry;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.seal.CompactionLimits;
 
 class FirstStartTest {
@@ -67,7 +68,8 @@ class FirstStartTest {
     scheduler.spawn(
         "start",
         () -> {
-          try (LocalNode node = LocalNode.open(files, scheduler, clock, SMALL, _ -> {})) {
+          try (LocalNode node =
+              LocalNode.open(files, scheduler, clock, SMALL, Workshops.NONE, _ -> {})) {
             SharedCatalog catalog =
                 SharedCatalog.open(
                     node.tables(), functions, RoutineRegistry::new, SystemRelationProvider.NONE);

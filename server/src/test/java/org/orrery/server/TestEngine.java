@@ -40,6 +40,7 @@ import org.orrery.sql.timeseries.TimeseriesFunctions;
 import org.orrery.sql.timeseries.internal.InternalFunctions;
 import org.orrery.storage.api.cluster.ClusterAccess;
 import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.Workshops;
 
 /** Storage and SQL in the test's process, without a port. */
 public final class TestEngine implements AutoCloseable {
@@ -57,7 +58,7 @@ public final class TestEngine implements AutoCloseable {
   public TestEngine(Path directory, ClusterAccess cluster) throws IOException {
     var files = SystemFileStore.at(directory);
     var clock = new SystemClock();
-    storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, _ -> {});
+    storage = LocalNode.open(files, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
     var contributions = new ArrayList<>(CatalogFunctions.all());
     contributions.addAll(TimeseriesFunctions.management());
     contributions.addAll(InternalFunctions.all());

@@ -32,7 +32,7 @@ class CommitLatencyTest {
   private final FaultyFileStore disk = new FaultyFileStore(new SimFileStore(), FaultPlan.NONE);
 
   /** Agrees on a change when the test says so. */
-  private static final class SlowAgreement implements Agreement {
+  private static final class SlowAgreement implements UndisputedAgreement {
     private final BlockingQueue<CompletableFuture<Boolean>> awaited = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> durable = new CompletableFuture<>();
 
@@ -46,24 +46,6 @@ class CommitLatencyTest {
     @Override
     public CompletableFuture<?> whenDurable() {
       return durable;
-    }
-
-    @Override
-    public void requireLeading() {}
-
-    @Override
-    public boolean isOver() {
-      return false;
-    }
-
-    @Override
-    public DiskRoom room() {
-      return DiskRoom.UNLIMITED;
-    }
-
-    @Override
-    public boolean restore(Path file, long bytes, int crc) {
-      return false;
     }
   }
 

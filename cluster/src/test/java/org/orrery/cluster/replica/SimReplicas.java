@@ -2,7 +2,6 @@ package org.orrery.cluster.replica;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +33,7 @@ public final class SimReplicas {
     this.files =
         new ReplicatedFiles(
             local,
-            new Agreement() {
+            new UndisputedAgreement() {
               @Override
               public synchronized CompletableFuture<?> propose(Change change) {
                 log.add(change.encode());
@@ -46,24 +45,6 @@ public final class SimReplicas {
               @Override
               public CompletableFuture<?> whenDurable() {
                 return CompletableFuture.completedFuture(null);
-              }
-
-              @Override
-              public void requireLeading() {}
-
-              @Override
-              public boolean isOver() {
-                return false;
-              }
-
-              @Override
-              public DiskRoom room() {
-                return DiskRoom.UNLIMITED;
-              }
-
-              @Override
-              public boolean restore(Path file, long bytes, int crc) {
-                return false;
               }
             });
   }

@@ -32,7 +32,7 @@ class SwitchedFilesTest {
         () ->
             new ReplicatedFiles(
                 local,
-                new Agreement() {
+                new UndisputedAgreement() {
                   @Override
                   public CompletableFuture<?> propose(Change change) {
                     proposed.add(Change.decode(change.encode()));
@@ -42,24 +42,6 @@ class SwitchedFilesTest {
                   @Override
                   public CompletableFuture<?> whenDurable() {
                     return CompletableFuture.completedFuture(null);
-                  }
-
-                  @Override
-                  public void requireLeading() {}
-
-                  @Override
-                  public boolean isOver() {
-                    return false;
-                  }
-
-                  @Override
-                  public DiskRoom room() {
-                    return DiskRoom.UNLIMITED;
-                  }
-
-                  @Override
-                  public boolean restore(Path file, long bytes, int crc) {
-                    return false;
                   }
                 }));
   }

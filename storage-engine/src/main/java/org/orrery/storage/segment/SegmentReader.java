@@ -178,11 +178,6 @@ public final class SegmentReader implements AutoCloseable {
     pruner.prune(statistics(column, page), candidates);
   }
 
-  /** The statistics of one block, as objects. */
-  BlockStats stats(int column, int block) {
-    return pageOf(column, block).toBlockStats(entryOf(block), blockRows(block));
-  }
-
   /**
    * Decodes a block into rows [0, {@link #blockRows}) of {@code target}.
    *

@@ -74,19 +74,21 @@ public final class SegmentWriter implements AutoCloseable {
   /** Appends rows [from, from + rowCount) of vectors, all begun by one commit. */
   public void append(Vector[] vectors, int from, int rowCount, long beginCsn) {
     versions.add(beginCsn, rowCount);
-    appendRows(vectors, from, rowCount);
-  }
-
-  /**
-   * Appends rows [from, from + rowCount) of vectors, each with its own begin-csn.
-   *
-   * @param beginCsns the csn of the vectors' row {@code i} at index {@code i}
-   */
-  public void append(Vector[] vectors, int from, int rowCount, long[] beginCsns) {
-    for (int i = from; i < from + rowCount; i++) {
-      versions.add(beginCsns[i], 1);
+    int at = from;
+    int end = from + rowCount;
+    while (at < end) {
+      if (pendingRows == 0 && end - at >= BlockLimits.BLOCK_ROWS_MAX) {
+        writeBlock(vectors, at, BlockLimits.BLOCK_ROWS_MAX);
+        at += BlockLimits.BLOCK_ROWS_MAX;
+        continue;
+      }
+      int count = Math.min(end - at, BlockLimits.BLOCK_ROWS_MAX - pendingRows);
+      for (int c = 0; c < pending.length; c++) {
+        copyRows(vectors[c], at, pending[c], pendingRows, count);
+      }
+      at += count;
+      addPending(count);
     }
-    appendRows(vectors, from, rowCount);
   }
 
   /**
@@ -126,24 +128,6 @@ public final class SegmentWriter implements AutoCloseable {
   /** Heap that the rows take which wait for their block to be full. */
   public long pendingBytes() {
     return Vector.retainedBytes(pending);
-  }
-
-  private void appendRows(Vector[] vectors, int from, int rowCount) {
-    int at = from;
-    int end = from + rowCount;
-    while (at < end) {
-      if (pendingRows == 0 && end - at >= BlockLimits.BLOCK_ROWS_MAX) {
-        writeBlock(vectors, at, BlockLimits.BLOCK_ROWS_MAX);
-        at += BlockLimits.BLOCK_ROWS_MAX;
-        continue;
-      }
-      int count = Math.min(end - at, BlockLimits.BLOCK_ROWS_MAX - pendingRows);
-      for (int c = 0; c < pending.length; c++) {
-        copyRows(vectors[c], at, pending[c], pendingRows, count);
-      }
-      at += count;
-      addPending(count);
-    }
   }
 
   private void addPending(int count) {

@@ -212,8 +212,8 @@ class SegmentTest {
         nulls += decimals.isNull(i) ? 1 : 0;
         sum = decimals.isNull(i) ? sum : sum.add(new BigDecimal("" + decimals.getDouble(i)));
       }
-      BlockStats time = reader.stats(1, 1);
-      BlockStats decimal = reader.stats(2, 1);
+      BlockStats time = stats(reader, 1, 1);
+      BlockStats decimal = stats(reader, 2, 1);
       assertThat(time.min()).isEqualTo(least);
       assertThat(time.max()).isEqualTo(START_MICROS);
       assertThat(time.first()).isEqualTo(times.getLong(1024));
@@ -221,7 +221,7 @@ class SegmentTest {
       assertThat(decimal.nullCount()).isEqualTo(nulls);
       assertThat(decimal.sum().isExact()).isTrue();
       assertThat(decimal.sum().toBigDecimal()).isEqualByComparingTo(sum);
-      assertThat(reader.stats(5, 0).max()).isEqualTo(Double.NaN);
+      assertThat(stats(reader, 5, 0).max()).isEqualTo(Double.NaN);
       assertThat(reader.summary().columns().get(0).min())
           .isEqualTo("host_000".getBytes(StandardCharsets.UTF_8));
     }
@@ -257,8 +257,8 @@ class SegmentTest {
     }
 
     try (SegmentReader reader = SegmentReader.open(files, PATH)) {
-      assertThat(reader.stats(0, 0).hasBounds()).isFalse();
-      assertThat(reader.stats(0, 0).max()).isNull();
+      assertThat(stats(reader, 0, 0).hasBounds()).isFalse();
+      assertThat(stats(reader, 0, 0).max()).isNull();
       assertThat(reader.summary().columns().get(0).hasBounds()).isFalse();
       new SegmentVerifier(reader).verify();
     }
@@ -297,8 +297,8 @@ class SegmentTest {
     }
     try (var writer = new SegmentWriter(files, PATH, meta(99, 101), COLUMNS)) {
       writer.append(vectors, 0, 0, 7);
-      writer.append(vectors, 0, 2000, 99);
-      writer.append(vectors, 2000, 1000, csns);
+      writer.appendBlock(vectors, 1000, 0, csns);
+      writer.append(vectors, 1000, 2000, 99);
       writer.finish();
     }
 
@@ -309,7 +309,7 @@ class SegmentTest {
         Arrays.fill(
             read, (int) versions.runStart(run), (int) versions.runEnd(run), versions.runCsn(run));
       }
-      Arrays.fill(csns, 0, 2000, 99);
+      Arrays.fill(csns, 1000, 3000, 99);
       assertThat(read).isEqualTo(csns);
       new SegmentVerifier(reader).verify();
     }
@@ -513,5 +513,10 @@ class SegmentTest {
       vectors[2 + m] = new DoubleVector(values);
     }
     return vectors;
+  }
+
+  /** The statistics of a block of the first row group. */
+  private static BlockStats stats(SegmentReader reader, int column, int block) {
+    return reader.pageOf(column, block).toBlockStats(block, reader.blockRows(block));
   }
 }
