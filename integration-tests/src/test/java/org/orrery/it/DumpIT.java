@@ -235,6 +235,48 @@ class DumpIT {
   }
 
   @Test
+  void whatWasAlteredAfterItBecameAHypertableLoads() throws Exception {
+    subject().execute("CREATE DATABASE altered", "CREATE DATABASE altered_copy");
+    try (Connection connection = connect("altered");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE SCHEMA extensions;
+          CREATE EXTENSION timescaledb SCHEMA extensions;
+          SET search_path = public, extensions;
+          CREATE TABLE wide (at int NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+          CREATE FUNCTION present() RETURNS int STABLE RETURN 10;
+          SELECT set_integer_now_func('wide', 'present');
+          ALTER TABLE wide ALTER at TYPE bigint;
+          CREATE TABLE joined (id bigint);
+          CREATE MATERIALIZED VIEW tens WITH (tsdb.continuous) AS
+            SELECT time_bucket(10, at), count(*) FROM wide JOIN joined ON id = at GROUP BY 1
+            WITH NO DATA;
+          SELECT create_hypertable('joined', 'id');
+          CREATE TABLE needed (at int NOT NULL);
+          SELECT create_hypertable('needed', 'at');
+          INSERT INTO needed VALUES (1);
+          CREATE FUNCTION first_rows() RETURNS bigint
+            RETURN (SELECT count(*) FROM _timescaledb_internal._hyper_5_1_chunk)
+          """);
+    }
+    Path dump = dump(subject().port(), "altered", "altered.sql");
+
+    String _ = load(subject().port(), "altered_copy", dump);
+
+    try (Connection connection = connect("altered_copy");
+        Statement statement = connection.createStatement()) {
+      statement.execute("INSERT INTO wide VALUES (1); INSERT INTO joined VALUES (1)");
+      statement.execute("CALL extensions.refresh_continuous_aggregate('tens', NULL, NULL)");
+      String question =
+          "SELECT count, first_rows(), (SELECT count(*) FROM needed), (SELECT integer_now_func FROM"
+              + " timescaledb_information.dimensions WHERE hypertable_name = 'wide') FROM tens";
+      assertThat(RowSet.of(connection, question).rows())
+          .containsExactly(List.of("1", "1", "1", "present"));
+    }
+  }
+
+  @Test
   void aDatabaseWithHypertablesTakesNoRowsForTheCatalogAndKeepsItsNumbers() throws Exception {
     subject().execute("CREATE DATABASE occupied");
     try (Connection connection = connect("occupied");

@@ -33,10 +33,15 @@ public final class AggregateAdoption {
    * @param direct the view that has the query as it was written
    */
   public void adopt(
-      int id, ViewEntry view, ViewEntry partial, ViewEntry direct, boolean isMaterializedOnly) {
+      int id,
+      TableEntry source,
+      ViewEntry view,
+      ViewEntry partial,
+      ViewEntry direct,
+      boolean isMaterializedOnly) {
     CatalogValue catalog = session.catalog();
     TableEntry table = hypertable(catalog, id);
-    var query = AggregateQuery.ofStored(session, session.catalog(), direct.sql());
+    var query = AggregateQuery.ofStored(session, session.searchPath(), direct.sql(), source.oid());
     ColumnEntry bucket = Tracking.timeColumn(table);
     List<String> names = view.columns().stream().map(ColumnEntry::name).toList();
     UnaryOperator<String> stored =

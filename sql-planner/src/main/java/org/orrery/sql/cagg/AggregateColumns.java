@@ -58,7 +58,9 @@ public final class AggregateColumns {
     }
     var query =
         new AggregateQuery(
-            session, session.catalog(), before.query().with(value(definition), definition.name()));
+            session,
+            before.query().with(value(definition), definition.name()),
+            before.entry().sourceOid());
     ColumnEntry column = column(before.table(), definition, query);
     if (!before.query().hasWindow()) {
       new AggregateCreation(session).checkWindows(query);

@@ -42,13 +42,13 @@ final class AggregateQuery {
   /**
    * Takes a query apart.
    *
-   * @param catalog the version whose names the query has
+   * @param sourceOid the hypertable whose changes count; 0 for the only one that the query reads
    * @throws OrreryException {@code 0A000} when it is none that can be kept up to date
    */
-  AggregateQuery(SessionAccess session, Catalog catalog, SelectStatement query) {
+  AggregateQuery(SessionAccess session, SelectStatement query, int sourceOid) {
     this.session = session;
     this.body = withDefaults(checked(query));
-    this.sources = new AggregateSources(session, catalog, body.from());
+    this.sources = new AggregateSources(session, body.from(), sourceOid);
     this.query = qualified(query, body);
     List<Expression> groups = groups();
     Expression.FunctionCall found = null;
@@ -77,7 +77,10 @@ final class AggregateQuery {
     QueryBody.Select written = checked(query);
     var resolved =
         ofStored(
-            session, session.catalog(), session.planner().storedQuery(query, session.planning()));
+            session,
+            session.searchPath(),
+            session.planner().storedQuery(query, session.planning()),
+            0);
     Stream<Expression> keys =
         Objects.requireNonNull(written.groupBy()).elements().stream()
             .map(each -> ((GroupingElement.GroupingExpression) each).expression());
@@ -106,16 +109,11 @@ final class AggregateQuery {
         "time bucket function must reference the primary hypertable dimension column");
   }
 
-  /** A query that the catalog keeps, with the names that its relations have now. */
-  static AggregateQuery ofStored(SessionAccess session, Catalog catalog, String stored) {
-    return ofStored(session, catalog, session.searchPath(), stored);
-  }
-
-  /** Reads a stored query, with the names that a search path needs. */
+  /** A query that the catalog keeps, with the present names that a search path needs. */
   static AggregateQuery ofStored(
-      SessionAccess session, Catalog catalog, SearchPath path, String stored) {
+      SessionAccess session, SearchPath path, String stored, int sourceOid) {
     return new AggregateQuery(
-        session, catalog, ViewText.parse(ViewText.shown(catalog, path, stored)));
+        session, ViewText.parse(ViewText.shown(session.catalog(), path, stored)), sourceOid);
   }
 
   /** {@code 0A000}: a query does not group by {@code time_bucket}. */

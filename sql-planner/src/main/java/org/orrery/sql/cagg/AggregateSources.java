@@ -49,16 +49,21 @@ final class AggregateSources {
   private final List<String> joinNames = new ArrayList<>();
 
   /**
-   * Looks up what FROM names, in one version of the catalog.
+   * Looks up what FROM names, in the session's catalog as it is now.
    *
+   * @param sourceOid an existing aggregate's source, since joined tables may have become
+   *     hypertables too; 0 for a new aggregate
    * @throws OrreryException {@code 0A000} unless it is one hypertable with inner or left joins
    */
-  AggregateSources(SessionAccess session, Catalog catalog, List<TableRef> from) {
+  AggregateSources(SessionAccess session, List<TableRef> from, int sourceOid) {
     this.session = session;
-    this.catalog = catalog;
+    this.catalog = session.catalog();
     this.from = from;
     from.forEach(this::collect);
-    List<Item> hypertables = items.stream().filter(this::isHypertable).toList();
+    List<Item> hypertables =
+        items.stream()
+            .filter(each -> sourceOid == 0 ? isHypertable(each) : keeperOid(each) == sourceOid)
+            .toList();
     if (hypertables.size() > 1) {
       throw invalid("Only one hypertable is allowed in continuous aggregate view.");
     }
@@ -126,6 +131,12 @@ final class AggregateSources {
   private boolean isHypertable(Item item) {
     return (item.relation() instanceof TableEntry table && table.hypertable() != null)
         || catalog.continuousAggregate(item.relation().oid()) != null;
+  }
+
+  /** The table that has an item's rows. */
+  private int keeperOid(Item item) {
+    ContinuousAggregateEntry aggregate = catalog.continuousAggregate(item.relation().oid());
+    return aggregate == null ? item.relation().oid() : aggregate.tableOid();
   }
 
   /** All relations in FROM. */

@@ -50,7 +50,10 @@ record ContinuousAggregate(
         && catalog.relation(entry.tableOid()) instanceof TableEntry table
         && catalog.relation(entry.directViewOid()) instanceof ViewEntry direct) {
       return new ContinuousAggregate(
-          entry, view, table, AggregateQuery.ofStored(session, catalog, direct.sql()));
+          entry,
+          view,
+          table,
+          AggregateQuery.ofStored(session, session.searchPath(), direct.sql(), entry.sourceOid()));
     }
     throw Invariant.broken("a continuous aggregate in pieces: " + viewOid);
   }
@@ -95,6 +98,6 @@ record ContinuousAggregate(
     var direct =
         (ViewEntry) Objects.requireNonNull(session.catalog().relation(entry.directViewOid()));
     var path = new SearchPath(List.of(SystemSchemas.PG_CATALOG));
-    return AggregateQuery.ofStored(session, session.catalog(), path, direct.sql());
+    return AggregateQuery.ofStored(session, path, direct.sql(), entry.sourceOid());
   }
 }

@@ -26,6 +26,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
@@ -246,8 +247,8 @@ public final class DumpLoading {
     try {
       raiseNumbers(loaded);
       for (LoadedRow hypertable : whole) {
-        if (gaps.admitsHypertable(hypertable)) {
-          make(loaded, hypertable, gaps);
+        if (gaps.restores(
+            "hypertable " + hypertable.qualifiedName(), () -> make(loaded, hypertable, gaps))) {
           made.add(hypertable.number("id"));
         }
       }
@@ -255,8 +256,10 @@ public final class DumpLoading {
       asBefore.run();
     }
     for (LoadedRow aggregate : loaded.aggregates()) {
-      if (made.contains(aggregate.number("mat_hypertable_id")) && gaps.admitsAggregate(aggregate)) {
-        adopt(aggregate, gaps);
+      long id = aggregate.number("mat_hypertable_id");
+      String what = "continuous aggregate " + aggregate.text("user_view_name");
+      if (made.contains(id) && !gaps.restores(what, () -> adopt(aggregate, gaps))) {
+        new JobStore(session).deleteOf((int) id);
       }
     }
     if (encoded.tables().isEmpty()) {
@@ -331,7 +334,7 @@ public final class DumpLoading {
   }
 
   private void make(LoadedCatalog loaded, LoadedRow hypertable, DumpGaps gaps) {
-    TableEntry table = Objects.requireNonNull(LoadedCatalog.table(session, hypertable));
+    TableEntry table = gaps.table(hypertable);
     session.lock(table, LockMode.ACCESS_EXCLUSIVE);
     String name = hypertable.qualifiedName();
     boolean hasOwnRows = TableRows.exist(session, table);
@@ -364,12 +367,15 @@ public final class DumpLoading {
         .make(context);
     for (LoadedRow settings : loaded.settings()) {
       if (settings.has("relid") && settings.text("relid").equals(name)) {
-        sortRows(settings);
+        boolean _ = gaps.restores("the columnstore of " + name, () -> sortRows(settings));
       }
     }
     for (LoadedRow dimension : loaded.dimensionsOf(hypertable)) {
-      if (gaps.admitsPresent(hypertable, dimension)) {
-        setPresent(hypertable, dimension);
+      if (dimension.has("integer_now_func")) {
+        boolean _ =
+            gaps.restores(
+                "the integer_now function of " + name,
+                () -> setPresent(table.oid(), gaps.present(dimension)));
       }
     }
     noteFurther(hypertable, table.oid());
@@ -428,14 +434,11 @@ public final class DumpLoading {
             names.apply(row -> row.isTrue("block_chunks"))));
   }
 
-  /** Restores the function that gives an integer dimension's present time. */
-  private void setPresent(LoadedRow hypertable, LoadedRow dimension) {
-    String function =
-        Deparser.qualifiedName(
-            List.of(dimension.text("integer_now_func_schema"), dimension.text("integer_now_func")));
-    statements.run(
-        "SELECT public.set_integer_now_func(%s, %s)"
-            .formatted(Deparser.literal(hypertable.qualifiedName()), Deparser.literal(function)));
+  /** The function was fit when it was set; it or the time column may have been altered since. */
+  private void setPresent(int oid, FunctionDef function) {
+    TableEntry table = Hypertables.hypertable(session, Integer.toUnsignedLong(oid));
+    session.put(
+        table.withHypertable(Hypertables.of(table).withIntegerNow(function.oid())).nextVersion());
   }
 
   /** Restores how much time chunks may hold that are put together while they are converted. */
@@ -520,9 +523,10 @@ public final class DumpLoading {
     new AggregateAdoption(session)
         .adopt(
             (int) aggregate.number("mat_hypertable_id"),
-            Objects.requireNonNull(gaps.view(aggregate, "user")),
-            Objects.requireNonNull(gaps.view(aggregate, "partial")),
-            Objects.requireNonNull(gaps.view(aggregate, "direct")),
+            gaps.source(aggregate),
+            gaps.view(aggregate, "user"),
+            gaps.view(aggregate, "partial"),
+            gaps.view(aggregate, "direct"),
             aggregate.isTrue("materialized_only"));
   }
 }

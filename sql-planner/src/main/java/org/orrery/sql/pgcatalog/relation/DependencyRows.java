@@ -5,9 +5,12 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkCatalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Dependency;
+import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.pgcatalog.RowWriter;
@@ -45,6 +48,16 @@ final class DependencyRows {
         .all()
         .filter(edge -> !edge.isShared() && edge.kind() != Dependency.Kind.COMPANION)
         .forEach(edge -> row(rows, edge).set("refobjsubid", edge.referenced().part()));
+    // The graph lacks this edge, so that hypertables outlive the schema. pg_dump orders by it.
+    ExtensionEntry timescaledb = catalog.extension(ExtensionEntry.TIMESCALEDB);
+    SchemaEntry home =
+        timescaledb == null ? null : catalog.schema(timescaledb.shownSchemaOid(catalog));
+    if (timescaledb != null && home != null && home.oid() != SystemSchemas.PG_CATALOG) {
+      row(
+          rows,
+          new Dependency(
+              ObjectAddress.of(timescaledb), ObjectAddress.of(home), Dependency.Kind.NORMAL));
+    }
     for (KeyTrigger each : KeyTrigger.all(catalog)) {
       row(
           rows,
