@@ -31,3 +31,7 @@ select cardinality(positions) from unnest(to_tsvector('simple', repeat('a ', 300
 --> 255
 select array_agg(x) from (values ('{1}'::int[]), ('{}')) v(x);
 --> ERROR | 2202E | cannot accumulate arrays of different dimensionality
+create type box1 as (x int);
+create function opened(box1) returns setof int language sql as 'select 1';
+create cast (box1 as int) with function opened;
+--> ERROR | 42P17 | cast function must not return a set

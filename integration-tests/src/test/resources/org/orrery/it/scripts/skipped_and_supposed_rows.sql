@@ -13,21 +13,24 @@ select nextval('s') from t order by b offset 1 fetch first 1 row with ties;
 --> (nextval int8)
 --> 16
 --> 17
+select setval('s', 100);
+--> (setval int8)
+--> 100
 select nextval('s') from t offset 2 limit 0;
 --> (nextval int8)
 select nextval('s') from t offset 8 limit 9223372036854775807;
 --> (nextval int8)
---> 27
+--> 109
 select nextval('s') from t offset null limit 1;
 --> (nextval int8)
---> 28
+--> 110
 select nextval('s') from t offset -1 limit 3;
 --> ERROR | 2201X | OFFSET must not be negative
 select nextval('s') from t offset 3 limit -1;
 --> ERROR | 2201W | LIMIT must not be negative
 select currval('s');
 --> (currval int8)
---> 28
+--> 110
 create aggregate place(variadic "any" order by variadic "any") (stype = internal, sfunc = ordered_set_transition_multi, finalfunc = rank_final, finalfunc_extra, hypothetical);
 select place(3) within group (order by a), place('b', 4.5) within group (order by b desc, a) from t;
 --> (place int8, place int8)
@@ -78,3 +81,7 @@ select in_range(date '2020-02-29', date '2020-01-31', '1 mon', false, true), in_
 --> t | t | f | f
 select in_range(1, 2, -1, true, true);
 --> ERROR | 22013 | invalid preceding or following size in window function
+create aggregate bad(int order by variadic int[]) (stype = int[], sfunc = array_cat);
+--> ERROR | 0A000 | a variadic ordered-set aggregate must use VARIADIC type ANY
+create aggregate bad(variadic "any" order by variadic "any") (stype = int8, sfunc = int8inc_any, initcond = 0);
+--> ERROR | 42804 | function int8inc_any(bigint, "any") must accept VARIADIC ANY to be used in this aggregate

@@ -387,7 +387,10 @@ final class Coercion {
               target,
               function.argumentTypes().size() > 1 ? typmod : -1,
               value.position());
-      case null -> throw Invariant.broken("no conversion from " + value.type() + " to " + target);
+      case null ->
+          throw Polymorphism.isPolymorphic(target)
+              ? impossible(value, target)
+              : Invariant.broken("no conversion from " + value.type() + " to " + target);
     };
   }
 

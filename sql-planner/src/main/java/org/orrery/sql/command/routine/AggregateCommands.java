@@ -62,6 +62,12 @@ public final class AggregateCommands {
     checkMovingItems();
     directCount = create.directCount();
     List<Parameter> parameters = parameters(create);
+    if (directCount >= 0
+        && isVariadic(parameters)
+        && parameters.getLast().type() != BuiltinTypes.ANY) {
+      throw OrreryException.notSupported(
+          "a variadic ordered-set aggregate must use VARIADIC type ANY");
+    }
     if (isSet("hypothetical")) {
       checkHypothetical(parameters);
     }
@@ -107,20 +113,23 @@ public final class AggregateCommands {
             parts);
     if (existing != null) {
       routines.checkReplaces(create.orReplace(), existing, aggregate);
-      AggregateParts before = Objects.requireNonNull(existing.aggregate());
-      if (before.kind() != parts.kind()) {
-        String kind =
-            switch (before.kind()) {
-              case 'n' -> "an ordinary aggregate function";
-              case 'o' -> "an ordered-set aggregate";
-              default -> "a hypothetical-set aggregate";
-            };
-        throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "cannot change routine kind")
-            .withDetail("\"" + name + "\" is " + kind + ".");
-      }
+      checkKind(name, Objects.requireNonNull(existing.aggregate()), parts);
     }
     session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(aggregate));
     return "CREATE AGGREGATE";
+  }
+
+  private static void checkKind(String name, AggregateParts before, AggregateParts now) {
+    if (before.kind() != now.kind()) {
+      String kind =
+          switch (before.kind()) {
+            case 'n' -> "an ordinary aggregate function";
+            case 'o' -> "an ordered-set aggregate";
+            default -> "a hypothetical-set aggregate";
+          };
+      throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "cannot change routine kind")
+          .withDetail("\"" + name + "\" is " + kind + ".");
+    }
   }
 
   /** Takes an item under its name of today; old ones end with a digit. */
@@ -338,6 +347,15 @@ public final class AggregateCommands {
         .skip(Math.max(0, Math.min(directCount, parameters.size() - 1)))
         .forEach(each -> arguments.add(each.type()));
     CalledFunction transition = function(item, arguments);
+    if (isVariadic(parameters)
+        && parameters.getLast().type() == BuiltinTypes.ANY
+        && !transition.function().isVariadic()) {
+      throw OrreryException.of(
+          SqlState.DATATYPE_MISMATCH,
+          "function %s(%s) must accept VARIADIC ANY to be used in this aggregate",
+          transition.function().name(),
+          String.join(", ", arguments.stream().map(each -> TypeNames.format(each, -1)).toList()));
+    }
     requireResult(role, transition, state);
     if (transition.function().isStrict()
         && text(mode + "initcond") == null
@@ -365,6 +383,10 @@ public final class AggregateCommands {
 
   private boolean isExtra(String mode) {
     return isSet(mode + "finalfunc_extra");
+  }
+
+  private static boolean isVariadic(List<Parameter> parameters) {
+    return !parameters.isEmpty() && parameters.getLast().mode() == 'v';
   }
 
   private boolean isSet(String item) {

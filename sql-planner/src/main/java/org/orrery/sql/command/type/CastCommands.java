@@ -172,6 +172,9 @@ public final class CastCommands {
     if (found.argumentTypes().isEmpty() || found.argumentTypes().size() > ARGUMENTS_MAX) {
       throw invalid("cast function must take one to three arguments");
     }
+    if (found.returnsSet()) {
+      throw invalid("cast function must not return a set");
+    }
     if (!isAlike(source, session.catalog().signature(found).getFirst())) {
       throw invalid(
           "argument of cast function must match or be binary-coercible from source data type");

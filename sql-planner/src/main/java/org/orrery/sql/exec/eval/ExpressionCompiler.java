@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -196,10 +196,15 @@ public final class ExpressionCompiler {
           kernel.forTypes(argumentTypes, resultType);
       case FunctionDef.Implementation.Planned(String message) ->
           throw OrreryException.notSupported("%s", message);
-      case FunctionDef.Implementation.SetReturning _,
-          FunctionDef.Implementation.Aggregate _,
-          FunctionDef.Implementation.Window _ ->
-          throw Invariant.broken(function.name() + " is not a scalar function");
+      // A user's operator may have a function of any kind.
+      case FunctionDef.Implementation.SetReturning _ ->
+          throw OrreryException.of(
+              SqlState.DATATYPE_MISMATCH,
+              "function %s must not return a set here",
+              function.name());
+      case FunctionDef.Implementation.Aggregate _, FunctionDef.Implementation.Window _ ->
+          throw OrreryException.of(
+              SqlState.WRONG_OBJECT_TYPE, "%s is not a plain function", function.name());
     };
   }
 
