@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
@@ -45,7 +46,16 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
 
   /** The triggers of all keys. */
   public static List<KeyTrigger> all(Catalog catalog) {
-    return catalog.foreignKeys().stream().flatMap(key -> of(catalog, key).stream()).toList();
+    return all(catalog, _ -> true);
+  }
+
+  /** The triggers of the keys that concern some tables, on either side. */
+  public static List<KeyTrigger> all(Catalog catalog, IntPredicate isWantedTable) {
+    return catalog.foreignKeys().stream()
+        .filter(
+            key -> isWantedTable.test(key.tableOid()) || isWantedTable.test(key.referencedOid()))
+        .flatMap(key -> of(catalog, key).stream())
+        .toList();
   }
 
   /** The trigger of an OID, or null. */

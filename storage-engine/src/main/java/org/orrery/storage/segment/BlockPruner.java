@@ -84,9 +84,9 @@ public final class BlockPruner {
         keepListed(statistics, blocks, candidates);
         return;
       }
-      int first = first(statistics.maxima(), blocks);
+      int first = first(statistics.maxima(), 0, blocks);
       clear(candidates, 0, first);
-      clear(candidates, end(statistics.minima(), blocks), blocks);
+      clear(candidates, end(statistics.minima(), 0, blocks), blocks);
     }
     for (int word = 0; word < candidates.length; word++) {
       for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
@@ -102,8 +102,8 @@ public final class BlockPruner {
   private void keepListed(ColumnStatistics statistics, int blocks, long[] candidates) {
     int done = 0;
     for (int i = 0; i < listed; i++) {
-      clear(candidates, done, search(statistics.maxima(), blocks, i, false));
-      done = search(statistics.minima(), blocks, i, true);
+      clear(candidates, done, search(statistics.maxima(), 0, blocks, i, false));
+      done = search(statistics.minima(), 0, blocks, i, true);
     }
     clear(candidates, done, blocks);
   }
@@ -153,9 +153,9 @@ public final class BlockPruner {
         && (wanted.isNull(1) || PlainOrder.compare(wanted, 1, values, row) >= 0);
   }
 
-  /** The first of some ascending values, NULLs last, that may be wanted. */
-  public int first(Vector sorted, int count) {
-    return listed == 0 || wanted.isNull(0) ? 0 : search(sorted, count, 0, false);
+  /** The first of the ascending values {@code [from, to)}, NULLs last, that may be wanted. */
+  public int first(Vector sorted, int from, int to) {
+    return listed == 0 || wanted.isNull(0) ? from : search(sorted, from, to, 0, false);
   }
 
   /**
@@ -168,22 +168,22 @@ public final class BlockPruner {
       return row + 1;
     }
     int next = firstFrom(sorted, row);
-    return next == listed ? count : Math.max(row + 1, search(sorted, count, next, false));
+    return next == listed ? count : Math.max(row + 1, search(sorted, row, count, next, false));
   }
 
-  /** Behind the last of some ascending values, NULLs last, that may be wanted. */
-  public int end(Vector sorted, int count) {
+  /** Behind the last of the ascending values {@code [from, to)} that may be wanted. */
+  public int end(Vector sorted, int from, int to) {
     int last = listed < 0 ? 1 : listed - 1;
-    return last < 0 || wanted.isNull(last) ? count : search(sorted, count, last, true);
+    return last < 0 || wanted.isNull(last) ? to : search(sorted, from, to, last, true);
   }
 
   /** The first value that is at least a bound, or greater than it. */
-  private int search(Vector sorted, int count, int bound, boolean isGreater) {
+  private int search(Vector sorted, int from, int to, int bound, boolean isGreater) {
     if (sorted instanceof LongVector longs && !longs.mayHaveNulls()) {
-      return search(longs.values(), count, ((LongVector) wanted).getLong(bound), isGreater);
+      return search(longs.values(), from, to, ((LongVector) wanted).getLong(bound), isGreater);
     }
-    int low = 0;
-    int high = count;
+    int low = from;
+    int high = to;
     while (low < high) {
       int middle = (low + high) >>> 1;
       int order = sorted.isNull(middle) ? 1 : PlainOrder.compare(sorted, middle, wanted, bound);
@@ -196,9 +196,9 @@ public final class BlockPruner {
     return low;
   }
 
-  private static int search(long[] sorted, int count, long bound, boolean isGreater) {
-    int low = 0;
-    int high = count;
+  private static int search(long[] sorted, int from, int to, long bound, boolean isGreater) {
+    int low = from;
+    int high = to;
     while (low < high) {
       int middle = (low + high) >>> 1;
       if (sorted[middle] < bound || (isGreater && sorted[middle] == bound)) {
@@ -213,7 +213,7 @@ public final class BlockPruner {
   /** The first of the list that is at least a block's minimum, or a value. */
   private int firstFrom(Vector minima, int block) {
     if (wanted instanceof LongVector list) {
-      return search(list.values(), listed, ((LongVector) minima).getLong(block), false);
+      return search(list.values(), 0, listed, ((LongVector) minima).getLong(block), false);
     }
     int low = 0;
     int high = listed;

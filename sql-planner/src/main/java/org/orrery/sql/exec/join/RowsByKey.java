@@ -56,6 +56,10 @@ public final class RowsByKey implements Subplans.Keyed {
   private final double cost;
 
   private double runs;
+
+  /** How many of the next starts are for rows that {@link #find} has counted. */
+  private int countedRuns;
+
   private int[] found = new int[1];
 
   /** Evaluators of the keys over a batch of rows around, by the number that these are bound as. */
@@ -101,6 +105,7 @@ public final class RowsByKey implements Subplans.Keyed {
   public int @Nullable [] find(
       int correlation, Batch around, int @Nullable [] selection, int count) {
     if (!isReady(count)) {
+      countedRuns = count;
       return null;
     }
     if (ofRowsAround == null) {
@@ -118,7 +123,9 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** The rows for the row around that is bound now. */
   public Operator start() {
-    if (!isReady(1)) {
+    int counted = Math.min(1, countedRuns);
+    countedRuns -= counted;
+    if (!isReady(1 - counted)) {
       return factory.create(plan.each());
     }
     if (ofBoundRow == null) {

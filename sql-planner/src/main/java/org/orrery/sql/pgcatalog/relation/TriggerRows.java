@@ -19,11 +19,14 @@ final class TriggerRows {
 
   private static void triggers(Catalog catalog, RowWriter rows) {
     for (TriggerEntry trigger : catalog.triggers()) {
+      if (!rows.wants("tgrelid", trigger.tableOid())) {
+        continue;
+      }
       row(rows, trigger)
           .set("tgisinternal", false)
           .set("tgconstraint", trigger.constraint() == null ? 0 : trigger.oid());
     }
-    for (KeyTrigger each : KeyTrigger.all(catalog)) {
+    for (KeyTrigger each : KeyTrigger.all(catalog, oid -> rows.wants("tgrelid", oid))) {
       row(rows, each.entry(catalog))
           .set("tgisinternal", true)
           .set("tgconstraint", each.key().oid())

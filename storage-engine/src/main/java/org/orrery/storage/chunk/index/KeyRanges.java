@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
@@ -149,6 +151,44 @@ public record KeyRanges(
   /** Whether all ranges are single values or lists of them. */
   public boolean isOfValues() {
     return isOneKey() || ranges.getLast().anyOf() != null;
+  }
+
+  /**
+   * The rows of a block among which the wanted ones are.
+   *
+   * @param sorted the last of the columns in whose order these rows are
+   */
+  public record Stretch(int from, int to, int sorted) {}
+
+  /**
+   * Searches a block, one column after the other: rows that have one value of a column are in the
+   * order of the next.
+   *
+   * @param sortedCount by so many columns the block ascends, NULLs last; at least one
+   */
+  public Stretch search(Vector[] keys, int rowCount, int sortedCount) {
+    int from = 0;
+    int to = rowCount;
+    for (int i = 0; ; i++) {
+      BlockPruner pruner = pruners.get(i);
+      to = pruner.end(keys[i], from, to);
+      from = pruner.first(keys[i], from, to);
+      while (pruner.wantsNull() && from < to && !keys[i].isNull(from)) {
+        from++;
+      }
+      // Equal values of other kinds, such as 0 and -0, may be sorted apart.
+      boolean areAlike = keys[i] instanceof LongVector || keys[i] instanceof BytesVector;
+      if (i + 1 == sortedCount || !areAlike) {
+        return new Stretch(from, to, i);
+      }
+    }
+  }
+
+  /** The next row of a stretch that may be wanted, after one that is not. */
+  public int after(Vector[] keys, Stretch stretch, int row) {
+    return stretch.sorted + 1 == keys.length
+        ? pruners.getLast().after(keys[stretch.sorted], row, stretch.to)
+        : row + 1;
   }
 
   /** Whether a row of an index's columns is wanted. */

@@ -14,11 +14,11 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
-import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DecoderPool;
 import org.orrery.storage.segment.SegmentHandle;
@@ -298,10 +298,12 @@ public final class SegmentIndex {
         keys[i] = reader.lookUp(columns[i], block, null, decoders);
       }
       LongVector ordinals = null;
-      // Runs begin with a block, so that each is sorted by the first column.
-      BlockPruner byFirst = wanted.pruners().getFirst();
-      int end = byFirst.end(keys[0], reader.blockRows(block));
-      int first = byFirst.first(keys[0], end);
+      // Runs begin with a block, so that each is sorted. Spans are sorted by their beginnings
+      // alone.
+      int sortedCount = TermKind.of(wanted.index()) == null ? keys.length : 1;
+      KeyRanges.Stretch stretch = wanted.search(keys, reader.blockRows(block), sortedCount);
+      int first = stretch.from();
+      int end = stretch.to();
       boolean areAllWanted =
           first < end
               && keys.length == 1
@@ -314,7 +316,7 @@ public final class SegmentIndex {
       }
       for (int row = first; row < end; row++) {
         if (!areAllWanted && !wanted.wants(keys, row)) {
-          row = keys.length == 1 ? byFirst.after(keys[0], row, end) - 1 : row;
+          row = wanted.after(keys, stretch, row) - 1;
           continue;
         }
         if (ordinals == null) {

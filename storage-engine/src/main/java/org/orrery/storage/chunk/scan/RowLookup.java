@@ -164,7 +164,11 @@ public final class RowLookup {
       return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
     }
     if (isSorted(rows, wanted)) {
-      return SortedLookup.find(rows, reader, wanted);
+      // A hypertable has many rows for each listed series.
+      List<Object> listed = isPlain ? wanted.ranges().getLast().anyOf() : null;
+      return wanted.isOneKey() || listed != null
+          ? SortedLookup.find(rows, reader, wanted, listed == null ? 1 : listed.size())
+          : null;
     }
     int rowCount = rows.rowCount();
     boolean isSmall =

@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.scan;
 import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -10,21 +11,28 @@ import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.VersionRuns;
-import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SortColumn;
 
-/** Finds the few rows with a key in a segment that is itself sorted by the key's columns. */
+/**
+ * Finds the few rows with a key, or with one of a few, in a segment that is itself sorted by the
+ * key's columns.
+ */
 final class SortedLookup {
 
   /** Rows of one key lie in one block, or on both sides of an edge. */
-  private static final int BLOCKS_MAX = 2;
+  private static final int BLOCKS_A_KEY = 2;
 
   private SortedLookup() {}
 
-  /** The rows that are wanted; null when they are not few, or the ranges are not single values. */
-  static @Nullable WantedRows find(SealedRows rows, SealedRows.Reader reader, KeyRanges wanted) {
-    SortColumn order = rows.meta().sortColumns().getFirst();
-    if (!wanted.isOneKey() || order.isDescending() || order.isNullsFirst()) {
+  /**
+   * The rows that are wanted; null when they are not few.
+   *
+   * @param keyCount how many single values or listed ones are wanted
+   */
+  static @Nullable WantedRows find(
+      SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, int keyCount) {
+    int sortedCount = ascendingCount(rows, wanted.columns().size());
+    if (sortedCount == 0 || keyCount > WantedRows.FEW) {
       return null;
     }
     for (var column : wanted.columns()) {
@@ -32,36 +40,48 @@ final class SortedLookup {
         return null;
       }
     }
-    int[] blocks = candidates(rows, wanted);
+    int[] blocks = candidates(rows, wanted, BLOCKS_A_KEY * keyCount);
     if (blocks == null) {
       return null;
     }
     var found = new int[1];
     int count = 0;
     var keys = new Vector[wanted.columns().size()];
-    BlockPruner byFirst = wanted.pruners().getFirst();
+
     for (int block : blocks) {
       for (int i = 0; i < keys.length; i++) {
         keys[i] = reader.lookUp(wanted.columns().get(i).columnId(), block, null);
       }
       int start = block * Batch.ROWS_MAX;
-      int end = byFirst.end(keys[0], Math.min(Batch.ROWS_MAX, rows.rowCount() - start));
-      for (int row = byFirst.first(keys[0], end); row < end; row++) {
-        if (wanted.wants(keys, row)) {
-          if (count == WantedRows.FEW) {
-            return null;
-          }
+      KeyRanges.Stretch stretch =
+          wanted.search(keys, Math.min(Batch.ROWS_MAX, rows.rowCount() - start), sortedCount);
+      for (int row = stretch.from(); row < stretch.to(); ) {
+        if (!wanted.wants(keys, row)) {
+          row = wanted.after(keys, stretch, row);
+        } else if (count == WantedRows.FEW) {
+          return null;
+        } else {
           found = count < found.length ? found : Arrays.copyOf(found, WantedRows.FEW);
-          found[count++] = start + row;
+          found[count++] = start + row++;
         }
       }
     }
     return new WantedRows(found, count);
   }
 
+  /** How many of a segment's first sort columns ascend with NULLs last, up to a number. */
+  private static int ascendingCount(SealedRows rows, int most) {
+    List<SortColumn> order = rows.meta().sortColumns();
+    int count = 0;
+    while (count < most && !order.get(count).isDescending() && !order.get(count).isNullsFirst()) {
+      count++;
+    }
+    return count;
+  }
+
   /** The blocks that statistics do not rule out; null for too many. */
-  private static int @Nullable [] candidates(SealedRows rows, KeyRanges wanted) {
-    var found = new int[BLOCKS_MAX];
+  private static int @Nullable [] candidates(SealedRows rows, KeyRanges wanted, int most) {
+    var found = new int[most];
     int count = 0;
     int blocks = Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX);
     var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
@@ -74,7 +94,7 @@ final class SortedLookup {
       }
       for (int word = 0; word < candidates.length; word++) {
         for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
-          if (count == BLOCKS_MAX) {
+          if (count == most) {
             return null;
           }
           found[count++] = first + (word << 6) + Long.numberOfTrailingZeros(bits);
