@@ -166,7 +166,8 @@ public final class Cascade {
     for (Dependency edge : graph.dependents(object).stream().sorted(YOUNGEST_FIRST).toList()) {
       switch (edge.kind()) {
         case NORMAL -> visit(edge.dependent(), Way.NEEDING, object);
-        case AUTOMATIC, INTERNAL, EXTENSION -> visit(edge.dependent(), Way.SILENT, object);
+        case AUTOMATIC, INTERNAL, EXTENSION, WITH_EXTENSION ->
+            visit(edge.dependent(), Way.SILENT, object);
         case PARTITION_PRIMARY, PARTITION_SECONDARY ->
             visit(edge.dependent(), Way.BY_PARTITION_EDGE, object);
         case COMPANION, OWNER, PRIVILEGE, POLICY -> {

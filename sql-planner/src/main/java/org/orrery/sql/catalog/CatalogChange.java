@@ -73,6 +73,9 @@ public final class CatalogChange {
     upserts.remove(key);
     removals.add(key);
     Comments.ofRemoved(base, entry).forEach(this::remove);
+    if (ObjectAddress.ofEntry(entry) != null) {
+      base.all(ExtensionLinkEntry.class, entry.oid()).forEach(this::remove);
+    }
     removeIfThere(base.authorizations().acl(SystemClasses.of(entry), entry.oid()));
     if (entry instanceof TableEntry
         || entry instanceof IndexEntry

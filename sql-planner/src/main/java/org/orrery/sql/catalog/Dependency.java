@@ -25,6 +25,8 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Kind
 
     /** The dependent object came with an extension. */
     EXTENSION('e'),
+    /** The dependent object goes with an extension silently, and may be dropped alone. */
+    WITH_EXTENSION('x'),
 
     /**
      * The dependent relation goes with the referenced one after all other objects: both are parts

@@ -104,11 +104,21 @@ public final class OperatorClasses {
     OperatorClass found = null;
     for (OperatorClass each : of(method)) {
       boolean isNamed = name == null ? each.isDefault : each.name.equals(name);
-      if (isNamed && takes(each.type, type) && (found == null || each.type == type.oid())) {
+      if (isNamed
+          && (takes(each.type, type) || (name != null && isRelabeled(type, each.type)))
+          && (found == null || each.type == type.oid())) {
         found = each;
       }
     }
     return found == null ? 0 : found.oid;
+  }
+
+  /** Whether a class that an index names takes a string of another type as it is. */
+  private static boolean isRelabeled(SqlType type, int wanted) {
+    return wanted == BuiltinTypes.TEXT.oid()
+        ? type == BuiltinTypes.CITEXT
+        : wanted == BuiltinTypes.BPCHAR.oid()
+            && (type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR);
   }
 
   /**

@@ -36,8 +36,13 @@ public record TableAnalysis(
 
   /** This analysis after the table has lost all rows. The statistics of its columns stay. */
   public TableAnalysis emptied() {
+    return withSize(NONE.rows, 0);
+  }
+
+  /** This analysis with another count of rows and pages. */
+  public TableAnalysis withSize(long newRows, int newPages) {
     return new TableAnalysis(
-        NONE.rows, 0, vacuums, vacuumedMicros, analyses, analyzedMicros, columns, treeColumns);
+        newRows, newPages, vacuums, vacuumedMicros, analyses, analyzedMicros, columns, treeColumns);
   }
 
   /** This analysis without the columns of some numbers, whose type has changed. */

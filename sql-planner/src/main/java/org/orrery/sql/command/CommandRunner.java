@@ -218,6 +218,7 @@ public final class CommandRunner {
       case AlterStatement.RenameMember rename -> new MemberRenaming(session).run(rename);
       case AlterStatement.AlterExtension extension ->
           new ExtensionCommands(session).alter(extension);
+      case AlterStatement.LinkToExtension link -> new ExtensionCommands(session).link(link);
       case AlterStatement.SetSchema set -> setSchema(set);
       case AlterStatement.ChangeOwner change -> changeOwner(change);
       case AlterStatement.AlterSequence alter -> new SequenceCommands(session).alter(alter);

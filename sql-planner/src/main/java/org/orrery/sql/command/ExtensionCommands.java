@@ -1,19 +1,26 @@
 package org.orrery.sql.command;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ExtensionEntry;
+import org.orrery.sql.catalog.ExtensionLinkEntry;
 import org.orrery.sql.catalog.ExtensionViews;
+import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
@@ -21,8 +28,10 @@ import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterStatement.AlterExtension;
 import org.orrery.sql.parser.ast.DdlStatement.CreateExtension;
+import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Extensions;
@@ -31,6 +40,18 @@ import org.orrery.sql.session.SessionAccess;
 
 /** CREATE and ALTER EXTENSION. */
 final class ExtensionCommands {
+
+  /** Sorts of objects that no extension has as members. */
+  private static final Set<ObjectKind> NO_MEMBERS =
+      Set.of(
+          ObjectKind.DATABASE,
+          ObjectKind.EXTENSION,
+          ObjectKind.INDEX,
+          ObjectKind.PUBLICATION,
+          ObjectKind.ROLE,
+          ObjectKind.STATISTICS,
+          ObjectKind.SUBSCRIPTION,
+          ObjectKind.TABLESPACE);
 
   private final SessionAccess session;
 
@@ -225,11 +246,87 @@ final class ExtensionCommands {
     return set.tag();
   }
 
-  private ExtensionEntry owned(String name) {
+  /** Ties a user's object to an extension, or unties it. */
+  String link(AlterStatement.LinkToExtension link) {
+    if (link.isMember() && NO_MEMBERS.contains(link.kind())) {
+      throw OrreryException.of(
+          SqlState.INVALID_OBJECT_DEFINITION, "cannot add an object of this type to an extension");
+    }
+    ExtensionEntry extension =
+        link.isMember() ? owned(link.extension()) : existing(link.extension());
+    var target = Objects.requireNonNull(new OwnedTargets(session).find(link.kind(), link.object()));
+    var address = ObjectAddress.of(target.classOid(), target.oid());
+    CatalogValue catalog = session.catalog();
+    CatalogEntry object = catalog.dependencies().holder(address);
+    String described = new ObjectDescriptions(session).of(address);
+    if (object == null
+        || Oids.isBuiltIn(object.oid())
+        || !address.equals(ObjectAddress.ofEntry(object))) {
+      throw OrreryException.notSupported(
+          "changing the extension of %s is not supported", described);
+    }
+    ExtensionLinkEntry present =
+        catalog.all(ExtensionLinkEntry.class, object.oid()).stream()
+            .filter(each -> each.isMember() == link.isMember())
+            .filter(
+                each ->
+                    each.extensionOid() == extension.oid() || (link.isMember() && link.isAdded()))
+            .findAny()
+            .orElse(null);
+    if (link.isMember()) {
+      checkMember(link, extension, object, described, present);
+    }
+    var change = new CatalogChange(catalog).dependOn(object);
+    if (link.isAdded() && present == null) {
+      int oid = (int) session.tables().catalog().allocateOids(1);
+      change.put(
+          new ExtensionLinkEntry(
+              oid, address.classOid(), address.oid(), extension.oid(), link.isMember()));
+    } else if (!link.isAdded() && present != null) {
+      change.remove(present);
+    }
+    session.apply(extension.isBuiltIn() ? change : change.dependOn(extension));
+    return link.tag();
+  }
+
+  private void checkMember(
+      AlterStatement.LinkToExtension link,
+      ExtensionEntry extension,
+      CatalogEntry object,
+      String described,
+      @Nullable ExtensionLinkEntry present) {
+    String flaw = null;
+    if (!link.isAdded() && present == null) {
+      flaw = "%s is not a member of extension \"%s\"".formatted(described, extension.name());
+    } else if (link.isAdded() && present != null) {
+      CatalogEntry other =
+          session
+              .catalog()
+              .dependencies()
+              .holder(ObjectAddress.of(SystemClasses.PG_EXTENSION, present.extensionOid()));
+      flaw =
+          "%s is already a member of extension \"%s\""
+              .formatted(described, Objects.requireNonNull(other).name());
+    } else if (link.isAdded() && object.oid() == extension.schemaOid()) {
+      flaw =
+          "cannot add schema \"%s\" to extension \"%s\" because the schema contains the extension"
+              .formatted(object.name(), extension.name());
+    }
+    if (flaw != null) {
+      throw OrreryException.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "%s", flaw);
+    }
+  }
+
+  private ExtensionEntry existing(String name) {
     ExtensionEntry extension = session.catalog().extension(name);
     if (extension == null) {
       throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "extension \"%s\" does not exist", name);
     }
+    return extension;
+  }
+
+  private ExtensionEntry owned(String name) {
+    ExtensionEntry extension = existing(name);
     session.permissions().requireOwner(SecuredObject.of(session.catalog(), extension));
     return extension;
   }

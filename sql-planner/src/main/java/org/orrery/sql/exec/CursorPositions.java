@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,11 @@ public interface CursorPositions {
    */
   @Nullable RowMoves moves(int tableOid);
 
-  /** Whether an open cursor of this transaction reads a relation. */
-  boolean isRead(int relationOid);
+  /**
+   * Whether an open cursor of this transaction, or a statement around the present one, reads a
+   * relation. A query of one of the parents does not count, since it may leave the child out.
+   */
+  boolean isRead(int relationOid, List<Integer> parentOids);
 
   /** Whether a row that another transaction has changed is passed over; else it is an error. */
   boolean passesOverChanged();

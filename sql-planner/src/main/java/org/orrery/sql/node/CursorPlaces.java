@@ -1,5 +1,8 @@
 package org.orrery.sql.node;
 
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -60,14 +63,16 @@ final class CursorPlaces implements CursorPositions {
   }
 
   @Override
-  public boolean isRead(int relationOid) {
+  public boolean isRead(int relationOid, List<Integer> parentOids) {
+    Predicate<IntPredicate> isItself =
+        reads -> reads.test(relationOid) && parentOids.stream().noneMatch(reads::test);
     for (Portal portal : portals.all()) {
       CursorRows rows = portal.rows();
-      if (rows != null && !portal.isFromBefore() && rows.reads(relationOid)) {
+      if (rows != null && !portal.isFromBefore() && isItself.test(rows::reads)) {
         return true;
       }
     }
-    return false;
+    return portals.running().stream().anyMatch(plan -> isItself.test(plan::uses));
   }
 
   @Override

@@ -170,7 +170,7 @@ final class ExplainCommand {
       session.access().checkWritable(plan.kind().command());
     }
     context.measure(measures);
-    try (var execution = new QueryExecution(plan, context)) {
+    try (var execution = new QueryExecution(plan, context, session.portals().running())) {
       Batch batch = execution.next();
       while (batch != null) {
         batch = execution.next();

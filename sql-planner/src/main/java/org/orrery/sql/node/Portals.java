@@ -16,6 +16,7 @@ import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.portal.UtilityExecution;
 import org.orrery.sql.role.Acting;
+import org.orrery.sql.session.PlannedStatement;
 
 /** The session's portals and cursors. Thread: the session's. */
 final class Portals {
@@ -33,6 +34,7 @@ final class Portals {
   }
 
   private final RunningSession access;
+  private final List<PlannedStatement> running = new ArrayList<>();
   private final Map<String, Bound> byName = new LinkedHashMap<>();
 
   /** What the open transaction has put in the places of rows that cursors may stand at. */
@@ -53,6 +55,11 @@ final class Portals {
       checkFree(portal.name());
     }
     byName.put(portal.name(), new Bound(portal, prepared, parameters, next++, access.currentOid()));
+  }
+
+  /** The statements that compute rows right now, each inside a function of the one before. */
+  List<PlannedStatement> running() {
+    return running;
   }
 
   /** Whether there is a portal of that name. */

@@ -279,7 +279,7 @@ final class StatementRouter {
         snapshot != null
             ? snapshot
             : plan.onlyAppends() ? transaction.storage().snapshotToAppend() : access.snapshot();
-    return new QueryExecution(plan, access.execution(parameters, read));
+    return new QueryExecution(plan, access.execution(parameters, read), portals.running());
   }
 
   /** Types of a statement's columns. */

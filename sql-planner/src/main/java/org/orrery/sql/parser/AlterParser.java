@@ -27,6 +27,15 @@ import org.orrery.sql.parser.lexer.TokenCursor;
 /** ALTER, but for the sub-commands of ALTER TABLE, which {@link AlterTableParser} reads. */
 final class AlterParser {
 
+  private static final Set<ObjectKind> MAY_DEPEND =
+      Set.of(
+          ObjectKind.FUNCTION,
+          ObjectKind.PROCEDURE,
+          ObjectKind.ROUTINE,
+          ObjectKind.TRIGGER,
+          ObjectKind.MATERIALIZED_VIEW,
+          ObjectKind.INDEX);
+
   private static final Set<ObjectKind> IN_NO_SCHEMA =
       EnumSet.of(
           ObjectKind.EVENT_TRIGGER,
@@ -90,8 +99,8 @@ final class AlterParser {
     if (kind == ObjectKind.SEQUENCE && parser.sequences.startsClause()) {
       return new AlterStatement.AlterSequence(name, ifExists, parser.sequences.options(), position);
     }
-    if (cursor.is(DEPENDS) || (cursor.is(NO) && cursor.isAhead(1, DEPENDS))) {
-      return parser.objects.unsupported("ALTER " + kind.sql() + " DEPENDS", position);
+    if (isDependence()) {
+      return dependence(kind, ObjectReference.of(name), position);
     }
     var commands = new ArrayList<AlterTableCommand>();
     var _ = parser.foreignData.takeColumnOptions();
@@ -257,7 +266,7 @@ final class AlterParser {
     if (cursor.isEnd() || cursor.is(';')) {
       throw cursor.syntaxError();
     }
-    return ownClauses(kind, object, position);
+    return isDependence() ? dependence(kind, object, position) : ownClauses(kind, object, position);
   }
 
   /** The clauses that only one sort of object has. */
@@ -325,10 +334,29 @@ final class AlterParser {
       return new AlterStatement.SetSchema(
           ObjectKind.EXTENSION, object, false, cursor.colId(), position);
     }
-    if (!cursor.is(ADD) && !cursor.is(DROP)) {
+    boolean isAdded = cursor.accept(ADD);
+    if (!isAdded) {
+      cursor.expect(DROP);
+    }
+    ObjectKind kind = parser.objects.kind();
+    return new AlterStatement.LinkToExtension(
+        name, kind, parser.objects.reference(kind), true, isAdded, position);
+  }
+
+  private boolean isDependence() {
+    return cursor.is(DEPENDS) || (cursor.is(NO) && cursor.isAhead(1, DEPENDS));
+  }
+
+  /** [NO] DEPENDS ON EXTENSION. */
+  private Statement dependence(ObjectKind kind, ObjectReference object, int position) {
+    if (!MAY_DEPEND.contains(kind)) {
       throw cursor.syntaxError();
     }
-    return parser.objects.unsupported("ALTER EXTENSION", position);
+    boolean isAdded = !cursor.accept(NO);
+    cursor.expect(DEPENDS, PgKeyword.ON);
+    cursor.expect(PgKeyword.EXTENSION);
+    return new AlterStatement.LinkToExtension(
+        cursor.colId(), kind, object, false, isAdded, position);
   }
 
   private Statement database(int position) {

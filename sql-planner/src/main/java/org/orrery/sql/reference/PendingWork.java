@@ -1,5 +1,6 @@
 package org.orrery.sql.reference;
 
+import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Relation;
@@ -16,18 +17,18 @@ public final class PendingWork {
   private PendingWork() {}
 
   /**
-   * Refuses a command while a statement around it writes the table, a cursor reads it, or checks of
+   * Refuses a command while a statement around it uses the table, a cursor reads it, or checks of
    * its rows are put off.
    *
    * @throws OrreryException {@code 55006}
    */
   public static void requireNone(SessionAccess session, Relation table, String command) {
     EvaluationContext context = session.planning().evaluation();
-    // A query of a parent need not read this child.
-    boolean isRead =
-        !(table instanceof TableEntry child
-                && !TableTree.parents(session.catalog(), child).isEmpty())
-            && context.session(CursorPositions.class).isRead(table.oid());
+    List<Integer> parents =
+        table instanceof TableEntry child
+            ? TableTree.parents(session.catalog(), child).stream().map(TableEntry::oid).toList()
+            : List.of();
+    boolean isRead = context.session(CursorPositions.class).isRead(table.oid(), parents);
     if (isRead || context.session(StatementTriggers.Source.class).isWritten(table.oid())) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE,

@@ -34,28 +34,30 @@ final class ReferencingRows {
 
   /** For each key whether a row references it now. */
   boolean[] areReferenced(ForeignKey key, KeySet keys) {
-    return found(size -> new ReferenceSql(key, size), keys, session.transaction().newest());
+    return found(key, size -> new ReferenceSql(key, size), keys, session.transaction().newest());
   }
 
   /** For each key whether a snapshot sees a referenced row with it. */
   boolean[] areThere(ForeignKey key, KeySet keys, Snapshot snapshot) {
-    return found(size -> ReferenceSql.ofReferenced(key, size), keys, snapshot);
+    return found(key, size -> ReferenceSql.ofReferenced(key, size), keys, snapshot);
   }
 
-  private boolean[] found(IntFunction<ReferenceSql> sql, KeySet keys, Snapshot snapshot) {
-    var referenced = new KeyTable(keys.types());
+  private boolean[] found(
+      ForeignKey key, IntFunction<ReferenceSql> sql, KeySet keys, Snapshot snapshot) {
+    var compared = new ComparedKeys(key, keys.types());
+    var referenced = new KeyTable(compared.types());
     int[] numbers = new int[Batch.ROWS_MAX];
     run(
         size -> sql.apply(size).referencedKeys(keys.types()),
         keys,
         null,
         snapshot,
-        batch -> referenced.assign(batch.columns(), batch.selection(), batch.size(), numbers));
+        batch -> referenced.assign(compared.of(batch), batch.selection(), batch.size(), numbers));
     boolean[] found = new boolean[keys.size()];
     for (int from = 0; from < found.length && referenced.count() > 0; from += Batch.ROWS_MAX) {
       int count = Math.min(Batch.ROWS_MAX, found.length - from);
       Batch part = keys.batch(from, from + count);
-      referenced.find(part.columns(), null, count, numbers);
+      referenced.find(compared.of(part), null, count, numbers);
       for (int i = 0; i < count; i++) {
         found[from + i] = numbers[i] >= 0;
       }

@@ -90,7 +90,11 @@ public final class RoutineNames {
       refuseBuiltin(name, types, noun);
       String message =
           types == null
-              ? "could not find a " + shownKind + " named \"" + name.display() + "\""
+              ? "could not find a "
+                  + (kind == ObjectKind.ROUTINE ? "function" : shownKind)
+                  + " named \""
+                  + name.display()
+                  + "\""
               : shownKind
                   + " "
                   + (kind == ObjectKind.AGGREGATE && types.isEmpty()

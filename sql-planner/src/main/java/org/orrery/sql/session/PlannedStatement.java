@@ -67,6 +67,11 @@ public record PlannedStatement(
         && modify.target().watched().isEmpty();
   }
 
+  /** Whether it reads or writes a relation. */
+  public boolean uses(int relationOid) {
+    return dependencies.stream().anyMatch(each -> each.relation().oid() == relationOid);
+  }
+
   /** Whether it writes tables by itself, not only by the functions that it calls. */
   public boolean isWriting() {
     return kind != Kind.SELECT || plan instanceof PhysicalPlan.WithWrites;

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -109,7 +110,7 @@ public final class FakeSession implements EvaluationContext, Scheduler {
     }
 
     @Override
-    public boolean isRead(int relationOid) {
+    public boolean isRead(int relationOid, List<Integer> parentOids) {
       return false;
     }
 

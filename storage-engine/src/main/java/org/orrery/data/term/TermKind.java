@@ -124,7 +124,8 @@ public enum TermKind {
     if (type == GeometricTypes.BOX) {
       return BOX;
     }
-    return operatorClass.endsWith("_trgm_ops") ? TRIGRAMS : null;
+    // The operators of citext are not in the classes of trigrams.
+    return operatorClass.endsWith("_trgm_ops") && type != BuiltinTypes.CITEXT ? TRIGRAMS : null;
   }
 
   /** Adds what the index knows of a value, as it is in memory, to the row of {@code target}. */

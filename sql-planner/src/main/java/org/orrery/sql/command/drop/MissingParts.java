@@ -3,6 +3,7 @@ package org.orrery.sql.command.drop;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.sql.parser.ast.DdlStatement;
+import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
@@ -27,19 +28,20 @@ public final class MissingParts {
     }
     return new DdlStatement.Drop(
         drop.kind(),
-        drop.objects().stream().filter(each -> !skips(each)).toList(),
+        drop.objects().stream().filter(each -> !skips(drop.kind(), each)).toList(),
         drop.concurrently(),
         true,
         drop.cascade(),
         drop.position());
   }
 
-  private boolean skips(ObjectReference object) {
+  private boolean skips(ObjectKind kind, ObjectReference object) {
     QualifiedName table = object.table();
     return lacksSchema(object.name())
         || (table != null && lacksSchema(table))
         || (object.argumentTypes() != null
-            && object.argumentTypes().stream().anyMatch(this::lacksSchema));
+            && object.argumentTypes().stream()
+                .anyMatch(kind == ObjectKind.OPERATOR ? this::lacks : this::lacksSchema));
   }
 
   /** Whether a type is missing, which the client is told. */

@@ -9,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableAnalysis;
 import org.orrery.sql.catalog.TableEntry;
@@ -19,14 +20,13 @@ import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.RowChecks;
+import org.orrery.sql.table.TableCounts;
 
 /** Records the results of VACUUM and ANALYZE in the catalog. */
 final class AnalyzeCommand {
 
   /** Rows of a sample, as many as PostgreSQL takes by default. */
   private static final int SAMPLE_ROWS = 30_000;
-
-  private static final int PAGE_BYTES = 8192;
 
   /** Above this share of the rows, the number of different values is taken to grow with them. */
   private static final double GROWING_SHARE = 0.1;
@@ -38,7 +38,12 @@ final class AnalyzeCommand {
   }
 
   /** Looks at a table, and for ANALYZE at the wanted columns. */
-  void run(TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> wanted) {
+  void run(TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> named) {
+    RelationStorageEntry storage = RelationStorageEntry.of(session.catalog(), table.oid());
+    List<ColumnEntry> wanted =
+        named.stream()
+            .filter(each -> storage.column(each.number()).statisticsTarget() != 0)
+            .toList();
     StorageSettingsEntry settings = session.catalog().storageSettings(table.oid());
     if (settings == null) {
       settings = StorageSettingsEntry.none(table.oid());
@@ -50,9 +55,9 @@ final class AnalyzeCommand {
     String tree = new RowChecks(session).name(table);
     // The rows of a hypertable are its chunks'.
     boolean hasRows = table.hypertable() == null;
-    long rows = hasRows ? count(isPartitioned ? tree : own) : -1;
-    long bytes = hasRows ? number("SELECT pg_relation_size(" + oid(table) + "::regclass)") : 0;
-    int pages = rows <= 0 ? 0 : Math.toIntExact(Math.max(1, bytes / PAGE_BYTES));
+    var counts = new TableCounts(session);
+    long rows = hasRows ? counts.rows(isPartitioned ? tree : own) : -1;
+    int pages = counts.pages(table, rows);
     boolean isTree = TableTree.isRoot(session.catalog(), table);
     var after =
         new TableAnalysis(
@@ -63,13 +68,42 @@ final class AnalyzeCommand {
             before.analyses() + (isAnalyze ? 1 : 0),
             isAnalyze ? now : before.analyzedMicros(),
             isAnalyze && !isPartitioned
-                ? columns(own, hasRows ? rows : count(own), wanted, before.columns())
+                ? overridden(
+                    columns(own, hasRows ? rows : counts.rows(own), wanted, before.columns()),
+                    storage,
+                    "n_distinct=")
                 : before.columns(),
             isAnalyze && isTree
-                ? columns(tree, isPartitioned ? rows : count(tree), wanted, before.treeColumns())
+                ? overridden(
+                    columns(
+                        tree,
+                        isPartitioned ? rows : counts.rows(tree),
+                        wanted,
+                        before.treeColumns()),
+                    storage,
+                    "n_distinct_inherited=")
                 : before.treeColumns());
     session.apply(
         new CatalogChange(session.catalog()).dependOn(table).put(settings.withAnalysis(after)));
+  }
+
+  /** The figures with the numbers of different values that an option of their columns sets. */
+  private static List<TableAnalysis.Column> overridden(
+      List<TableAnalysis.Column> found, RelationStorageEntry storage, String prefix) {
+    var columns = new ArrayList<TableAnalysis.Column>();
+    for (TableAnalysis.Column each : found) {
+      float distinct =
+          storage.column(each.number()).options().stream()
+              .filter(option -> option.startsWith(prefix))
+              .map(option -> Float.parseFloat(option.substring(prefix.length())))
+              .filter(number -> number != 0)
+              .findAny()
+              .orElse(each.distinct());
+      columns.add(
+          new TableAnalysis.Column(
+              each.number(), each.nulls(), each.width(), distinct, each.spread()));
+    }
+    return columns;
   }
 
   /** New figures for the wanted columns of a FROM item, and the former ones for the others. */
@@ -205,18 +239,6 @@ final class AnalyzeCommand {
         || session.catalog().functions().operators("=").stream()
             .anyMatch(each -> base.equals(each.left()) && base.equals(each.right()))
         || base.category() == 'S';
-  }
-
-  private long count(String source) {
-    return number("SELECT count(*) FROM " + source);
-  }
-
-  private static String oid(TableEntry table) {
-    return Integer.toUnsignedString(table.oid());
-  }
-
-  private long number(String sql) {
-    return (Long) numbers(sql).getFirst();
   }
 
   /** The one row that a query of ours gives. */

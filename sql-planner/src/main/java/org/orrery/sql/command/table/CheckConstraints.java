@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.CheckEntry;
@@ -22,6 +23,7 @@ import org.orrery.sql.parser.ast.Constraint;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.relation.Inherited;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner.WrittenExpressions;
@@ -206,6 +208,11 @@ final class CheckConstraints {
         ? Inherited.parentConstraint(catalog, holder.oid()) != 0
         : check.isInheritable() && Inherited.count(catalog, table, check) > 0) {
       throw Alteration.invalid("cannot drop inherited " + words);
+    }
+    if (holder instanceof ForeignKeyEntry key) {
+      // Checks that are put off would be lost with the key.
+      PendingWork.requireNone(
+          session, TableTree.table(catalog, key.referencedOid()), "ALTER TABLE");
     }
     if (check == null) {
       new Drops(session).drop(List.of(address), drop.cascade());

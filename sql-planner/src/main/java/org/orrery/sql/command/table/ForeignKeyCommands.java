@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -377,12 +378,21 @@ public final class ForeignKeyCommands {
                     + TypeNames.format(wanted, Typmods.NONE)
                     + ".");
       }
-      for (ColumnEntry column : List.of(columns.get(i), keys.get(i))) {
-        if (!ColumnCollations.of(session.catalog(), column.collationOid()).isDeterministic()) {
-          throw OrreryException.notSupported(
-              "foreign keys are not supported on columns of a nondeterministic collation");
-        }
-      }
+      requireSameEquality(columns.get(i), keys.get(i));
+    }
+  }
+
+  /** Both sides must hold the same texts equal, or a row's partner would depend on who asks. */
+  private void requireSameEquality(ColumnEntry column, ColumnEntry key) {
+    boolean areDeterministic =
+        Stream.of(column, key)
+            .allMatch(
+                each ->
+                    ColumnCollations.of(session.catalog(), each.collationOid()).isDeterministic());
+    if (!areDeterministic && column.collationOid() != key.collationOid()) {
+      throw OrreryException.notSupported(
+          "foreign keys between a nondeterministic collation and another collation are not"
+              + " supported");
     }
   }
 

@@ -210,6 +210,9 @@ public final class IndexCommands {
   /** Makes an index of a table with rows, in the name of the table's owner. */
   void build(TableEntry table, IndexEntry written) {
     session.maintain(table, () -> buildAsOwner(table, written));
+if (session.catalog().chunkOf(table.oid()) == null) {
+new TableCounts(session).record(table.oid());
+}
   }
 
   private void buildAsOwner(TableEntry table, IndexEntry written) {

@@ -262,8 +262,17 @@ final class IndexDefinition {
         TypeNames.format(type, Typmods.NONE));
   }
 
+  /** Whether a class holds the same values equal as a type does. */
+  private boolean isOwnEquality(String className, SqlType type) {
+    return OperatorClasses.takes(CLASSES.typeOf(CLASSES.find(method, className, type)), type);
+  }
+
   private @Nullable String operatorClass(@Nullable QualifiedName given, SqlType type) {
     requireClass(session.catalog(), method, given, type);
+    if (create.unique() && given != null && !isOwnEquality(given.name(), type)) {
+      throw OrreryException.notSupported(
+          "unique indexes with the operator class of another type are not supported");
+    }
     return given == null ? null : given.name();
   }
 
@@ -322,11 +331,15 @@ final class IndexDefinition {
       throw OrreryException.notSupported(
           "EXCLUDE constraints with a user's operator class are not supported");
     }
+    SqlType type = key.type() == null ? table.column(key.column()).type() : key.type();
+    if (key.operatorClass() != null && !isOwnEquality(key.operatorClass(), type)) {
+      throw OrreryException.notSupported(
+          "EXCLUDE constraints with the operator class of another type are not supported");
+    }
     boolean isTree = !method.equals(IndexEntry.BTREE) && !method.equals("hash");
     if (symbol.equals(RowExclusion.EQUALITY) || (isTree && SYMMETRIC.contains(symbol))) {
       return;
     }
-    SqlType type = key.type() == null ? table.column(key.column()).type() : key.type();
     int taken = CLASSES.typeOf(CLASSES.find(method, key.operatorClass(), type));
     for (OperatorDef operator : session.catalog().functions().operators(symbol)) {
       if (operator.right().equals(operator.left()) && operator.right().oid() == taken) {

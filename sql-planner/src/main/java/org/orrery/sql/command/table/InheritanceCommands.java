@@ -36,6 +36,7 @@ import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.relation.Inherited;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -71,6 +72,7 @@ final class InheritanceCommands {
             SqlState.INVALID_OBJECT_DEFINITION, "\"%s\" is not partitioned", parent.name());
       }
       requireAlike(parent, schema.oid(), "create");
+      PendingWork.requireNone(session, parent, "CREATE TABLE .. PARTITION OF");
       parents.add(parent);
     }
     return parents;

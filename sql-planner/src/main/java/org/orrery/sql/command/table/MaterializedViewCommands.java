@@ -28,6 +28,7 @@ import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
@@ -131,6 +132,7 @@ public final class MaterializedViewCommands {
       }
       checkConcurrent(table, view);
     }
+    PendingWork.requireNone(session, table, "REFRESH MATERIALIZED VIEW");
     session.maintain(
         table,
         () -> {

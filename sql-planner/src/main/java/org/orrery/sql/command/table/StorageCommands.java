@@ -39,6 +39,7 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
+import org.orrery.sql.table.TableCounts;
 import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
@@ -384,6 +385,7 @@ public final class StorageCommands {
           && index.method().equals(IndexEntry.BTREE)
           && TableRows.exist(session, locked)) {
         session.maintain(locked, () -> new TableRewrite(session).cluster(locked, index));
+        new TableCounts(session).record(locked.oid());
       }
     }
     for (InheritanceEntry part : session.catalog().children(index.oid())) {

@@ -16,8 +16,11 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.parser.ast.DdlStatement.CreateCompositeType;
@@ -58,6 +61,12 @@ public final class TypeCommands {
               type.type().oid(),
               type.typmod(),
               collation(type, column.collation())));
+    }
+    int schema = Names.creationSchema(session, create.name()).oid();
+    String name = create.name().name();
+    if (session.catalog().relation(schema, name) instanceof SequenceEntry
+        || session.catalog().find(IndexEntry.class, schema, name) != null) {
+      throw Names.duplicate(name);
     }
     int relation = (int) session.tables().catalog().allocateOids(1);
     define(create.name(), new TypeEntry.Composite(relation, fields, fields.size()));
@@ -125,9 +134,13 @@ public final class TypeCommands {
     if ((taken != null
             && AvailableExtension.isCreated(
                 session.catalog(), AvailableExtension.ofType(taken.oid())))
-        || session.catalog().relation(schema.oid(), name) != null) {
+        || hasRowType(session.catalog().relation(schema.oid(), name))) {
       throw OrreryException.of(SqlState.DUPLICATE_OBJECT, "type \"%s\" already exists", name);
     }
+  }
+
+  private static boolean hasRowType(@Nullable Relation relation) {
+    return relation != null && RowTypes.oid(relation) != 0;
   }
 
   private static String arrayName(Catalog catalog, SchemaEntry schema, String name) {

@@ -18,6 +18,7 @@ import org.orrery.storage.api.Snapshot;
 public final class QueryExecution implements Execution {
 
   private final PlannedStatement planned;
+  private final List<PlannedStatement> running;
   private ExecutionContext context;
 
   private boolean isCursor;
@@ -27,8 +28,15 @@ public final class QueryExecution implements Execution {
   private boolean isDone;
   private long rowsWritten;
 
-  public QueryExecution(PlannedStatement planned, ExecutionContext context) {
+  /**
+   * A run that has not begun.
+   *
+   * @param running the session's statements at work, which this one joins while it computes rows
+   */
+  public QueryExecution(
+      PlannedStatement planned, ExecutionContext context, List<PlannedStatement> running) {
     this.planned = planned;
+    this.running = running;
     this.context = context;
   }
 
@@ -57,12 +65,17 @@ public final class QueryExecution implements Execution {
       first = null;
       return ahead;
     }
-    while (true) {
-      try {
-        return nextBatch();
-      } catch (OrreryException e) {
-        restart(e);
+    running.add(planned);
+    try {
+      while (true) {
+        try {
+          return nextBatch();
+        } catch (OrreryException e) {
+          restart(e);
+        }
       }
+    } finally {
+      running.removeLast();
     }
   }
 

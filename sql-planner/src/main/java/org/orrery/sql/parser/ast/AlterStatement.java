@@ -92,6 +92,20 @@ public sealed interface AlterStatement extends Definition {
   record AlterExtension(String name, @Nullable String version, int position)
       implements AlterStatement {}
 
+  /**
+   * ALTER EXTENSION … ADD or DROP, or ALTER … [NO] DEPENDS ON EXTENSION.
+   *
+   * @param isMember true for ALTER EXTENSION
+   */
+  record LinkToExtension(
+      String extension,
+      ObjectKind kind,
+      ObjectReference object,
+      boolean isMember,
+      boolean isAdded,
+      int position)
+      implements AlterStatement {}
+
   /** ALTER DATABASE … SET or RESET. */
   record AlterDatabaseSet(String name, UtilityStatement.VariableStatement change, int position)
       implements AlterStatement {}
@@ -119,6 +133,7 @@ public sealed interface AlterStatement extends Definition {
       case AddEnumValue _, RenameEnumValue _ -> "ALTER TYPE";
       case AlterDomain _ -> "ALTER DOMAIN";
       case AlterExtension _ -> "ALTER EXTENSION";
+      case LinkToExtension link -> "ALTER " + (link.isMember() ? "EXTENSION" : link.kind().sql());
       case AlterDatabaseSet _, AlterDatabase _ -> "ALTER DATABASE";
       case AlterSystem _ -> "ALTER SYSTEM";
     };

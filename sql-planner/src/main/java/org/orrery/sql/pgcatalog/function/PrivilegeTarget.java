@@ -159,6 +159,15 @@ enum PrivilegeTarget {
       return SecuredObject.of(catalog, relation);
     }
     IndexEntry index = catalog.index(oid);
-    return index == null ? null : SecuredObject.of(catalog, index);
+    if (index != null) {
+      return SecuredObject.of(catalog, index);
+    }
+    for (TypeEntry type : catalog.definedTypes()) {
+      if (type.definition() instanceof TypeEntry.Composite fields && fields.relationOid() == oid) {
+        return new SecuredObject(
+            Grantable.TABLE, SystemClasses.PG_CLASS, oid, type.ownerOid(), "table", type.name());
+      }
+    }
+    return null;
   }
 }

@@ -134,7 +134,7 @@ final class ClassRows {
           .set("relam", CLASSES.method(index.method()))
           .set("relnatts", IndexColumns.count(index))
           .set("relpages", analysis(catalog, index.tableOid()).pages())
-          .set("reltuples", (float) analysis(catalog, index.tableOid()).rows())
+          .set("reltuples", (float) Math.max(0, analysis(catalog, index.tableOid()).rows()))
           .set("reloptions", index.parameters().isEmpty() ? null : index.parameters())
           .set("relreplident", 'n');
     }

@@ -74,6 +74,8 @@ public final class CommandObjects {
           case AlterStatement.AlterSequence alter -> relation(alter.name(), null);
           case AlterStatement.RenameMember rename when !rename.constraint() ->
               relation(rename.name(), rename.memberName());
+          case AlterStatement.SetSchema set when tag.endsWith(" TABLE") ->
+              relation(set.object().name(), null);
           case DdlStatement.RefreshMaterializedView refresh -> relation(refresh.name(), null);
           default -> null;
         };

@@ -1,0 +1,53 @@
+-- A table cannot be redefined by a function of a statement that uses it.
+CREATE FUNCTION run(q text) RETURNS int LANGUAGE plpgsql AS $$BEGIN EXECUTE q; RETURN 1; END$$;
+CREATE TABLE u (a int);
+INSERT INTO u VALUES (1);
+--> 1 row
+SELECT run('TRUNCATE u') FROM u;
+--> ERROR | 55006 | cannot TRUNCATE "u" because it is being used by active queries in this session
+--> context: SQL statement "TRUNCATE u"¶PL/pgSQL function run(text) line 1 at EXECUTE
+SELECT run('ALTER TABLE u ADD b int') FROM u;
+--> ERROR | 55006 | cannot ALTER TABLE "u" because it is being used by active queries in this session
+--> context: SQL statement "ALTER TABLE u ADD b int"¶PL/pgSQL function run(text) line 1 at EXECUTE
+SELECT run('CREATE INDEX ON u (a)') FROM u;
+--> ERROR | 55006 | cannot CREATE INDEX "u" because it is being used by active queries in this session
+--> context: SQL statement "CREATE INDEX ON u (a)"¶PL/pgSQL function run(text) line 1 at EXECUTE
+SELECT run('DROP TABLE u') FROM u;
+--> ERROR | 55006 | cannot DROP TABLE "u" because it is being used by active queries in this session
+--> context: SQL statement "DROP TABLE u"¶PL/pgSQL function run(text) line 1 at EXECUTE
+SELECT run('ALTER TABLE ' || 'u'::regclass || ' ADD b int');
+--> (run int4)
+--> 1
+CREATE MATERIALIZED VIEW m AS SELECT 1 AS a;
+--> 1 row
+SELECT run('REFRESH MATERIALIZED VIEW m') FROM m;
+--> ERROR | 55006 | cannot REFRESH MATERIALIZED VIEW "m" because it is being used by active queries in this session
+--> context: SQL statement "REFRESH MATERIALIZED VIEW m"¶PL/pgSQL function run(text) line 1 at EXECUTE
+SELECT run('REFRESH MATERIALIZED VIEW m') FROM u;
+--> (run int4)
+--> 1
+
+-- The row would go to the default partition, although the new partition is for it.
+CREATE TABLE p (k int) PARTITION BY LIST (k);
+CREATE TABLE p0 PARTITION OF p DEFAULT;
+INSERT INTO p SELECT run('CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1)');
+--> ERROR | 55006 | cannot CREATE TABLE .. PARTITION OF "p" because it is being used by active queries in this session
+--> context: SQL statement "CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1)"¶PL/pgSQL function run(text) line 1 at EXECUTE
+INSERT INTO p VALUES (2);
+--> 1 row
+SELECT run('TRUNCATE p0') FROM p0;
+--> ERROR | 55006 | cannot TRUNCATE "p0" because it is being used by active queries in this session
+--> context: SQL statement "TRUNCATE p0"¶PL/pgSQL function run(text) line 1 at EXECUTE
+
+-- A key stays while checks of it are put off.
+CREATE TABLE k (a int PRIMARY KEY);
+CREATE TABLE r (a int REFERENCES k DEFERRABLE INITIALLY DEFERRED);
+INSERT INTO k VALUES (1);
+--> 1 row
+BEGIN;
+DELETE FROM k;
+--> 1 row
+ALTER TABLE r DROP CONSTRAINT r_a_fkey;
+--> ERROR | 55006 | cannot ALTER TABLE "k" because it has pending trigger events
+ROLLBACK;
+ALTER TABLE r DROP CONSTRAINT r_a_fkey;
