@@ -7,7 +7,6 @@ SELECT relname, reltuples FROM pg_class WHERE oid IN ('t'::regclass, 't_pkey'::r
 --> t | -1
 --> t_pkey | 0
 CREATE INDEX tb ON t (b);
-REINDEX TABLE t;
 SELECT relname, reltuples, relpages > 0 AS has_pages FROM pg_class WHERE oid IN ('t'::regclass, 'tb'::regclass) ORDER BY 1;
 --> (relname name, reltuples float4, has_pages bool)
 --> t | 30 | t
@@ -62,3 +61,14 @@ DROP ROUTINE missing;
 COMMENT ON COLUMN s.last_value IS 'no';
 --> ERROR | 42809 | cannot set comment on relation "s"
 --> detail: This operation is not supported for sequences.
+
+DELETE FROM t WHERE a > 10;
+--> 20 rows
+REINDEX TABLE t;
+SELECT reltuples FROM pg_class WHERE oid = 't'::regclass;
+--> (reltuples float4)
+--> 10
+CREATE TABLE x (a int, b int, EXCLUDE (a WITH =) INCLUDE (b));
+SELECT conname FROM pg_constraint WHERE conrelid = 'x'::regclass;
+--> (conname name)
+--> x_a_b_excl

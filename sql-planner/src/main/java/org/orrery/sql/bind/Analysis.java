@@ -42,6 +42,7 @@ import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.Variables;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -130,6 +131,9 @@ final class Analysis {
 
   /** Whether each of the {@link #writes} sees what those before it have written. */
   boolean areWritesInTurn;
+
+  /** The last SELECT among the actions of the rules that the statement fires. */
+  PlannedStatement.@Nullable RuleQuery ruleQuery;
 
   private int numbers;
   private int inlined;

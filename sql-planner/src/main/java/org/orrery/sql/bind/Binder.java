@@ -5,7 +5,6 @@ import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
-import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.InsertStatement;
@@ -91,28 +90,17 @@ public final class Binder {
       RelNode rel,
       List<Target> columns,
       List<RowIdColumns> rowIds) {
-    var outputs = new ArrayList<ResultColumn>();
-    for (Target column : columns) {
-      outputs.add(
-          new ResultColumn(
-              column.name(),
-              column.tableOid(),
-              column.columnNumber(),
-              column.value().type(),
-              column.value().typmod(),
-              (short) 0,
-              DerivedCollation.oid(column.collation()),
-              column.value().declared()));
-    }
+
     return new BoundStatement(
         kind,
         Spools.inlineSingle(analysis, withWrites(analysis, rel)),
-        outputs,
+        columns.stream().map(Target::described).toList(),
         analysis.parameters.finish(),
         analysis.dependencies,
         analysis.accesses.finish(),
         rowIds,
-        analysis.namesPresent);
+        analysis.namesPresent,
+        analysis.ruleQuery);
   }
 
   private static RelNode withWrites(Analysis analysis, RelNode rel) {

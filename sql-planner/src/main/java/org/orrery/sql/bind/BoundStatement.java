@@ -5,10 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Kind;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -23,6 +25,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
+ * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
  */
 public record BoundStatement(
     Kind kind,
@@ -32,7 +35,8 @@ public record BoundStatement(
     Map<Integer, LockMode> dependencies,
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
-    boolean namesPresent) {
+    boolean namesPresent,
+    PlannedStatement.@Nullable RuleQuery ruleQuery) {
 
   public BoundStatement {
     columns = List.copyOf(columns);

@@ -41,6 +41,7 @@ import org.orrery.sql.pgcatalog.text.UpdatableViews;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.PlannedStatement;
 
 /**
  * Binds INSERT, UPDATE and DELETE together with the actions of the rules that they fire.
@@ -63,9 +64,14 @@ final class RuleBinder {
    * A rule that a statement fires on a relation.
    *
    * @param rows stands for OLD and NEW in the action; null when the action does without them
+   * @param isQuery whether the action is a SELECT
    */
   private record Firing(
-      Query cause, Relation relation, RuleEntry rule, TableRef.@Nullable Relation rows) {}
+      Query cause,
+      Relation relation,
+      RuleEntry rule,
+      TableRef.@Nullable Relation rows,
+      boolean isQuery) {}
 
   /** A bound statement, whose result is kept under a number. */
   private record Step(Query query, int number, RelNode rel) {}
@@ -289,7 +295,12 @@ final class RuleBinder {
                   || !RuleActions.isUnconditional(cause.statement())
                   || !RuleActions.rowsNamed(action).isEmpty());
       var firing =
-          new Firing(cause, relation, rule, isJoined ? RuleActions.newRowsReference() : null);
+          new Firing(
+              cause,
+              relation,
+              rule,
+              isJoined ? RuleActions.newRowsReference() : null,
+              action instanceof SelectStatement);
       // Stored actions list the columns that they insert into.
       for (PreparableStatement each : RuleActions.joined(action, firing.rows(), List::of)) {
         var returning = new ArrayList<TargetItem>();
@@ -316,6 +327,11 @@ final class RuleBinder {
   private Outcome itself(Query query, RuleRows.@Nullable Filter filter) {
     BoundQuery bound = bound(query, query.statement(), filter);
     var step = new Step(query, analysis.nextNumber(), bound.rel());
+    if (query.firing() != null && query.firing().isQuery()) {
+      analysis.ruleQuery =
+          new PlannedStatement.RuleQuery(
+              step.number(), bound.columns().stream().map(Target::described).toList());
+    }
     if (RuleActions.returning(query.statement()).isEmpty()) {
       return new Outcome(List.of(step), null);
     }

@@ -2,6 +2,7 @@ package org.orrery.sql.bind;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 
 /**
@@ -53,5 +54,18 @@ record Target(
 
   Target withName(String newName) {
     return new Target(newName, value, tableOid, columnNumber, fields, collation);
+  }
+
+  /** The column as a client is told it. */
+  ResultColumn described() {
+    return new ResultColumn(
+        name,
+        tableOid,
+        columnNumber,
+        value.type(),
+        value.typmod(),
+        (short) 0,
+        DerivedCollation.oid(collation),
+        value.declared());
   }
 }

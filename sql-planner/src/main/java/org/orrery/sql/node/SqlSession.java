@@ -206,6 +206,8 @@ public final class SqlSession implements BackendSession {
       if (columns != null) {
         execution.begin();
         sink.beginRows(router.withCursorFormats(statement, columns));
+      } else {
+        execution.showRuleRows(sink);
       }
       var portal =
           new Portal("", part.text(), statement, columns, execution, statementMicros, false, false);

@@ -86,7 +86,8 @@ public final class SqlPlanner implements StatementPlanner {
         dependencies(bound, context.catalog()),
         bound.privileges(),
         bound.rowIds(),
-        bound.namesPresent());
+        bound.namesPresent(),
+        bound.ruleQuery());
   }
 
   @Override

@@ -25,6 +25,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
+ * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
  */
 public record PlannedStatement(
     Kind kind,
@@ -34,7 +35,8 @@ public record PlannedStatement(
     List<Dependency> dependencies,
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
-    boolean namesPresent) {
+    boolean namesPresent,
+    @Nullable RuleQuery ruleQuery) {
 
   public PlannedStatement {
     columns = columns == null ? null : List.copyOf(columns);
@@ -83,6 +85,13 @@ public record PlannedStatement(
    * @param mode how it is locked while the transaction lasts
    */
   public record Dependency(Relation relation, LockMode mode) {}
+
+  /**
+   * A rule's SELECT action, whose rows the client of a simple query gets.
+   *
+   * @param number under which the execution keeps the rows
+   */
+  public record RuleQuery(int number, List<ResultColumn> columns) {}
 
   /** What a statement does. */
   public enum Kind {

@@ -534,6 +534,7 @@ final class FakePlanner implements StatementPlanner {
         dependencies,
         RequiredPrivileges.NONE,
         List.of(),
-        false);
+        false,
+        null);
   }
 }

@@ -2,6 +2,7 @@ package org.orrery.sql.command.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.orrery.base.error.OrreryException;
@@ -33,7 +34,6 @@ import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.Constraint;
 import org.orrery.sql.parser.ast.DdlStatement.CreateIndex;
-import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.text.IndexColumns;
@@ -43,6 +43,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
+import org.orrery.sql.table.TableCounts;
 import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableKeys;
@@ -147,7 +148,15 @@ public final class IndexCommands {
         given != null
             ? given
             : Names.choose(
-                table.name(), about(table, keys, create), "idx", taken -> isTaken(table, taken));
+                table.name(),
+                about(
+                    table,
+                    keys,
+                    create.include().stream()
+                        .map(each -> Objects.requireNonNullElse(each.column(), "expr"))
+                        .toList()),
+                "idx",
+                taken -> isTaken(table, taken));
     var inherited = new InheritedKeys(session);
     Set<Integer> former = inherited.of(table);
     int oid = (int) session.tables().catalog().allocateOids(1);
@@ -210,9 +219,9 @@ public final class IndexCommands {
   /** Makes an index of a table with rows, in the name of the table's owner. */
   void build(TableEntry table, IndexEntry written) {
     session.maintain(table, () -> buildAsOwner(table, written));
-if (session.catalog().chunkOf(table.oid()) == null) {
-new TableCounts(session).record(table.oid());
-}
+    if (session.catalog().chunkOf(table.oid()) == null) {
+      new TableCounts(session).record(table.oid());
+    }
   }
 
   private void buildAsOwner(TableEntry table, IndexEntry written) {
@@ -365,17 +374,14 @@ new TableCounts(session).record(table.oid());
     return Names.isTaken(session.catalog(), table.schemaOid(), name);
   }
 
-  private static String about(TableEntry table, List<IndexEntry.Key> keys, CreateIndex create) {
+  private static String about(TableEntry table, List<IndexEntry.Key> keys, List<String> included) {
     var names = new ArrayList<String>();
     for (IndexEntry.Key key : keys) {
       String sql = key.expressionSql();
       String base = sql == null ? table.column(key.column()).name() : IndexColumns.nameOf(sql);
       addName(names, base);
     }
-    for (IndexElement element : create.include()) {
-      String column = element.column();
-      addName(names, column == null ? "expr" : column);
-    }
+    included.forEach(each -> addName(names, each));
     return Names.joined(names);
   }
 
@@ -502,7 +508,7 @@ new TableCounts(session).record(table.oid());
             ? given
             : Names.choose(
                 table.name(),
-                about(table, keys, create),
+                about(table, keys, key.included()),
                 "excl",
                 candidate -> takenNames.contains(candidate) || isTaken(table, candidate));
     return new IndexEntry(

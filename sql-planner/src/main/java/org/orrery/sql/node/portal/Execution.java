@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.pgwire.spi.ResultSink;
 
 /** A statement being run. Thread: the session's. */
 public interface Execution extends AutoCloseable {
@@ -16,6 +17,9 @@ public interface Execution extends AutoCloseable {
    * plans, and writes all rows before it gives the first one of RETURNING.
    */
   default void begin() {}
+
+  /** Has a write that gives no rows send those of a rule's SELECT, as a simple query does. */
+  default void showRuleRows(ResultSink sink) {}
 
   /** The next rows, valid until the next call; null at the end, when everything is done. */
   @Nullable Batch next();

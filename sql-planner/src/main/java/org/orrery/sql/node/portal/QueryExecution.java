@@ -1,15 +1,18 @@
 package org.orrery.sql.node.portal;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.Snapshot;
@@ -22,6 +25,7 @@ public final class QueryExecution implements Execution {
   private ExecutionContext context;
 
   private boolean isCursor;
+  private @Nullable ResultSink ruleClient;
   private boolean hasGiven;
   private @Nullable Operator operator;
   private @Nullable Batch first;
@@ -44,6 +48,11 @@ public final class QueryExecution implements Execution {
   public QueryExecution forCursor() {
     isCursor = true;
     return this;
+  }
+
+  @Override
+  public void showRuleRows(ResultSink sink) {
+    ruleClient = sink;
   }
 
   @Override
@@ -109,6 +118,7 @@ public final class QueryExecution implements Execution {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         rowsWritten += ((LongVector) batch.column(0)).getLong(batch.position(0));
       }
+      sendRuleRows();
       close();
       return null;
     }
@@ -118,6 +128,17 @@ public final class QueryExecution implements Execution {
     }
     hasGiven = true;
     return batch;
+  }
+
+  private void sendRuleRows() {
+    PlannedStatement.RuleQuery query = planned.ruleQuery();
+    if (query != null && ruleClient != null) {
+      ruleClient.beginRows(query.columns());
+      RowStore.Reader rows = Objects.requireNonNull(context.stored(query.number())).reader();
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        ruleClient.rows(batch, context.format());
+      }
+    }
   }
 
   /** Whether it only reads. */
