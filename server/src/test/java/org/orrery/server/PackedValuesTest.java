@@ -195,6 +195,34 @@ class PackedValuesTest {
   }
 
   @Test
+  void timeWithoutAnOffsetGetsTheOffsetOfToday() {
+    // This zone was two hours ahead in January 2000, and has been three all year since 2016.
+    var _ = both("SET TimeZone = 'Europe/Istanbul'; ALTER TABLE t ALTER e TYPE timetz");
+    String sql = insert(300).replace("'2024-01-02 03:04'::timestamptz", "'03:04'");
+    var _ = both(sql);
+    assertThat(both(sql)).hasSize(300);
+  }
+
+  @Test
+  void routinesDoNotTakeTheRowsOfTheClientsStatement() {
+    var _ = both(insert(200));
+    var _ =
+        both(
+            """
+            CREATE TABLE seen (LIKE t);
+            CREATE FUNCTION sees() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+              EXECUTE 'INSERT INTO seen (n, a) VALUES (0, 0)' || repeat(', (0, 1)', 1100);
+              RETURN NULL;
+            END $$;
+            CREATE TRIGGER sees AFTER INSERT ON t EXECUTE FUNCTION sees()
+            """);
+    // The session takes no rows for a short text, which in bytes may be long enough for the node.
+    assertThat(both(insert(2))).hasSize(2);
+    assertThat(node.packed).isNotNull();
+    assertThat(both("SELECT count(*) FROM seen")).containsExactly("1101");
+  }
+
+  @Test
   void damagedTextsEndAlike() {
     var random = new Random(Long.getLong("orrery.seed", 21));
     String noise = "(),'-.e0 ;:$\\/*";

@@ -55,3 +55,6 @@ SELECT sum(price) FROM readings WHERE since < now() - interval '1 day' AND since
 
 -- The text 'now' is the transaction's time on every node.
 SELECT count(*) FROM readings WHERE ('now' || left(id::text, 0))::timestamptz = now();
+
+-- Calls whose numbers differ only in scale have different values.
+SELECT device, max(concat(1.0) || device), max(concat(1.00) || device), min(value) FROM readings GROUP BY 1 ORDER BY 1;

@@ -29,6 +29,8 @@ public final class ConstantColumn {
           BuiltinTypes.FLOAT8,
           BuiltinTypes.NUMERIC);
 
+  private static final @Nullable SqlType TIMETZ_ARRAY = BuiltinTypes.arrayOf(BuiltinTypes.TIMETZ);
+
   /** What the text of a constant means. */
   public interface Meanings {
 
@@ -143,6 +145,10 @@ public final class ConstantColumn {
 
   /** Whether a type may read a text as a time that depends on the present one. */
   public static boolean mayNamePresent(String text, SqlType type) {
+    if (type == BuiltinTypes.TIMETZ || type == TIMETZ_ARRAY) {
+      // Without an offset it gets the one that the session's zone has today.
+      return true;
+    }
     // Arrays, ranges and rows may have dates and times in them.
     return "DARC".indexOf(type.category()) >= 0 && DatetimeWords.mayNamePresent(text);
   }

@@ -61,7 +61,7 @@ final class RoutineStatements implements StatementRunner {
 
   @Override
   public List<ParsedStatement> parse(String sql) {
-    return session.router().statements().parse(sql);
+    return session.router().statements().parseComposed(sql);
   }
 
   @Override

@@ -130,11 +130,18 @@ final class Statements {
     return byName.values();
   }
 
-  /** The statements of a text that may come again. */
+  /** The statements of the client's present message, whose rows its node may have read. */
   List<ParsedStatement> parse(String sql) {
+    return sql.length() > PLAN_CHARACTERS_MAX
+        ? RelayedValues.parse(sql, session.access().dialect(), session.client())
+        : parseComposed(sql);
+  }
+
+  /** The statements of a text that may come again. */
+  List<ParsedStatement> parseComposed(String sql) {
     Dialect dialect = session.access().dialect();
     if (sql.length() > PLAN_CHARACTERS_MAX) {
-      return RelayedValues.parse(sql, dialect, session.client());
+      return PgParser.parse(sql, dialect);
     }
     Parsed known = trees.get(sql);
     if (known == null || !known.dialect.equals(dialect)) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Numeric;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -21,17 +22,24 @@ public sealed interface Expr {
 
   /** A value as given by {@link org.orrery.data.Vector#get}. */
   record Constant(@Nullable Object value, SqlType type) implements Expr {
-    /** Bytes are compared too, so expressions that were equal stay so on another node. */
+    /**
+     * Bytes are compared too, so expressions that were equal stay so on another node. 1.0 and 1.00
+     * differ, for one cannot stand for the other.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Constant that
-          && Objects.deepEquals(value, that.value)
+          && Objects.deepEquals(withScale(value), withScale(that.value))
           && type.equals(that.type);
     }
 
     @Override
     public int hashCode() {
       return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+    }
+
+    private static @Nullable Object withScale(@Nullable Object value) {
+      return value instanceof Numeric number && number.isFinite() ? number.value() : value;
     }
   }
 
