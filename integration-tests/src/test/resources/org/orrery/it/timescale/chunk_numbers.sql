@@ -34,3 +34,17 @@ TABLE numbers;
 --> 0 | 10 | 0
 --> 10 | 15 | 2
 --> 30 | 35 | 5
+
+-- Tables that a dump of only the schema has left do not hide the chunks of a new hypertable.
+BEGIN;
+CREATE TABLE unhidden (at date NOT NULL);
+DO $$ DECLARE id int := nextval('_timescaledb_catalog.hypertable_id_seq'); chunk int := nextval('_timescaledb_catalog.chunk_id_seq'); BEGIN EXECUTE format('CREATE TABLE _timescaledb_internal._hyper_%s_%s_chunk (); CREATE TABLE _timescaledb_internal._materialized_hypertable_%s ()', id + 1, chunk + 1, id + 2); END $$;
+SELECT hypertable_id - currval('_timescaledb_catalog.hypertable_id_seq') AS later FROM create_hypertable('unhidden', 'at');
+--> (later int8)
+--> 3
+INSERT INTO unhidden VALUES ('2026-01-01');
+--> 1 rows
+SELECT c::text::regclass = c AS is_found FROM show_chunks('unhidden') AS c;
+--> (is_found bool)
+--> t
+ROLLBACK;

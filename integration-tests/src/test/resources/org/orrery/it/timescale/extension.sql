@@ -28,6 +28,7 @@ INSERT INTO m VALUES ('2026-01-01', 1);
 SELECT tableoid::regclass FROM m;
 --> (tableoid regclass)
 --> m
+DO $$ BEGIN PERFORM delete_job(job_id) FROM timescaledb_information.jobs WHERE job_id >= 1000; END $$;
 CREATE SCHEMA elsewhere;
 CREATE EXTENSION timescaledb SCHEMA elsewhere;
 SELECT elsewhere.time_bucket('1 day', timestamptz '2026-01-01 10:00');
@@ -64,6 +65,7 @@ CREATE MATERIALIZED VIEW v WITH (timescaledb.materialized_only) AS SELECT 1;
 BEGIN;
 SET LOCAL client_min_messages = warning;
 CREATE EXTENSION IF NOT EXISTS timescaledb;
+DO $$ BEGIN PERFORM delete_job(job_id) FROM timescaledb_information.jobs WHERE job_id >= 1000; END $$;
 CREATE SCHEMA elsewhere;
 CREATE TABLE elsewhere.stays (at date NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
 DROP SCHEMA public CASCADE;

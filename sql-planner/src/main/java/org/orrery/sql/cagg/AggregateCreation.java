@@ -206,7 +206,7 @@ public final class AggregateCreation {
       String name,
       List<ColumnEntry> shown) {
     CatalogValue catalog = session.catalog();
-    int id = ObjectNumbers.next(catalog, session.tables().sequences(), ObjectNumbers.HYPERTABLE);
+    int id = ObjectNumbers.nextHypertable(catalog, session.tables().sequences());
     int groups = query.groupTargets().size();
     int oid = (int) session.tables().catalog().allocateOids(OIDS + 1 + groups);
     TableEntry table = table(query, options, id, oid + 1, shown);

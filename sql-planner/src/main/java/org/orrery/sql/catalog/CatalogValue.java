@@ -415,6 +415,12 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     return relation != null ? relation : chunks().named(schemaOid, name);
   }
 
+  /** Whether a schema has a relation other than a chunk whose name begins with a prefix. */
+  boolean hasRelationLike(int schemaOid, String prefix) {
+    Name next = relationsByName.ceilingKey(new Name(schemaOid, prefix));
+    return next != null && next.schemaOid() == schemaOid && next.name().startsWith(prefix);
+  }
+
   private ChunkRelations chunks() {
     return new ChunkRelations(this, hypertables, fixed.chunks());
   }

@@ -75,6 +75,21 @@ public final class ObjectNumbers {
   }
 
   /**
+   * A number for a new hypertable that no relation has in its name. A dump of only the schema
+   * brings chunks as plain tables, which would hide a new hypertable's chunks of the same names.
+   */
+  public static int nextHypertable(CatalogValue catalog, SequenceStore sequences) {
+    int schema = SystemSchemas.TIMESCALEDB_INTERNAL;
+    while (true) {
+      int id = next(catalog, sequences, HYPERTABLE);
+      if (!catalog.hasRelationLike(schema, "_hyper_" + id + "_")
+          && catalog.relation(schema, "_materialized_hypertable_" + id) == null) {
+        return id;
+      }
+    }
+  }
+
+  /**
    * The highest numbers in a catalog whose objects are older than the sequences.
    *
    * @param lastChunk the highest number that a chunk can have

@@ -230,6 +230,21 @@ final class PersistentMap<K, V> extends AbstractMap<K, V> {
     return found == null ? null : found.getValue();
   }
 
+  /** The least key that is not less than another; null when there is none. */
+  @Nullable K ceilingKey(K wanted) {
+    K found = null;
+    Node<K, V> node = root;
+    while (node != null) {
+      if (order.compare(wanted, node.getKey()) <= 0) {
+        found = node.getKey();
+        node = node.left;
+      } else {
+        node = node.right;
+      }
+    }
+    return found;
+  }
+
   @Override
   public boolean containsKey(@Nullable Object key) {
     return find(key) != null;

@@ -129,8 +129,7 @@ public final class HypertableCreation {
     // As in TimescaleDB, a table that is refused for its keys has taken a number.
     int id =
         given == 0
-            ? ObjectNumbers.next(
-                session.catalog(), session.tables().sequences(), ObjectNumbers.HYPERTABLE)
+            ? ObjectNumbers.nextHypertable(session.catalog(), session.tables().sequences())
             : given;
     List<IndexEntry> indexes = session.catalog().indexes(table.oid());
     HypertableKeys.check(table, indexes, time.column());
