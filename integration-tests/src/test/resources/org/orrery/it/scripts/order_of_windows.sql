@@ -34,3 +34,15 @@ select a from t order by a using operator(order_of_windows.<);
 --> ERROR | 42809 | operator < is not a valid ordering operator
 --> position: 34
 --> hint: Ordering operators must be "<" or ">" members of btree operator families.
+select bool_and(n = m), bool_and(n = place) from (select *, rank() over (order by r) place from (select random() r, row_number() over (order by random()) n, rank() over (order by random()) m from generate_series(1, 50)) s) u;
+--> (bool_and bool, bool_and bool)
+--> t | t
+create sequence s;
+select b, nextval('s') % 2 as half, count(*) over (partition by nextval('s') % 2) from (values (1), (1), (1)) v(b) order by 2;
+--> (b int4, half int8, count int8)
+--> 1 | 0 | 1
+--> 1 | 1 | 2
+--> 1 | 1 | 2
+select currval('s');
+--> (currval int8)
+--> 3

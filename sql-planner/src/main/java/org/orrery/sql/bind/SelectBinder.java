@@ -451,7 +451,7 @@ final class SelectBinder {
                 : reference;
           }
         };
-    replaceValues(value -> value.rex().accept(shuttle));
+    replaceValues(value -> windows.shown(rel, value.rex()).accept(shuttle));
     return rel;
   }
 

@@ -90,7 +90,7 @@ final class WindowBinder {
       var operators = new OperatorResolver(analysis);
       operators.requireEquality(value.type(), value.position());
       operators.requireOrdering(value.type(), value.position());
-      partition.add(calls.input(analysis.collations.grouped(value.rex())));
+      partition.add(calls.key(analysis.collations.grouped(value.rex())));
     }
     var order = new ArrayList<WindowCalls.Order>();
     for (SortItem item : definition.orderBy()) {
@@ -100,7 +100,7 @@ final class WindowBinder {
               new OperatorResolver(analysis), item, value.type(), item.expression().position());
       RexNode sorted =
           SortDirections.isBytewise(item) ? value.rex() : analysis.collations.ordered(value.rex());
-      var key = new WindowCalls.Order(calls.input(sorted), direction);
+      var key = new WindowCalls.Order(calls.key(sorted), direction);
       if (!order.contains(key)) {
         order.add(key);
       }

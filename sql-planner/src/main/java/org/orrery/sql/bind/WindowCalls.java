@@ -35,6 +35,13 @@ final class WindowCalls {
   private final List<Call> calls = new ArrayList<>();
   private int[] columns = new int[0];
 
+  /**
+   * The inputs that are volatile keys, and the columns that {@link #build} has given all inputs.
+   */
+  private final List<Integer> volatileKeys = new ArrayList<>();
+
+  private int[] places = new int[0];
+
   WindowCalls(Analysis analysis) {
     this.analysis = analysis;
   }
@@ -74,6 +81,34 @@ final class WindowCalls {
     return index;
   }
 
+  /** Index of a key of a window. As in PostgreSQL, equal keys are one, even volatile ones. */
+  int key(RexNode expression) {
+    int index = volatileKey(expression);
+    if (index < 0) {
+      index = input(expression);
+      if (!RexUtil.isDeterministic(expression)) {
+        volatileKeys.add(index);
+      }
+    }
+    return index;
+  }
+
+  private int volatileKey(RexNode expression) {
+    return volatileKeys.stream()
+        .filter(key -> inputs.get(key).equals(expression))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /**
+   * An entry of the select list over the node of {@link #build}: a volatile key is not computed
+   * again.
+   */
+  RexNode shown(RelNode rel, RexNode expression) {
+    int key = volatileKey(expression);
+    return key < 0 ? expression : analysis.rex.makeInputRef(rel, places[key]);
+  }
+
   /** Adds a call; equal ones are computed once. */
   Placeholder add(Call call, int position) {
     int index = calls.indexOf(call);
@@ -91,7 +126,7 @@ final class WindowCalls {
     for (int i = 0; i < names.size(); i++) {
       expressions.add(analysis.rex.makeInputRef(input, i));
     }
-    var places = new int[inputs.size()];
+    places = new int[inputs.size()];
     for (int i = 0; i < places.length; i++) {
       if (inputs.get(i) instanceof RexInputRef reference) {
         places[i] = reference.getIndex();
@@ -108,7 +143,7 @@ final class WindowCalls {
     }
     columns = new int[calls.size()];
     for (Spec spec : inTurn(windows.keySet())) {
-      rel = window(rel, spec, Objects.requireNonNull(windows.get(spec)), places);
+      rel = window(rel, spec, Objects.requireNonNull(windows.get(spec)));
     }
     return rel;
   }
@@ -141,7 +176,7 @@ final class WindowCalls {
         .toArray();
   }
 
-  private RelNode window(RelNode input, Spec spec, List<Integer> members, int[] places) {
+  private RelNode window(RelNode input, Spec spec, List<Integer> members) {
     var names = new ArrayList<>(input.getRowType().getFieldNames());
     var types = new ArrayList<RelDataType>();
     input.getRowType().getFieldList().forEach(field -> types.add(field.getType()));
@@ -163,12 +198,12 @@ final class WindowCalls {
     return new Rels.Window(
         input,
         spec.partition().stream().map(key -> places[key]).distinct().toList(),
-        collation(spec, places),
+        collation(spec),
         nodes,
         Rels.rowType(analysis.types, names, types));
   }
 
-  private static RelCollation collation(Spec spec, int[] places) {
+  private RelCollation collation(Spec spec) {
     var fields = new LinkedHashMap<Integer, RelFieldCollation>();
     for (Order order : spec.order()) {
       int column = places[order.input()];
