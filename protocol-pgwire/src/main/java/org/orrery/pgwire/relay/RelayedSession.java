@@ -1,5 +1,6 @@
 package org.orrery.pgwire.relay;
 
+import org.orrery.pgwire.port.Refusal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -176,9 +177,7 @@ public final class RelayedSession {
                 .withDetail(isStopping ? null : obstacle.replaceAll("\\P{ASCII}", "?"))
                 .withHint(
                     "Nothing unanswered took effect. Connect again, and repeat the transaction.");
-    var sink = new ByteSink(256);
-    new BackendEncoder(sink).error(ReportFields.fatal(error));
-    return sink.toByteArray();
+    return Refusal.message(error);
   }
 
   private void becomeReady(SessionNote note) {

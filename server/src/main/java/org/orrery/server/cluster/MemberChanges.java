@@ -83,7 +83,9 @@ final class MemberChanges {
                 "could not connect to node %s",
                 silent.getKey())
             .withDetail(silent.getValue())
-            .withHint("Start it first, with an empty data directory, --node and --peers.");
+            .withHint(
+                "Start it first, with an empty data directory, --node and --peers. Either all nodes"
+                    + " have certificates of one authority, or none has any.");
       }
       pause();
     }

@@ -1,5 +1,6 @@
 package org.orrery.sql.node.job;
 
+import org.slf4j.spi.LoggingEventBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,7 +117,7 @@ public final class JobScheduler implements JobControl, AutoCloseable {
       try {
         prepare(ofNode, database);
       } catch (OrreryException e) {
-        LOG.error(
+        logOf(e).log(
             "jobs.start.failed database={} state={} message={}",
             database.name(),
             e.state().code(),
@@ -249,10 +250,15 @@ public final class JobScheduler implements JobControl, AutoCloseable {
       setAlarm(ofNode, next);
     } catch (OrreryException e) {
       if (e.state() != SqlState.INVALID_CATALOG_NAME) {
-        LOG.error("jobs.look.failed state={} message={}", e.state().code(), e.message());
+        logOf(e).log("jobs.look.failed state={} message={}", e.state().code(), e.message());
         setAlarm(ofNode, ofNode.clock().wallMicros() + SLEEP_MICROS_MAX);
       }
     }
+  }
+
+  /** A node that stops, or leads no more, needs nobody's help: the next one runs the jobs. */
+  private static LoggingEventBuilder logOf(OrreryException error) {
+    return error.state() == SqlState.ADMIN_SHUTDOWN ? LOG.atDebug() : LOG.atError();
   }
 
   private boolean isAnotherLookWanted() {
