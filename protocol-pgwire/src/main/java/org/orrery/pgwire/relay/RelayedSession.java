@@ -1,6 +1,5 @@
 package org.orrery.pgwire.relay;
 
-import org.orrery.pgwire.port.Refusal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -12,10 +11,9 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
-import org.orrery.pgwire.codec.BackendEncoder;
 import org.orrery.pgwire.codec.PackingOffer;
-import org.orrery.pgwire.codec.ReportFields;
 import org.orrery.pgwire.codec.TlsOffer;
+import org.orrery.pgwire.port.Refusal;
 import org.orrery.pgwire.spi.CopyPacker;
 
 /**

@@ -1,6 +1,5 @@
 package org.orrery.sql.node.job;
 
-import org.slf4j.spi.LoggingEventBuilder;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +24,7 @@ import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.SessionAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Runs jobs when they are due, each at most once at a time. It looks at the jobs when it is woken,
@@ -117,11 +117,12 @@ public final class JobScheduler implements JobControl, AutoCloseable {
       try {
         prepare(ofNode, database);
       } catch (OrreryException e) {
-        logOf(e).log(
-            "jobs.start.failed database={} state={} message={}",
-            database.name(),
-            e.state().code(),
-            e.message());
+        logOf(e)
+            .log(
+                "jobs.start.failed database={} state={} message={}",
+                database.name(),
+                e.state().code(),
+                e.message());
       }
     }
     lock.lock();
