@@ -2,6 +2,7 @@ package org.orrery.sql.timeseries.toolkit;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.orrery.sql.exec.sort.RadixSort;
 
 /** Points of a series, which may come in any order. */
 final class Points {
@@ -32,17 +33,11 @@ final class Points {
   /** Puts the points into the order of time; points of one time keep their order. */
   Points sorted() {
     if (!isSorted) {
-      int[] order =
-          IntStream.range(0, count)
-              .boxed()
-              .sorted((a, b) -> Long.compare(times[a], times[b]))
-              .mapToInt(Integer::intValue)
-              .toArray();
-      long[] oldTimes = times.clone();
-      double[] oldValues = values.clone();
+      int[] order = IntStream.range(0, count).toArray();
+      new RadixSort(order, times).sort(0, count);
+      double[] unsorted = values.clone();
       for (int i = 0; i < count; i++) {
-        times[i] = oldTimes[order[i]];
-        values[i] = oldValues[order[i]];
+        values[i] = unsorted[order[i]];
       }
       isSorted = true;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.exec.sort.RadixSort;
 
 /**
  * {@code state_agg}: which state something was in, and when. Keeps all rows until they are there; a
@@ -101,19 +102,11 @@ final class States implements Summary<States> {
   }
 
   private void sort() {
-    boolean isSorted = true;
-    for (int i = 1; i < count && isSorted; i++) {
-      isSorted = times[i - 1] <= times[i];
-    }
-    if (!isSorted) {
-      int[] order =
-          IntStream.range(0, count)
-              .boxed()
-              .sorted((a, b) -> Long.compare(times[a], times[b]))
-              .mapToInt(Integer::intValue)
-              .toArray();
-      times = Arrays.stream(order).mapToLong(i -> times[i]).toArray();
-      states = Arrays.stream(order).map(i -> states[i]).toArray();
+    int[] order = IntStream.range(0, count).toArray();
+    new RadixSort(order, times).sort(0, count);
+    int[] unsorted = states.clone();
+    for (int i = 0; i < count; i++) {
+      states[i] = unsorted[order[i]];
     }
   }
 

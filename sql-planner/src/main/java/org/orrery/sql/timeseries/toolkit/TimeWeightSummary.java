@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.TimeWeight;
 import org.orrery.sql.function.FunctionList;
@@ -19,7 +20,9 @@ final class TimeWeightSummary implements Summary<TimeWeightSummary> {
 
   private final TimeWeight.Method method;
   private final Points points = new Points();
-  private final List<TimeWeight> parts = new ArrayList<>();
+
+  /** The summaries of a rollup; null for a summary of points. */
+  private @Nullable List<TimeWeight> parts;
 
   private TimeWeightSummary(TimeWeight.Method method) {
     this.method = method;
@@ -56,7 +59,7 @@ final class TimeWeightSummary implements Summary<TimeWeightSummary> {
         method, points.time(0), points.value(0), points.time(last), points.value(last), area);
   }
 
-  private TimeWeight ofParts() {
+  private TimeWeight joined(List<TimeWeight> parts) {
     parts.sort(Comparator.comparingLong(TimeWeight::firstTime));
     TimeWeight joined = parts.getFirst();
     for (TimeWeight next : parts.subList(1, parts.size())) {
@@ -75,7 +78,9 @@ final class TimeWeightSummary implements Summary<TimeWeightSummary> {
   @Override
   public void merge(TimeWeightSummary other) {
     points.addAll(other.points);
-    parts.addAll(other.parts);
+    if (parts != null && other.parts != null) {
+      parts.addAll(other.parts);
+    }
   }
 
   private static TimeWeightSummary decode(ByteBuffer bytes) {
@@ -83,17 +88,17 @@ final class TimeWeightSummary implements Summary<TimeWeightSummary> {
     bytes.get(value);
     TimeWeight part = TimeWeight.decode(value, 0, value.length);
     var summary = new TimeWeightSummary(part.method());
-    summary.parts.add(part);
+    summary.parts = new ArrayList<>(List.of(part));
     return summary;
   }
 
   @Override
   public byte[] encode() {
-    return (parts.isEmpty() ? ofPoints() : ofParts()).encode();
+    return (parts == null ? ofPoints() : joined(parts)).encode();
   }
 
   @Override
   public long retainedBytes() {
-    return points.retainedBytes() + (long) parts.size() * PART_BYTES;
+    return points.retainedBytes() + (parts == null ? 0 : (long) parts.size() * PART_BYTES);
   }
 }
