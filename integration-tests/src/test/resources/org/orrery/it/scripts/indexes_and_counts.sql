@@ -64,7 +64,7 @@ COMMENT ON COLUMN s.last_value IS 'no';
 
 DELETE FROM t WHERE a > 10;
 --> 20 rows
-REINDEX TABLE t;
+CLUSTER t USING tb;
 SELECT reltuples FROM pg_class WHERE oid = 't'::regclass;
 --> (reltuples float4)
 --> 10

@@ -39,3 +39,15 @@ SELECT to_regclass('t') AS t, to_regclass('i') AS i, to_regproc('f') AS f, to_re
 SELECT count(*) FROM pg_depend WHERE deptype = 'x';
 --> (count int8)
 --> 0
+
+CREATE FUNCTION tell() RETURNS event_trigger LANGUAGE plpgsql AS $$
+BEGIN RAISE NOTICE '%', (SELECT object_identity FROM pg_event_trigger_ddl_commands()); END$$;
+CREATE EVENT TRIGGER tell ON ddl_command_end WHEN TAG IN ('ALTER TABLE', 'ALTER FUNCTION', 'ALTER EXTENSION') EXECUTE FUNCTION tell();
+CREATE EXTENSION hstore;
+ALTER FUNCTION f() DEPENDS ON EXTENSION hstore;
+--> NOTICE | 00000 | objects_of_extensions.f()
+ALTER EXTENSION hstore ADD TABLE u;
+--> NOTICE | 00000 | hstore
+CREATE TABLE numbered (a serial);
+ALTER TABLE numbered SET SCHEMA public;
+--> NOTICE | 00000 | public.numbered

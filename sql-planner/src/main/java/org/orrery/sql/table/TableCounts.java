@@ -36,6 +36,7 @@ public final class TableCounts {
 
   /**
    * Records the size of a table that holds rows itself, as building an index does in PostgreSQL.
+   * The caller's locks must keep others from doing the same, or one of the commits fails.
    */
   public void record(int tableOid) {
     TableEntry table = TableTree.table(session.catalog(), tableOid);

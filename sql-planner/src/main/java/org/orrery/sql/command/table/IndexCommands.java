@@ -144,19 +144,7 @@ public final class IndexCommands {
     if (create.unique()) {
       HypertableKeys.check(table, keys);
     }
-    String name =
-        given != null
-            ? given
-            : Names.choose(
-                table.name(),
-                about(
-                    table,
-                    keys,
-                    create.include().stream()
-                        .map(each -> Objects.requireNonNullElse(each.column(), "expr"))
-                        .toList()),
-                "idx",
-                taken -> isTaken(table, taken));
+    String name = given != null ? given : chosenName(table, keys, create);
     var inherited = new InheritedKeys(session);
     Set<Integer> former = inherited.of(table);
     int oid = (int) session.tables().catalog().allocateOids(1);
@@ -372,6 +360,15 @@ public final class IndexCommands {
 
   private boolean isTaken(TableEntry table, String name) {
     return Names.isTaken(session.catalog(), table.schemaOid(), name);
+  }
+
+  private String chosenName(TableEntry table, List<IndexEntry.Key> keys, CreateIndex create) {
+    List<String> included =
+        create.include().stream()
+            .map(each -> Objects.requireNonNullElse(each.column(), "expr"))
+            .toList();
+    return Names.choose(
+        table.name(), about(table, keys, included), "idx", taken -> isTaken(table, taken));
   }
 
   private static String about(TableEntry table, List<IndexEntry.Key> keys, List<String> included) {

@@ -39,7 +39,6 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
-import org.orrery.sql.table.TableCounts;
 import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
@@ -246,9 +245,7 @@ public final class ReindexCommand {
     if (!recomputeKeys(table, rebuilt)) {
       session.tables().buildIndexes(session.catalog().storageSchema(table));
     }
-    if (!rebuilt.isEmpty()) {
-      new TableCounts(session).record(tableOid);
-    }
+
     for (TableEntry partition :
         TableTree.isPartitioned(session.catalog(), table)
             ? TableTree.children(session.catalog(), table)

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.CommentEntry;
+import org.orrery.sql.catalog.ExtensionLinkEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
@@ -116,6 +117,7 @@ public final class CommandObjects {
       case RoleStatement.AlterDefaultPrivileges alter ->
           done.add(new Done(tag, null, alter.grant().kind().sql() + "S"));
       case DdlStatement.Comment _ -> written.values().forEach(this::comment);
+      case AlterStatement.LinkToExtension link -> link(link);
       default -> {
         if (!tag.startsWith("DROP")) {
           definition();
@@ -126,6 +128,18 @@ public final class CommandObjects {
 
   private void note(String commandTag, ObjectAddress object) {
     done.add(new Done(commandTag, object, ""));
+  }
+
+  private void link(AlterStatement.LinkToExtension link) {
+    if (link.isMember()) {
+      note(tag, ObjectAddress.of(Objects.requireNonNull(before.extension(link.extension()))));
+      return;
+    }
+    for (CatalogEntry entry : written.values()) {
+      if (entry instanceof ExtensionLinkEntry made) {
+        note(tag, ObjectAddress.of(made.objectClassOid(), made.objectOid()));
+      }
+    }
   }
 
   private void comment(CatalogEntry entry) {
