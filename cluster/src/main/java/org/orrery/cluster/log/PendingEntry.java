@@ -12,10 +12,12 @@ public interface PendingEntry {
   void help();
 
   /**
-   * Waits until the entry is applied and as durable as proposed, and runs {@code then} before it
-   * returns, unless it throws.
+   * Waits until the entry is applied, and has {@code then} run once it is as durable as proposed.
+   * That never happens if the log fails first.
    *
-   * @param then short, and throws nothing; it may run on the thread of another proposer
+   * @param isAwaited whether to wait for a sync that another thread makes; else {@code then} may
+   *     run after the return
+   * @param then short, and throws nothing; it may run on another thread
    */
-  void await(Runnable then);
+  void finish(boolean isAwaited, Runnable then);
 }

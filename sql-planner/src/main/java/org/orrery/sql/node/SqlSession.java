@@ -28,6 +28,7 @@ import org.orrery.sql.log.SessionLog;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.transaction.Cancellation;
+import org.orrery.sql.node.transaction.LastCommit;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.node.transaction.SessionTransaction.State;
 import org.orrery.sql.node.transaction.SessionWaits;
@@ -56,6 +57,7 @@ public final class SqlSession implements BackendSession {
   private final SessionSettings settings;
   private final int userOid;
   private final SessionTransaction transaction;
+  private final LastCommit lastCommit;
   private final SimpleQueries simpleQueries = new SimpleQueries();
   private final Statements statements;
   private final Portals portals;
@@ -108,9 +110,17 @@ public final class SqlSession implements BackendSession {
     this.channels =
         new SessionChannels(node.sessions().channels(database), client.processId(), client::wake);
     this.counters = node.statistics().database(database.oid());
+    this.lastCommit = new LastCommit(client);
     this.transaction =
         new SessionTransaction(
-            node.tables(), node.catalog(), database, settings, locks, channels, counters);
+            node.tables(),
+            node.catalog(),
+            database,
+            settings,
+            locks,
+            channels,
+            counters,
+            lastCommit);
     this.access = new RunningSession(this, transaction);
     this.largeObjects = new LargeObjects(access);
     initial.applyRole(access);
@@ -155,7 +165,7 @@ public final class SqlSession implements BackendSession {
         parts.get(i).notices().forEach(this::notice);
         simpleStatement(parts.get(i), i == parts.size() - 1, sink);
       }
-      finishImplicit();
+      finishImplicit(mayGoAhead());
       log.end(null);
     } finally {
       transaction.shareAmongStatements(false);
@@ -172,7 +182,7 @@ public final class SqlSession implements BackendSession {
       transaction.ensure(statementMicros);
       access.newStatement(statementMicros);
       T result = work.apply(access);
-      finishImplicit();
+      finishImplicit(false);
       return result;
     } finally {
       transaction.rollback();
@@ -189,10 +199,20 @@ public final class SqlSession implements BackendSession {
 
   /** The request is served. */
   private void rest() {
-    timer.end();
     log.rest();
     report();
-    activity.resting(status(), transaction.startMicros());
+    TransactionStatus status = status();
+    long startMicros = transaction.startMicros();
+    lastCommit.then(
+        () -> {
+          timer.end();
+          activity.resting(status, startMicros);
+        });
+  }
+
+  /** Whether a client's commit may become the {@link LastCommit}: a logged time must include it. */
+  boolean mayGoAhead() {
+    return !log.isTimed();
   }
 
   private void simpleStatement(SimpleQueries.Part part, boolean isLast, ResultSink sink) {
@@ -218,7 +238,7 @@ public final class SqlSession implements BackendSession {
     }
     endStatement();
     if (isLast) {
-      finishImplicit();
+      finishImplicit(mayGoAhead());
     }
     sink.commandComplete(tag);
   }
@@ -417,18 +437,18 @@ public final class SqlSession implements BackendSession {
   public void sync() {
     cancellation.begin(0);
     try {
-      finishImplicit();
+      finishImplicit(mayGoAhead());
     } finally {
       cancellation.end();
     }
     rest();
   }
 
-  private void finishImplicit() {
+  private void finishImplicit(boolean mayGoAhead) {
     if (transaction.state() == State.IMPLICIT) {
       portals.beforeCommit();
       portals.endTransaction();
-      transaction.commit(access::beforeCommit);
+      transaction.commit(access::beforeCommit, mayGoAhead);
     }
   }
 
@@ -547,7 +567,7 @@ public final class SqlSession implements BackendSession {
       transaction.ensure(node.clock().wallMicros());
       access.newStatement(node.clock().wallMicros());
       access.temporaryTables().dropAll();
-      transaction.commit(() -> {});
+      transaction.commit(() -> {}, false);
     } catch (OrreryException e) {
       LOG.warn("session.temporary.kept: the next start drops the tables", e);
       transaction.rollback();

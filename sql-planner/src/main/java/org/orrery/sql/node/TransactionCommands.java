@@ -121,7 +121,8 @@ final class TransactionCommands {
               portals.endTransaction();
             }
             session.access().beforeCommit();
-          });
+          },
+          session.mayGoAhead());
     }
     chain(statement, modes);
     return isFailed ? "ROLLBACK" : "COMMIT";
