@@ -63,3 +63,12 @@ SELECT sum(pg_stat_get_live_tuples(c)) FROM show_chunks('counted') AS c;
 SELECT count(*) FROM show_chunks('counted') AS c JOIN pg_stat_user_indexes AS i ON i.relid = c JOIN pg_statio_user_indexes USING (indexrelid) JOIN pg_statio_user_tables AS t ON t.relid = c;
 --> (count int8)
 --> 3
+
+-- Rows that are encoded only after the commit give no reason to warn of their size.
+BEGIN;
+SET LOCAL timescaledb.enable_compression_ratio_warnings = on;
+ALTER TABLE counted ADD COLUMN note text;
+SELECT count(compress_chunk(c)) FROM show_chunks('counted') AS c;
+--> (count int8)
+--> 3
+ROLLBACK;

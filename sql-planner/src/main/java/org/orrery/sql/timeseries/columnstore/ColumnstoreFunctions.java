@@ -158,8 +158,9 @@ public final class ColumnstoreFunctions {
             : new ChunkOrder(before.settings(), session.catalog().storageSchema(chunk.table()));
     boolean isPartial = Hypertables.lateRows(session).needConversion(chunk);
     // In a table that the transaction has altered, the background seals and sorts the rows later.
+    boolean sealsNow = AlteredTables.isAsCommitted(session, chunk.table());
     boolean isAny =
-        AlteredTables.isAsCommitted(session, chunk.table())
+        sealsNow
             && session
                 .tables()
                 .compact(order.schema(), chunk.info().chunkId(), cancellation(context));
@@ -176,7 +177,9 @@ public final class ColumnstoreFunctions {
         Hypertables.lateRows(session)
             .none(chunk, PlainSize.of(context, chunk, session.snapshot()), order.settings());
     session.put(entry);
-    warnOfSize(context, chunk, entry.plainBytes());
+    if (sealsNow) {
+      warnOfSize(context, chunk, entry.plainBytes());
+    }
     ChunkRelation holder = new ChunkMerging(context).mergeIntoPrevious(chunk);
     // Rows that continue the order of the chunk before them go into its encoded chunk.
     List<Columnstore.Order> orderBy =
