@@ -7,14 +7,18 @@ import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.set.DistinctElements;
@@ -151,22 +155,59 @@ record JoinCondition(
       return isOnSide(left, 0, leftWidth) && isOnSide(right, leftWidth, Integer.MAX_VALUE);
     }
 
-    /** Keys for each branch of an OR; null when a branch has none. */
+    /** Keys for each branch of an OR; null when no branch has an equality, or one says nothing. */
     private @Nullable List<Keys> alternatives(RexNode conjunct) {
       List<RexNode> branches = ofLeft.branches(conjunct);
       if (branches.size() < 2 || branches.size() > ALTERNATIVES_MAX) {
         return null;
       }
       var alternatives = new ArrayList<Keys>();
+      boolean hasEquality = false;
       for (RexNode branch : branches) {
         var keys = new Keys();
-        RelOptUtil.conjunctions(branch).forEach(each -> addKey(each, false, keys));
-        if (keys.left().isEmpty()) {
+        List<RexNode> conjuncts = RelOptUtil.conjunctions(branch);
+        conjuncts.forEach(each -> addKey(each, false, keys));
+        hasEquality |= !keys.left().isEmpty();
+        if (keys.left().isEmpty() && !addTests(conjuncts, keys)) {
           return null;
         }
         alternatives.add(keys);
       }
-      return alternatives;
+      return hasEquality ? alternatives : null;
+    }
+
+    /**
+     * Makes a key of what conditions say of each input alone, as {@code a IS NULL AND b IS NULL}
+     * does. All rows that pass have one key, the others NULL. False when nothing is said.
+     */
+    private boolean addTests(List<RexNode> conjuncts, Keys result) {
+      var left = new ArrayList<Expr>();
+      var right = new ArrayList<Expr>();
+      for (RexNode each : conjuncts) {
+        if (Failures.mayFail(each)
+            || SubqueryFinder.hasSubquery(each)
+            || !RexUtil.isDeterministic(each)) {
+          continue;
+        }
+        if (isOnSide(each, 0, leftWidth)) {
+          left.add(ofLeft.lower(each, leftColumns));
+        } else if (isOnSide(each, leftWidth, Integer.MAX_VALUE)) {
+          right.add(ofRight.lower(each, rightColumns));
+        }
+      }
+      result.left().add(trueOrNull(left));
+      result.right().add(trueOrNull(right));
+      return !left.isEmpty() || !right.isEmpty();
+    }
+
+    private static Expr trueOrNull(List<Expr> conditions) {
+      var yes = new Expr.Constant(1L, BuiltinTypes.BOOL);
+      return conditions.isEmpty()
+          ? yes
+          : new Expr.Case(
+              List.of(new Expr.Case.When(new Expr.And(conditions), yes)),
+              new Expr.Constant(null, BuiltinTypes.BOOL),
+              BuiltinTypes.BOOL);
     }
 
     private boolean addKey(RexNode conjunct, boolean nullsMatch, Keys result) {

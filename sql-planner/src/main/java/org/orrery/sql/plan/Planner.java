@@ -57,7 +57,7 @@ public final class Planner {
               }
             });
     RelNode optimized = LogicalOptimizer.optimize(withSubqueries);
-    RelNode moved = optimized.accept(new EarlyLaterals());
+    RelNode moved = optimized.accept(new EarlyLaterals()).accept(new LateOuterJoins());
     return moved.equals(optimized) ? optimized : LogicalOptimizer.optimize(moved);
   }
 

@@ -139,7 +139,7 @@ final class SemiJoins {
       boolean mayEndEarly =
           plan instanceof LogicalJoin
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
-                  && isIndexed(right.plan(), condition));
+                  && (isIndexed(right.plan(), condition) || hasComputedBranch(condition)));
       boolean isWorth = !mayEndEarly || isWorthAll(input.plan(), right.plan());
       return isWorth ? joins.join(kind, input, right, condition) : null;
     }
@@ -203,6 +203,13 @@ final class SemiJoins {
       }
     }
     return false;
+  }
+
+  /** Whether a join would read all rows for a branch of an OR, which a subquery may look up. */
+  private static boolean hasComputedBranch(JoinCondition condition) {
+    return condition.alternatives().size() > 1
+        && condition.alternatives().stream()
+            .anyMatch(keys -> keys.right().stream().noneMatch(Expr.Input.class::isInstance));
   }
 
   /** Whether all rows of joined tables cost less than looking them up for each outer row. */
