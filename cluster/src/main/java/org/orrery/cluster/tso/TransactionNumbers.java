@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Locks;
 import org.orrery.data.system.TransactionSnapshot;
 
@@ -38,6 +39,13 @@ public final class TransactionNumbers {
 
   @GuardedBy("lock")
   private long commitCount;
+
+  /** Numbers of the last transactions that were rolled back, round about. */
+  @GuardedBy("lock")
+  private final long[] rolledBack = new long[COMMITS_KNOWN];
+
+  @GuardedBy("lock")
+  private long rollbackCount;
 
   /** The number before the first of this run; 0 when none was given. */
   @GuardedBy("lock")
@@ -95,7 +103,7 @@ public final class TransactionNumbers {
   /**
    * A transaction has ended.
    *
-   * @param timestamp of its commit, 0 when it was rolled back
+   * @param timestamp of its commit, 0 when it was rolled back or its fate is unknown
    */
   public void end(long number, long timestamp) {
     Locks.lockSoon(lock);
@@ -106,6 +114,34 @@ public final class TransactionNumbers {
         committed[place] = number;
         committed[place + 1] = timestamp;
       }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** A transaction that is about to {@link #end} is known never to commit. */
+  public void noteRollback(long number) {
+    Locks.lockSoon(lock);
+    try {
+      rolledBack[(int) (rollbackCount++ % COMMITS_KNOWN)] = number;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether a transaction has committed; null unless it is among the last that have ended. */
+  public @Nullable Boolean hasCommitted(long number) {
+    if (number < FIRST_NORMAL) {
+      return number > 0 ? true : null;
+    }
+    lock.lock();
+    try {
+      for (int i = 0; i < COMMITS_KNOWN; i++) {
+        if (committed[2 * i] == number || rolledBack[i] == number) {
+          return rolledBack[i] != number;
+        }
+      }
+      return null;
     } finally {
       lock.unlock();
     }

@@ -182,6 +182,11 @@ public final class ClusterTransaction implements Transaction {
     return context.numbers().at(snapshot.readTimestamp());
   }
 
+  @Override
+  public @Nullable Boolean hasCommitted(long other) {
+    return context.numbers().hasCommitted(other);
+  }
+
   // ---------------------------------------------------------------- writing
 
   @Override
@@ -658,6 +663,9 @@ public final class ClusterTransaction implements Transaction {
     buffers.clear();
     window.abandon();
     protocol.abort(transactionId, List.copyOf(participants), edits.created());
+    if (number != 0) {
+      context.numbers().noteRollback(number);
+    }
     end(0);
     savepoints.runUndos(0);
     AbandonedChunks.drop(context, router.made());

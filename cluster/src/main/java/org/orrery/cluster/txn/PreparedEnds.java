@@ -198,6 +198,7 @@ public final class PreparedEnds implements PreparedTransactions {
     MetaResult _ = decide(new MetaEntry.ForgetPrepared(id));
     new CommitProtocol(context, context.oracle()::beginCommit)
         .abort(id, transaction.participants(), transaction.storages());
+    context.numbers().noteRollback(transaction.label().number());
     return 0;
   }
 

@@ -35,3 +35,15 @@ create type box1 as (x int);
 create function opened(box1) returns setof int language sql as 'select 1';
 create cast (box1 as int) with function opened;
 --> ERROR | 42P17 | cast function must not return a set
+create sequence s;
+create table numbers (what text, number xid8);
+insert into numbers values ('kept', pg_current_xact_id());
+--> 1 row
+begin;
+select setval('s', txid_current()) > 0;
+--> (?column? bool)
+--> t
+rollback;
+select pg_xact_status(number), txid_status(currval('s')), txid_status(2), txid_status(0) from numbers;
+--> (pg_xact_status text, txid_status text, txid_status text, txid_status text)
+--> committed | aborted | committed | NULL

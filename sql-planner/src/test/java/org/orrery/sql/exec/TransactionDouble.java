@@ -43,6 +43,11 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
+  public @Nullable Boolean hasCommitted(long number) {
+    return null;
+  }
+
+  @Override
   public TransactionSnapshot numbers(Snapshot snapshot) {
     throw unexpected();
   }

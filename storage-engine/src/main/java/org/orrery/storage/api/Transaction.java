@@ -57,6 +57,9 @@ public interface Transaction extends AutoCloseable {
   /** The transactions that a snapshot of this one sees. */
   TransactionSnapshot numbers(Snapshot snapshot);
 
+  /** Whether the ended transaction of a number has committed; null when that is not known. */
+  @Nullable Boolean hasCommitted(long number);
+
   /** Snapshot for a statement that starts now. Includes this transaction's writes so far. */
   Snapshot snapshot();
 

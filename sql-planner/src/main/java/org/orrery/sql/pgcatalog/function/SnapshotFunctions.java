@@ -81,6 +81,10 @@ final class SnapshotFunctions {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "transaction ID %d is in the future", number);
     }
-    return now.open().contains(number) ? "in progress" : null;
+    if (now.open().contains(number)) {
+      return "in progress";
+    }
+    Boolean hasCommitted = transaction.hasCommitted(number);
+    return hasCommitted == null ? null : hasCommitted ? "committed" : "aborted";
   }
 }
