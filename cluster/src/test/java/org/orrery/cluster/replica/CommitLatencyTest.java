@@ -92,6 +92,17 @@ class CommitLatencyTest {
   }
 
   @Test
+  void aSyncFailsWhenTheTermEndsBeforeTheReplicasHaveIt() throws IOException {
+    disk.open(LOG, FileStore.Mode.CREATE).close();
+    var agreement = new SlowAgreement();
+    StoredFile log = new ReplicatedFiles(disk, agreement).open(LOG, FileStore.Mode.WRITE);
+    log.write(0, ByteBuffer.allocate(100));
+    agreement.durable.completeExceptionally(ClusterMember.deposed());
+
+    assertThatThrownBy(log::sync).isInstanceOf(IOException.class);
+  }
+
+  @Test
   void changesAreMadeWhileTheFilesAreSynced() throws IOException {
     List<Runnable> syncs = new ArrayList<>();
     Replica replica = replicaWithALog();
