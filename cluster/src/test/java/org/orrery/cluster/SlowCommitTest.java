@@ -14,8 +14,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +27,10 @@ import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.base.seam.sim.SimScheduler;
-import org.orrery.cluster.log.Proposals;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.cluster.Workshops;
-import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** What other transactions can do, and see, while a commit waits for the disk. */
@@ -193,61 +189,6 @@ class SlowCommitTest {
             writeError = null;
           });
     }
-  }
-
-  @Test
-  void aCommitThatGoesAheadKeepsItsLocksAndIsUnseenUntilItIsDurable() {
-    during(
-        (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
-        (tables, _) -> {
-          calls.clear();
-          CompletableFuture<?> end = commitAhead(tables, 3);
-
-          assertThat(calls).isEmpty();
-          assertThat(isAnyOpen(tables)).isTrue();
-          assertThat(rows(tables, KEYED)).doesNotContain(row(3, "t", 0));
-
-          Proposals.await(end);
-
-          assertThat(calls).containsExactly("write", "sync");
-          assertThat(isSyncing).isFalse();
-          assertThat(isAnyOpen(tables)).isFalse();
-          assertThat(rows(tables, KEYED)).contains(row(3, "t", 0));
-        });
-  }
-
-  @Test
-  void commitsThatWentAheadLearnOfAWriteThatFails() {
-    for (int count = 1; count <= 2; count++) {
-      int ahead = count;
-      during(
-          (_, slow) -> slow.append(KEYED, batch(row(2, "t", 2))),
-          (tables, _) -> {
-            List<CompletableFuture<?>> ends = new ArrayList<>();
-            while (ends.size() < ahead) {
-              ends.add(commitAhead(tables, 3 + ends.size()));
-            }
-            writeError = new IOException("simulated");
-
-            for (CompletableFuture<?> end : ends) {
-              assertThatThrownBy(() -> Proposals.await(end)).hasMessageContaining("is unknown");
-            }
-            assertThat(isAnyOpen(tables)).isFalse();
-            writeError = null;
-          });
-    }
-  }
-
-  private static boolean isAnyOpen(TableAccess tables) {
-    return tables.locks().list().stream()
-        .anyMatch(lock -> lock.tag() instanceof LockTag.Transaction);
-  }
-
-  private static CompletableFuture<?> commitAhead(TableAccess tables, int key) {
-    Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED);
-    transaction.append(KEYED, batch(row(key, "t", 0)));
-    transaction.flush();
-    return Objects.requireNonNull(transaction.commitAhead());
   }
 
   /** Commits a row on each of several threads; gives how they have ended. */

@@ -10,7 +10,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -19,7 +18,6 @@ import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
 import org.orrery.cluster.History.Anomaly;
-import org.orrery.cluster.log.Proposals;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -146,17 +144,6 @@ class SnapshotIsolationTest {
     }
   }
 
-  private static void commit(Transaction transaction, boolean goesAhead) {
-    if (!goesAhead) {
-      transaction.commit();
-      return;
-    }
-    CompletableFuture<?> end = transaction.commitAhead();
-    if (end != null) {
-      Proposals.await(end);
-    }
-  }
-
   private static void transact(
       LocalNode node, Isolation isolation, History history, Clock clock, SimRng rng, int session) {
     for (int i = 0; i < TRANSACTIONS; i++) {
@@ -174,7 +161,7 @@ class SnapshotIsolationTest {
           }
         }
         if (rng.nextInt(6) > 0) {
-          commit(transaction, session % 2 == 0);
+          transaction.commit();
           entry.committed();
         }
       } catch (OrreryException e) {

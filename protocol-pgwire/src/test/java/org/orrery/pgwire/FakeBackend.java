@@ -1,7 +1,6 @@
 package org.orrery.pgwire;
 
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,9 +26,6 @@ public final class FakeBackend implements SessionBackend {
 
   /** How many statements have begun to wait for a cancel. */
   final AtomicInteger sleeps = new AtomicInteger();
-
-  /** What {@code hold} has the answers wait for. */
-  final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
   final AtomicInteger rollbacks = new AtomicInteger();
   volatile long rowsProduced;

@@ -27,9 +27,8 @@ import org.orrery.pgwire.spi.ResultSink;
  * Knows {@code begin}, {@code commit}, {@code rollback}, {@code set …}, {@code series N [width]}
  * (rows of a number and a text), {@code echo $1}, {@code notice TEXT}, {@code status NAME VALUE},
  * {@code sleep} (until cancelled), {@code fail OFFSET}, {@code crash}, {@code recurse}, {@code
- * exhaust}, {@code hold} (holds answers back), {@code copy in}, {@code copy bad} (fails at its
- * first data) and {@code copy out N}; several are parted by semicolons. Each byte of a packed batch
- * counts as 1,000 lines.
+ * exhaust}, {@code copy in}, {@code copy bad} (fails at its first data) and {@code copy out N};
+ * several are parted by semicolons. Each byte of a packed batch counts as 1,000 lines.
  */
 final class FakeBackendSession implements BackendSession {
 
@@ -185,10 +184,6 @@ final class FakeBackendSession implements BackendSession {
               .withHint("A hint.")
               .withContext("a context")
               .at(Integer.parseInt(words[1]));
-      case "hold" -> {
-        client.holdAnswers(backend.release);
-        sink.commandComplete("COMMIT");
-      }
       case "crash" -> throw new IllegalStateException("a fault");
       case "recurse" -> throw new StackOverflowError();
       case "exhaust" -> throw new OutOfMemoryError("a test");

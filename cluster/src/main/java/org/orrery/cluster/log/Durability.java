@@ -6,7 +6,7 @@ public enum Durability {
   SYNC,
   /**
    * For {@link ReplicatedLog#begin}: the entry may be applied before it is on stable storage, and
-   * {@link PendingEntry#finish} waits for both. Later steps of its group then do not wait for the
+   * {@link PendingEntry#await} waits for both. Later steps of its group then do not wait for the
    * disk. Its effects must stay hidden from clients until then, as a commit's are by its timestamp.
    */
   COMMIT,

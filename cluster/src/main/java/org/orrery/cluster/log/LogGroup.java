@@ -79,10 +79,6 @@ final class LogGroup {
     return id;
   }
 
-  LogSync sync() {
-    return sync;
-  }
-
   void start(Scheduler scheduler) {
     applier = scheduler.spawn("log-apply-" + id.value(), this::run);
   }
@@ -139,11 +135,6 @@ final class LogGroup {
         return;
       }
       applyThrough(proposal);
-      try {
-        proposal.finishRest();
-      } catch (OrreryException _) {
-        // The log has failed, and has told its listener.
-      }
     }
   }
 

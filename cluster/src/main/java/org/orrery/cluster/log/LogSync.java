@@ -16,18 +16,11 @@ import org.orrery.base.seam.StoredFile;
  * and syncs the file. Callers that come meanwhile wait in a list, and a thread of the log's own
  * syncs for them until the list is empty: if one of them had to wake up for each sync, the disk
  * would be idle until it has a processor. So a lone commit changes no threads, any other wakes up
- * once or {@linkplain #leave not at all}, and a group of commits costs one write and one sync. Safe
- * for all threads.
+ * once, and a group of commits costs one write and one sync. Safe for all threads.
  *
  * <p>After a failed write or sync nobody knows what the disk has, so nothing is synced any more.
  */
 final class LogSync implements Runnable {
-  /**
-   * Callers behind so many others do not {@link #leave}. Each one that has left delays the next
-   * sync by some 10 microseconds, while many processors could do that work side by side.
-   */
-  private static final int LEAVING_WAITERS_MAX = 8;
-
   /** The writer's buffer. */
   interface Buffer {
     /** Writes all buffered records to the file. Whatever goes wrong, it calls {@link #fail}. */
@@ -39,10 +32,8 @@ final class LogSync implements Runnable {
    *
    * @param then runs once the log is durable up to {@code lsn}
    * @param woken completes with whether {@code then} has run
-   * @param hasLeft whether the thread has gone on, so that it cannot sync
    */
-  private record Waiter(
-      long lsn, Runnable then, CompletableFuture<Boolean> woken, boolean hasLeft) {}
+  private record Waiter(long lsn, Runnable then, CompletableFuture<Boolean> woken) {}
 
   private final Buffer buffer;
   private final ReentrantLock lock = new ReentrantLock();
@@ -108,8 +99,8 @@ final class LogSync implements Runnable {
    */
   void await(long lsn, Runnable then) throws IOException {
     while (syncedLsn < lsn) {
-      var waiter = new Waiter(lsn, then, new CompletableFuture<>(), false);
-      if (enlist(waiter)) {
+      Waiter waiter = enlist(lsn, then);
+      if (waiter != null) {
         if (waiter.woken.join()) {
           return;
         }
@@ -124,26 +115,6 @@ final class LogSync implements Runnable {
       }
     }
     then.run();
-  }
-
-  /**
-   * Has {@code then} run once a position is durable, if another thread's sync runs or is about to.
-   * Does not wait.
-   *
-   * @param then as for {@link #await(long, Runnable)}
-   * @param instead runs in its place when the log has failed or stopped first; must not wait
-   * @return false when the caller is to {@link #await} the position
-   */
-  boolean leave(long lsn, Runnable then, Runnable instead) {
-    var woken = new CompletableFuture<Boolean>();
-    var _ =
-        woken.thenAccept(
-            hasRun -> {
-              if (!hasRun) {
-                instead.run();
-              }
-            });
-    return enlist(new Waiter(lsn, then, woken, true));
   }
 
   /** Syncs for the waiters that a sync leaves behind, until {@link #stop}. */
@@ -214,18 +185,16 @@ final class LogSync implements Runnable {
     }
   }
 
-  /** Puts a waiter on the list; false when no sync runs or is about to, or it may not leave. */
-  private boolean enlist(Waiter waiter) {
+  /** Puts the caller on the list; null when no sync runs or is about to. */
+  private @Nullable Waiter enlist(long lsn, Runnable then) {
     Locks.lockSoon(lock);
     try {
-      if ((!isSyncing && waiters.isEmpty()) || syncedLsn >= waiter.lsn) {
-        return false;
+      if ((!isSyncing && waiters.isEmpty()) || syncedLsn >= lsn) {
+        return null;
       }
-      if (waiter.hasLeft && waiters.size() >= LEAVING_WAITERS_MAX) {
-        return false;
-      }
+      var waiter = new Waiter(lsn, then, new CompletableFuture<>());
       waiters.add(waiter);
-      return true;
+      return waiter;
     } finally {
       lock.unlock();
     }
@@ -313,8 +282,7 @@ final class LogSync implements Runnable {
    */
   @GuardedBy("lock")
   private void wakeNext() {
-    boolean isAlone = isAsleep && waiters.size() == 1 && !waiters.getFirst().hasLeft;
-    if (failure != null || isStopped || isAlone) {
+    if (failure != null || isStopped || (isAsleep && waiters.size() == 1)) {
       waiters.forEach(each -> each.woken.complete(false));
       waiters.clear();
     } else if (!waiters.isEmpty()) {

@@ -12,12 +12,10 @@ public interface PendingEntry {
   void help();
 
   /**
-   * Waits until the entry is applied, and has {@code then} run once it is as durable as proposed.
-   * That never happens if the log fails first.
+   * Waits until the entry is applied and as durable as proposed, and runs {@code then} before it
+   * returns, unless it throws.
    *
-   * @param isAwaited whether to wait for a sync that another thread makes; else {@code then} may
-   *     run after the return
-   * @param then short, and throws nothing; it may run on another thread
+   * @param then short, and throws nothing; it may run on the thread of another proposer
    */
-  void finish(boolean isAwaited, Runnable then);
+  void await(Runnable then);
 }

@@ -2,7 +2,6 @@ package org.orrery.cluster.log;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** An entry on its way through the log: accepted, written, synced, applied. */
 final class Proposal implements PendingEntry {
@@ -17,9 +16,6 @@ final class Proposal implements PendingEntry {
   private final CompletableFuture<Long> future = new CompletableFuture<>();
 
   private volatile boolean isLeft;
-
-  /** What the group's thread is to run once the entry is durable; null for nothing. */
-  private volatile @Nullable Runnable rest;
 
   /** Set when written: where the entry's record ends. */
   private volatile long endLsn;
@@ -113,30 +109,9 @@ final class Proposal implements PendingEntry {
   }
 
   @Override
-  public void finish(boolean isAwaited, Runnable then) {
+  public void await(Runnable then) {
     help();
     Proposals.await(future);
-    if (isAwaited
-        || durability != Durability.COMMIT
-        || !group.sync().leave(endLsn, then, () -> handOver(then))) {
-      awaitDurable(then);
-    }
-  }
-
-  private void handOver(Runnable then) {
-    rest = then;
-    group.handOver(this);
-  }
-
-  /** Does on the group's thread what the proposer has not waited for, if anything. */
-  void finishRest() {
-    Runnable then = rest;
-    if (then != null) {
-      awaitDurable(then);
-    }
-  }
-
-  private void awaitDurable(Runnable then) {
     if (durability == Durability.COMMIT) {
       group.awaitDurable(endLsn, then);
     } else {

@@ -18,14 +18,10 @@ public final class ProposedCommit {
     this.entry = entry;
   }
 
-  /**
-   * Makes the rows durable, applies them and ends the commit, unless the log fails.
-   *
-   * @param isAwaited whether to wait for a sync that another thread makes
-   */
-  public TimestampOracle.Commit finish(boolean isAwaited) {
+  /** Makes the rows durable, applies them and ends the commit, unless the log fails. */
+  public TimestampOracle.Commit finish() {
     try {
-      entry.finish(isAwaited, () -> oracle.endCommit(commit));
+      entry.await(() -> oracle.endCommit(commit));
     } catch (OrreryException e) {
       if (e.state() == SqlState.DISK_FULL) {
         // Nothing was logged. After other errors nobody knows: the node has failed.

@@ -24,7 +24,6 @@ import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.serial.SerialTransaction;
 import org.orrery.cluster.shard.EntryBuilder;
 import org.orrery.cluster.tso.TimestampOracle;
-import org.orrery.cluster.tso.TimestampOracle.Commit;
 import org.orrery.data.Batch;
 import org.orrery.data.system.TransactionSnapshot;
 import org.orrery.storage.api.CatalogEdit;
@@ -555,9 +554,14 @@ public final class ClusterTransaction implements Transaction {
     Durability durability = isDurable && isLasting ? Durability.COMMIT : Durability.ASYNC;
     long timestamp;
     try {
-      Commit commit = commitRows(durability, true);
-      timestamp = commit == null ? commitRest() : CommitProtocol.awaitVisible(commit);
-      protocol.dropStorages(edits.abandoned());
+      int shard = buffers.singleShard();
+      if (serial == null && edits.isEmpty() && participants.isEmpty() && shard != 0) {
+        timestamp = protocol.commitRows(shard, buffers.take(), waits, durability);
+      } else {
+        buffers.stage();
+        window.awaitAll();
+        timestamp = commitStaged(durability);
+      }
     } catch (RuntimeException e) {
       rollbackAfter(e);
       throw e;
@@ -566,54 +570,25 @@ public final class ClusterTransaction implements Transaction {
     commitActions.forEach(action -> action.accept(timestamp));
   }
 
-  @Override
-  public @Nullable CompletableFuture<?> commitAhead() {
-    requireOpen();
-    boolean endsQuickly =
-        serial == null
-            && edits.abandoned().isEmpty()
-            && commitActions.isEmpty()
-            && !lockedShards.areMany();
-    Commit commit;
-    try {
-      commit = isLasting && endsQuickly ? commitRows(Durability.COMMIT, false) : null;
-    } catch (RuntimeException e) {
-      rollbackAfter(e);
-      throw e;
-    }
-    if (commit == null) {
-      commit();
-      return null;
-    }
-    return CommitProtocol.whenVisible(commit, this::end);
-  }
-
-  /** Commits a transaction that has changed rows and nothing else; null for any other. */
-  private @Nullable Commit commitRows(Durability durability, boolean isAwaited) {
-    int shard = buffers.singleShard();
-    if (serial == null && edits.isEmpty() && participants.isEmpty() && shard != 0) {
-      return protocol.commitRows(shard, buffers.take(), waits, durability, isAwaited);
-    }
-    buffers.stage();
-    window.awaitAll();
-    return edits.isEmpty() && !participants.isEmpty()
-        ? protocol.commitStaged(id(), List.copyOf(participants), durability, isAwaited)
-        : null;
-  }
-
-  /** Commits changes of the catalog with their rows, or nothing; returns the timestamp. */
-  private long commitRest() {
-    if (edits.isEmpty()) {
+  private long commitStaged(Durability durability) {
+    List<Integer> shards = List.copyOf(participants);
+    long timestamp;
+    if (!edits.isEmpty()) {
+      CatalogEdit merged = edits.merged();
+      boolean isSynced = isLasting || !edits.abandoned().isEmpty();
+      timestamp =
+          protocol.commitCatalog(
+              id(), merged, shards, isSynced ? Durability.SYNC : Durability.ASYNC);
+      context.conflicts().moved(merged.droppedStorages(), merged.createdStorages());
+    } else if (!shards.isEmpty()) {
+      timestamp = protocol.commitStaged(id(), shards, durability);
+    } else {
       if (serial != null) {
         serial.commitReads();
       }
-      return context.oracle().last();
+      timestamp = context.oracle().last();
     }
-    CatalogEdit merged = edits.merged();
-    Durability durability =
-        isLasting || !edits.abandoned().isEmpty() ? Durability.SYNC : Durability.ASYNC;
-    long timestamp = protocol.commitCatalog(id(), merged, List.copyOf(participants), durability);
-    context.conflicts().moved(merged.droppedStorages(), merged.createdStorages());
+    protocol.dropStorages(edits.abandoned());
     return timestamp;
   }
 

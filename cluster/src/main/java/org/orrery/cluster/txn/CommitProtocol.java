@@ -6,11 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Durability;
@@ -54,18 +51,11 @@ final class CommitProtocol {
     this.begin = begin;
   }
 
-  /**
-   * Commits rows of one shard that were not staged. The commit may not be visible yet.
-   *
-   * @param isAwaited whether to wait for a sync that another thread makes
-   */
-  Commit commitRows(
-      int shard,
-      List<OwnerWrite> writes,
-      HolderWaits waits,
-      Durability durability,
-      boolean isAwaited) {
-    return waits.await(() -> context.shard(shard).append(writes, durability)).finish(isAwaited);
+  /** Commits rows of one shard that were not staged; returns the commit timestamp. */
+  long commitRows(int shard, List<OwnerWrite> writes, HolderWaits waits, Durability durability) {
+    Commit commit = waits.await(() -> context.shard(shard).append(writes, durability)).finish();
+    awaitVisible(commit);
+    return commit.timestamp();
   }
 
   /**
@@ -80,50 +70,20 @@ final class CommitProtocol {
     }
   }
 
-  /** Waits until snapshots see a commit; returns its timestamp. */
-  static long awaitVisible(Commit commit) {
+  private static void awaitVisible(Commit commit) {
     try {
       Proposals.await(commit.visible());
-      return commit.timestamp();
     } catch (OrreryException e) {
       throw OwnerErrors.outcomeUnknown(e);
     }
   }
 
   /**
-   * Has the thread that makes a commit visible end its transaction.
-   *
-   * @param end takes the timestamp; 0 when the outcome is unknown
-   * @return completes after that, with {@code 08007} in the second case; null when the commit is
-   *     visible already, and has been ended here
-   */
-  static @Nullable CompletableFuture<?> whenVisible(Commit commit, LongConsumer end) {
-    if (commit.visible().state() == Future.State.SUCCESS) {
-      end.accept(commit.timestamp());
-      return null;
-    }
-    return commit
-        .visible()
-        .handle(
-            (_, error) -> {
-              end.accept(error == null ? commit.timestamp() : 0);
-              if (error != null) {
-                throw OwnerErrors.outcomeUnknown(Proposals.error(error));
-              }
-              return true;
-            });
-  }
-
-  /**
    * Commits staged rows; the first participant is home. The others are told before the sync: their
    * entries follow the decision in the log, so no crash keeps them without it. Then nothing is left
    * to do after the sync but to end the timestamp, which the syncing thread does for all commits.
-   * The commit may not be visible yet.
-   *
-   * @param isAwaited whether to wait for a sync that another thread makes
    */
-  Commit commitStaged(
-      long transactionId, List<Integer> participants, Durability durability, boolean isAwaited) {
+  long commitStaged(long transactionId, List<Integer> participants, Durability durability) {
     ShardOwners home = context.shard(participants.getFirst());
     List<Integer> others = participants.subList(1, participants.size());
     Commit commit = begin.get();
@@ -141,11 +101,12 @@ final class CommitProtocol {
       home.shard().forget(transactionId);
     }
     try {
-      decision.finish(isAwaited, () -> context.oracle().endCommit(commit));
+      decision.await(() -> context.oracle().endCommit(commit));
     } catch (OrreryException e) {
       throw OwnerErrors.outcomeUnknown(e);
     }
-    return commit;
+    awaitVisible(commit);
+    return commit.timestamp();
   }
 
   private void endUnlessUnknown(Commit commit, OrreryException error) {
@@ -219,7 +180,8 @@ final class CommitProtocol {
 
   private long finish(Commit commit) {
     context.oracle().endCommit(commit);
-    return awaitVisible(commit);
+    awaitVisible(commit);
+    return commit.timestamp();
   }
 
   /** Commits catalog changes and staged rows; home is the meta group. */

@@ -23,15 +23,10 @@ final class LockedShards {
     return context.shard(shard);
   }
 
-  /** Whether releasing the locks may take long. */
-  boolean areMany() {
-    return rowCount > FEW_LOCKS;
-  }
-
   /** Releases the locks from a sub-transaction on, before anyone learns that they are free. */
   void unlock(long transactionId, int firstSub) {
     for (int shard = shards.nextSetBit(0); shard >= 0; shard = shards.nextSetBit(shard + 1)) {
-      context.shard(shard).unlock(transactionId, firstSub, areMany());
+      context.shard(shard).unlock(transactionId, firstSub, rowCount > FEW_LOCKS);
     }
   }
 }

@@ -184,7 +184,6 @@ public final class ClientConnection implements Runnable {
 
   /** Prepares to leave; returns what ends the session. */
   OrreryException leave(BackendSession open) {
-    outbound.awaitLeftAnswers();
     Login own = login;
     if (heir != null && own != null) {
       SessionNote note = new SessionNotes(this).whole(own, open);
@@ -237,8 +236,6 @@ public final class ClientConnection implements Runnable {
     } catch (Throwable failure) {
       end = ErrorReports.known(failure, processId);
     } finally {
-      OrreryException unreleased = outbound.settle();
-      end = unreleased != null ? unreleased : end;
       if (end != null && session == null) {
         handshake.refused(end);
       }
@@ -414,12 +411,7 @@ public final class ClientConnection implements Runnable {
     } else {
       encoder.readyForQuery(open.status().code());
     }
-    outbound.flushOnRelease(this::terminate);
-  }
-
-  /** The notes of a relayed session read its state, which has to be settled by then. */
-  boolean canHoldAnswers() {
-    return socket != null && notes == null;
+    outbound.flush();
   }
 
   /**

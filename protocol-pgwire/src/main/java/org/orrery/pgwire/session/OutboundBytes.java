@@ -4,14 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -35,11 +30,6 @@ final class OutboundBytes {
 
   private static final int SINK_BYTES_FIRST = 1 << 10;
 
-  /** Longer answers are not left to the thread that releases them, which others wait for. */
-  private static final int LEFT_BYTES_MAX = 1 << 10;
-
-  private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
-
   private final Channel channel;
   private final ByteGauge gauge;
   private final ReentrantLock lock = new ReentrantLock();
@@ -50,12 +40,6 @@ final class OutboundBytes {
   private @Nullable OwnSocket own;
 
   private long sentBytes;
-
-  /** Nothing more is sent before this has completed. */
-  private CompletableFuture<?> release = DONE;
-
-  /** Completes when the answers that were left to other threads are sent. */
-  private CompletableFuture<?> leftAnswers = DONE;
 
   @GuardedBy("lock")
   private long underWayBytes;
@@ -99,14 +83,13 @@ final class OutboundBytes {
    * @throws OrreryException {@code 08006} when the client has gone
    */
   void flush() {
-    awaitLeftAnswers();
     int length = sink.length();
     int sent = sendAlone(length);
     try {
       while (sent < length) {
         int count = Math.min(length - sent, WireLimits.OUTBOUND_BYTES_MAX);
         awaitRoom(count);
-        var _ = send(sink.array(), sent, count);
+        var _ = send(sent, count);
         sent += count;
       }
     } finally {
@@ -116,106 +99,19 @@ final class OutboundBytes {
     }
   }
 
-  /** See {@link org.orrery.pgwire.spi.ClientChannel#holdAnswers}. */
-  void holdUntil(CompletableFuture<?> newRelease) {
-    release = newRelease;
-  }
-
-  /**
-   * Does what {@link #flush} does, or leaves a short answer to the thread that releases it.
-   *
-   * @param failed gets the error if that answer is never released. Any thread
-   */
-  void flushOnRelease(Consumer<OrreryException> failed) {
-    OwnSocket socket = own;
-    int length = sink.length();
-    if (release.isDone() || socket == null || length > LEFT_BYTES_MAX || !isFree()) {
-      flush();
-      return;
-    }
-    byte[] answer = Arrays.copyOf(sink.array(), length);
-    sink.truncate(0);
-    sentBytes += length;
-    leftAnswers = release.runAfterBoth(leftAnswers, () -> sendLeft(socket, answer));
-    var _ =
-        leftAnswers.whenComplete(
-            (_, error) -> {
-              if (error != null) {
-                failed.accept(known(error));
-              }
-            });
-  }
-
-  /** Any thread; does not wait. */
-  private void sendLeft(OwnSocket socket, byte[] answer) {
-    int sent = isFree() ? socket.send(answer, 0, answer.length) : 0;
-    if (sent < answer.length) {
-      lock.lock();
-      try {
-        hold(answer.length - sent);
-      } finally {
-        lock.unlock();
-      }
-      var _ = send(answer, sent, answer.length - sent);
-    }
-  }
-
-  /** Waits until answers may be sent; throws why they never may. */
-  void awaitRelease() {
-    await(release);
-  }
-
-  /** As {@link #awaitRelease}, and waits until other threads have sent what was left to them. */
-  void awaitLeftAnswers() {
-    await(release);
-    await(leftAnswers);
-  }
-
-  private static void await(CompletableFuture<?> future) {
-    try {
-      var _ = future.join();
-    } catch (CompletionException e) {
-      throw known(e);
-    }
-  }
-
-  private static OrreryException known(Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-    return cause instanceof OrreryException known
-        ? known
-        : Invariant.broken("an answer was not released").causedBy(error);
-  }
-
-  /**
-   * Prepares for last words.
-   *
-   * @return why the answers that were held are dropped; null when none are
-   */
-  @Nullable OrreryException settle() {
-    try {
-      awaitLeftAnswers();
-      return null;
-    } catch (OrreryException e) {
-      sink.truncate(0);
-      return e;
-    }
-  }
-
-  /** Whether the socket may be written without the event loop. Any thread. */
-  private boolean isFree() {
-    lock.lock();
-    try {
-      return underWayBytes == 0 && !isClosed && !isTerminating;
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Sends what there is room for at once when nothing is under way; how much. */
   private int sendAlone(int length) {
     OwnSocket socket = own;
-    if (socket == null || length == 0 || length > ALONE_BYTES_MAX || !isFree()) {
+    if (socket == null || length == 0 || length > ALONE_BYTES_MAX) {
       return 0;
+    }
+    lock.lock();
+    try {
+      if (underWayBytes > 0 || isClosed || isTerminating) {
+        return 0;
+      }
+    } finally {
+      lock.unlock();
     }
     return socket.send(sink.array(), 0, length);
   }
@@ -235,14 +131,14 @@ final class OutboundBytes {
     } finally {
       lock.unlock();
     }
-    ChannelFuture sent = send(sink.array(), 0, sink.length());
+    ChannelFuture sent = send(0, sink.length());
     sink.truncate(0);
     return sent;
   }
 
-  private ChannelFuture send(byte[] bytes, int offset, int length) {
+  private ChannelFuture send(int offset, int length) {
     ByteBuf buffer = channel.alloc().directBuffer(length);
-    buffer.writeBytes(bytes, offset, length);
+    buffer.writeBytes(sink.array(), offset, length);
     ChannelFuture sent = channel.writeAndFlush(buffer);
     sent.addListener(_ -> completed(length));
     return sent;

@@ -112,7 +112,7 @@ final class OwnSocket implements AutoCloseable {
   }
 
   /**
-   * Sends bytes as far as there is room for them now. Any thread.
+   * Sends bytes as far as there is room for them now.
    *
    * @return how many were sent; 0 also when the client has gone
    */

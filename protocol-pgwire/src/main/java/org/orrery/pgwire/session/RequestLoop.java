@@ -82,9 +82,6 @@ final class RequestLoop {
       return connection.nextFrame(WireLimits.MESSAGE_BYTES_MAX);
     }
     IdleLimit limit = session.idleLimit();
-    if (limit != null) {
-      connection.outbound().awaitRelease();
-    }
     Scheduler.Task timer = limit == null ? null : connection.after(limit.nanos(), limit.reason());
     try {
       while (!awaitInput()) {
@@ -114,9 +111,6 @@ final class RequestLoop {
 
   private @Nullable OrreryException serve(Frame frame, Transition transition) {
     try {
-      if (transition.action() != Action.SYNC) {
-        connection.outbound().awaitRelease();
-      }
       if (isRepeating && hasDiverged && !onlyDelimits(transition.action())) {
         throw CarriedSession.notRepeatable();
       }

@@ -1,7 +1,6 @@
 package org.orrery.pgwire.session;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -40,16 +39,6 @@ final class SessionClient implements ClientChannel {
   @Override
   public void wake() {
     connection.inbound().wake();
-  }
-
-  @Override
-  public boolean canHoldAnswers() {
-    return connection.canHoldAnswers();
-  }
-
-  @Override
-  public void holdAnswers(CompletableFuture<?> release) {
-    connection.outbound().holdUntil(release);
   }
 
   @Override

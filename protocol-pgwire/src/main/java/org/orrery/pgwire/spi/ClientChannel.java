@@ -1,7 +1,6 @@
 package org.orrery.pgwire.spi;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -33,22 +32,6 @@ public interface ClientChannel {
   /** Whether the session is the server's own, with nobody to tell anything. */
   default boolean isBackground() {
     return false;
-  }
-
-  /** Whether {@link #holdAnswers} may be called. */
-  default boolean canHoldAnswers() {
-    return false;
-  }
-
-  /**
-   * Lets nothing reach the client, and serves no message but Sync, before {@code release} has
-   * completed. The thread that completes it sends the answer, so the session's thread need not wake
-   * up. If it fails, the client gets none of the answer, and the session ends with that error.
-   *
-   * @param release completes after that of any earlier call
-   */
-  default void holdAnswers(CompletableFuture<?> release) {
-    throw new UnsupportedOperationException();
   }
 
   /** Null unless another node relays the client, and can read its present message. */

@@ -113,16 +113,11 @@ public final class SessionLog {
     }
   }
 
-  /** Whether the log wants to know how long requests take. */
-  public boolean isTimed() {
-    return !isSilent && wanted().isTimed();
-  }
-
   /** A request with this text has arrived. */
   public void arrived(String sql) {
     text = sql;
     isWritten = false;
-    begunNanos = isTimed() ? clock.nanos() : 0;
+    begunNanos = !isSilent && wanted().isTimed() ? clock.nanos() : 0;
   }
 
   /** The request is served. An idle session must not hold on to its text, which may be long. */

@@ -361,7 +361,7 @@ final class RunningSession implements SessionAccess {
   /** Ends the implicit transaction one way or the other and starts another. */
   void nextTransaction(boolean isCommitted) {
     if (isCommitted) {
-      transaction.commit(this::beforeCommit, false);
+      transaction.commit(this::beforeCommit);
     } else {
       transaction.rollback();
     }

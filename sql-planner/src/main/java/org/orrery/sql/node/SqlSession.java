@@ -28,7 +28,6 @@ import org.orrery.sql.log.SessionLog;
 import org.orrery.sql.node.portal.Execution;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.node.transaction.Cancellation;
-import org.orrery.sql.node.transaction.LastCommit;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.node.transaction.SessionTransaction.State;
 import org.orrery.sql.node.transaction.SessionWaits;
@@ -57,7 +56,6 @@ public final class SqlSession implements BackendSession {
   private final SessionSettings settings;
   private final int userOid;
   private final SessionTransaction transaction;
-  private final LastCommit lastCommit;
   private final SimpleQueries simpleQueries = new SimpleQueries();
   private final Statements statements;
   private final Portals portals;
@@ -110,17 +108,9 @@ public final class SqlSession implements BackendSession {
     this.channels =
         new SessionChannels(node.sessions().channels(database), client.processId(), client::wake);
     this.counters = node.statistics().database(database.oid());
-    this.lastCommit = new LastCommit(client);
     this.transaction =
         new SessionTransaction(
-            node.tables(),
-            node.catalog(),
-            database,
-            settings,
-            locks,
-            channels,
-            counters,
-            lastCommit);
+            node.tables(), node.catalog(), database, settings, locks, channels, counters);
     this.access = new RunningSession(this, transaction);
     this.largeObjects = new LargeObjects(access);
     initial.applyRole(access);
@@ -165,7 +155,7 @@ public final class SqlSession implements BackendSession {
         parts.get(i).notices().forEach(this::notice);
         simpleStatement(parts.get(i), i == parts.size() - 1, sink);
       }
-      finishImplicit(mayGoAhead());
+      finishImplicit();
       log.end(null);
     } finally {
       transaction.shareAmongStatements(false);
@@ -182,7 +172,7 @@ public final class SqlSession implements BackendSession {
       transaction.ensure(statementMicros);
       access.newStatement(statementMicros);
       T result = work.apply(access);
-      finishImplicit(false);
+      finishImplicit();
       return result;
     } finally {
       transaction.rollback();
@@ -199,20 +189,10 @@ public final class SqlSession implements BackendSession {
 
   /** The request is served. */
   private void rest() {
+    timer.end();
     log.rest();
     report();
-    TransactionStatus status = status();
-    long startMicros = transaction.startMicros();
-    lastCommit.then(
-        () -> {
-          timer.end();
-          activity.resting(status, startMicros);
-        });
-  }
-
-  /** Whether a client's commit may become the {@link LastCommit}: a logged time must include it. */
-  boolean mayGoAhead() {
-    return !log.isTimed();
+    activity.resting(status(), transaction.startMicros());
   }
 
   private void simpleStatement(SimpleQueries.Part part, boolean isLast, ResultSink sink) {
@@ -238,7 +218,7 @@ public final class SqlSession implements BackendSession {
     }
     endStatement();
     if (isLast) {
-      finishImplicit(mayGoAhead());
+      finishImplicit();
     }
     sink.commandComplete(tag);
   }
@@ -437,18 +417,18 @@ public final class SqlSession implements BackendSession {
   public void sync() {
     cancellation.begin(0);
     try {
-      finishImplicit(mayGoAhead());
+      finishImplicit();
     } finally {
       cancellation.end();
     }
     rest();
   }
 
-  private void finishImplicit(boolean mayGoAhead) {
+  private void finishImplicit() {
     if (transaction.state() == State.IMPLICIT) {
       portals.beforeCommit();
       portals.endTransaction();
-      transaction.commit(access::beforeCommit, mayGoAhead);
+      transaction.commit(access::beforeCommit);
     }
   }
 
@@ -567,7 +547,7 @@ public final class SqlSession implements BackendSession {
       transaction.ensure(node.clock().wallMicros());
       access.newStatement(node.clock().wallMicros());
       access.temporaryTables().dropAll();
-      transaction.commit(() -> {}, false);
+      transaction.commit(() -> {});
     } catch (OrreryException e) {
       LOG.warn("session.temporary.kept: the next start drops the tables", e);
       transaction.rollback();

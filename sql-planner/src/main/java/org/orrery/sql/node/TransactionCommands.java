@@ -121,8 +121,7 @@ final class TransactionCommands {
               portals.endTransaction();
             }
             session.access().beforeCommit();
-          },
-          session.mayGoAhead());
+          });
     }
     chain(statement, modes);
     return isFailed ? "ROLLBACK" : "COMMIT";

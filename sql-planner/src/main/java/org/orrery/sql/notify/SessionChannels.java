@@ -95,8 +95,8 @@ public final class SessionChannels implements AutoCloseable {
   /** Whether the transaction has asked for anything that its commit would do. */
   public boolean hasAsked() {
     return !sent.isEmpty()
-        || (!changes.isEmpty()
-            && (changes.stream().anyMatch(Change::isListen) || !names().isEmpty()));
+        || changes.stream().anyMatch(Change::isListen)
+        || (!changes.isEmpty() && !names().isEmpty());
   }
 
   /** Now. */

@@ -1,7 +1,6 @@
 package org.orrery.storage.api;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -286,18 +285,6 @@ public interface Transaction extends AutoCloseable {
    * @throws org.orrery.base.error.OrreryException as {@link #commit()}
    */
   void commit(boolean isDurable);
-
-  /**
-   * As {@link #commit()}, but may return before the commit is durable and visible. Another thread
-   * then ends the transaction and releases its locks. Until then the caller must not use this
-   * transaction or its session's locks, and must tell nobody of the commit.
-   *
-   * @return null when all is done; else completes when it is, or fails with {@code 08007}
-   */
-  default @Nullable CompletableFuture<?> commitAhead() {
-    commit();
-    return null;
-  }
 
   /**
    * Makes everything durable, but visible only after {@link PreparedTransactions#end}, which fails

@@ -83,7 +83,6 @@ public final class SessionTransaction {
   private final SessionLocks locks;
   private final SessionChannels channels;
   private final DatabaseCounters counters;
-  private final LastCommit last;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final DeferredChecks deferred = new DeferredChecks();
   private final ChangedRanges changedRanges = new ChangedRanges();
@@ -115,9 +114,7 @@ public final class SessionTransaction {
       SessionSettings settings,
       SessionLocks locks,
       SessionChannels channels,
-      DatabaseCounters counters,
-      LastCommit last) {
-    this.last = last;
+      DatabaseCounters counters) {
     this.counters = counters;
     this.locks = locks;
     this.channels = channels;
@@ -172,7 +169,6 @@ public final class SessionTransaction {
   /** Starts an implicit transaction unless one is open. */
   public void ensure(long nowMicros) {
     if (state == State.NONE) {
-      last.await();
       state = State.IMPLICIT;
       startMicros = nowMicros;
       settings.push();
@@ -418,31 +414,22 @@ public final class SessionTransaction {
    * Commits; when that fails the transaction is rolled back and the error goes on.
    *
    * @param checks what must hold first
-   * @param mayGoAhead whether the commit may become the {@link LastCommit}
    */
-  public void commit(Runnable checks, boolean mayGoAhead) {
+  public void commit(Runnable checks) {
     End end = End.ROLLED_BACK;
     try {
       checks.run();
-      channels.commit(() -> commitStorage(mayGoAhead));
+      channels.commit(
+          () -> {
+            if (transaction != null) {
+              boolean isSynced = !settings.text("synchronous_commit").equals("off");
+              hasCommittedUnsynced |= !isSynced;
+              transaction.commit(isSynced);
+            }
+          });
       end = End.COMMITTED;
     } finally {
       end(end);
-    }
-  }
-
-  private void commitStorage(boolean mayGoAhead) {
-    if (transaction == null) {
-      return;
-    }
-    boolean isSynced = !settings.text("synchronous_commit").equals("off");
-    hasCommittedUnsynced |= !isSynced;
-    boolean leavesWork = !changes.isEmpty() || !afterCommit.isEmpty() || channels.hasAsked();
-    if (mayGoAhead && isSynced && !leavesWork) {
-      last.commit(transaction);
-      transaction = null;
-    } else {
-      transaction.commit(isSynced);
     }
   }
 
@@ -529,9 +516,7 @@ public final class SessionTransaction {
       }
       savepoints.clear();
       transaction = null;
-      if (!last.isAhead()) {
-        locks.releaseTransaction();
-      }
+      locks.releaseTransaction();
       if (!changes.isEmpty()) {
         if (isCommitted) {
           changes.forEach(change -> change.removedRelations().forEach(counters::forget));
