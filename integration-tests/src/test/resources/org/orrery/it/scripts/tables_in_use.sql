@@ -39,6 +39,13 @@ SELECT run('TRUNCATE p0') FROM p0;
 --> ERROR | 55006 | cannot TRUNCATE "p0" because it is being used by active queries in this session
 --> context: SQL statement "TRUNCATE p0"¶PL/pgSQL function run(text) line 1 at EXECUTE
 
+-- A query need not read a partition of a partition.
+CREATE TABLE p3 PARTITION OF p FOR VALUES IN (3) PARTITION BY LIST (k);
+CREATE TABLE p33 PARTITION OF p3 FOR VALUES IN (3);
+SELECT run('TRUNCATE p33') FROM p WHERE k = 2;
+--> (run int4)
+--> 1
+
 -- A key stays while checks of it are put off.
 CREATE TABLE k (a int PRIMARY KEY);
 CREATE TABLE r (a int REFERENCES k DEFERRABLE INITIALLY DEFERRED);

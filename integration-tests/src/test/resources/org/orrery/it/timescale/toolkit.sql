@@ -222,6 +222,12 @@ SELECT * FROM into_int_values((SELECT state_agg(time, state) FROM machine));
 --> ERROR | 22023 | state "starting" is not an integer
 SELECT state_agg('2020-01-01'::timestamptz, s) FROM (VALUES ('on'), ('off')) AS v (s);
 --> ERROR | 22023 | state cannot be both "on" and "off" at the same time
+-- A summary lacks the rows that repeat a state, so overlapping summaries must agree.
+SELECT duration_in(rollup(a), 'off') FROM (SELECT state_agg(to_timestamp(t), s) AS a FROM (VALUES (1, 0, 'on'), (1, 10, 'on'), (1, 20, 'on'), (2, 5, 'off')) AS v (g, t, s) GROUP BY g) AS b;
+--> ERROR | 22023 | cannot combine state summaries with overlapping times
+SELECT duration_in(rollup(a), 'on') FROM (SELECT state_agg(to_timestamp(t), s) AS a FROM (VALUES (1, 0, 'on'), (1, 10, 'on'), (2, 5, 'on'), (2, 20, 'off')) AS v (g, t, s) GROUP BY g) AS b;
+--> (duration_in interval)
+--> 00:00:20
 
 -- Summaries are read from the text that they are written as; accessors may give rows.
 SELECT p::text::uddsketch::text = p::text, d::text::tdigest::text = d::text, c::text::countersummary::text = c::text, m::text::maxfloats::text = m::text, v::text::timevector_tstz_f64::text = v::text FROM (SELECT percentile_agg(v) AS p, tdigest(10, v) AS d, counter_agg(ts, v) AS c, max_n(v, 3) AS m, timevector(ts, v) AS v FROM k) AS a;

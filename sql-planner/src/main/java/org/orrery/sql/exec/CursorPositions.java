@@ -27,9 +27,9 @@ public interface CursorPositions {
 
   /**
    * Whether an open cursor of this transaction, or a statement around the present one, reads a
-   * relation. A query of one of the parents does not count, since it may leave the child out.
+   * relation. A query of one of the ancestors does not count, since it may leave the child out.
    */
-  boolean isRead(int relationOid, List<Integer> parentOids);
+  boolean isRead(int relationOid, List<Integer> ancestorOids);
 
   /** Whether a row that another transaction has changed is passed over; else it is an error. */
   boolean passesOverChanged();

@@ -63,6 +63,14 @@ public final class TableTree {
     return parents;
   }
 
+  /** The parents of a table, their parents and so on, each once. */
+  public static List<TableEntry> ancestors(Catalog catalog, TableEntry table) {
+    return parents(catalog, table).stream()
+        .flatMap(parent -> Stream.concat(Stream.of(parent), ancestors(catalog, parent).stream()))
+        .distinct()
+        .toList();
+  }
+
   /** A table, then its descendants, each once, parents before their children. */
   public static List<TableEntry> all(Catalog catalog, TableEntry root) {
     Set<Integer> seen = new LinkedHashSet<>(Set.of(root.oid()));

@@ -63,9 +63,9 @@ final class CursorPlaces implements CursorPositions {
   }
 
   @Override
-  public boolean isRead(int relationOid, List<Integer> parentOids) {
+  public boolean isRead(int relationOid, List<Integer> ancestorOids) {
     Predicate<IntPredicate> isItself =
-        reads -> reads.test(relationOid) && parentOids.stream().noneMatch(reads::test);
+        reads -> reads.test(relationOid) && ancestorOids.stream().noneMatch(reads::test);
     for (Portal portal : portals.all()) {
       CursorRows rows = portal.rows();
       if (rows != null && !portal.isFromBefore() && isItself.test(rows::reads)) {

@@ -24,11 +24,11 @@ public final class PendingWork {
    */
   public static void requireNone(SessionAccess session, Relation table, String command) {
     EvaluationContext context = session.planning().evaluation();
-    List<Integer> parents =
+    List<Integer> ancestors =
         table instanceof TableEntry child
-            ? TableTree.parents(session.catalog(), child).stream().map(TableEntry::oid).toList()
+            ? TableTree.ancestors(session.catalog(), child).stream().map(TableEntry::oid).toList()
             : List.of();
-    boolean isRead = context.session(CursorPositions.class).isRead(table.oid(), parents);
+    boolean isRead = context.session(CursorPositions.class).isRead(table.oid(), ancestors);
     if (isRead || context.session(StatementTriggers.Source.class).isWritten(table.oid())) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE,

@@ -4,13 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.exec.sort.RadixSort;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * {@code state_agg}: which state something was in, and when. Keeps all rows until they are there; a
@@ -21,6 +24,7 @@ final class States implements Summary<States> {
   private static final int LENGTH_FIRST = 8;
   private static final int ROW_BYTES = Long.BYTES + Integer.BYTES;
   private static final int NAME_BYTES = 100;
+  private static final int PERIOD_BYTES = 40;
 
   /** A time in one state; the last one ends with the last row. */
   record Period(String state, long start, long end) {
@@ -41,6 +45,13 @@ final class States implements Summary<States> {
   private long[] times = new long[LENGTH_FIRST];
   private int[] states = new int[LENGTH_FIRST];
   private int count;
+
+  /**
+   * In a rollup, the periods of the summaries that it is made of; null while it has rows alone. A
+   * summary lacks the rows that repeat a state, so it cannot say when a period that another summary
+   * interrupts went on.
+   */
+  private @Nullable List<Period> summarized;
 
   void add(long time, String state) {
     Integer known = numbers.get(state);
@@ -112,6 +123,9 @@ final class States implements Summary<States> {
 
   @Override
   public void merge(States other) {
+    if (summarized != null && other.summarized != null) {
+      summarized.addAll(other.summarized);
+    }
     for (int i = 0; i < other.count; i++) {
       add(other.times[i], other.names.get(other.states[i]));
     }
@@ -128,12 +142,34 @@ final class States implements Summary<States> {
       states.add(bytes.getLong(), name);
     }
     states.add(last, name);
+    states.summarized = new ArrayList<>();
+    for (int i = 1; i < states.count; i++) {
+      String state = states.names.get(states.states[i - 1]);
+      states.summarized.add(new Period(state, states.times[i - 1], states.times[i]));
+    }
     return states;
+  }
+
+  /** Refuses a timeline in which one of the parts' periods is interrupted. */
+  private static void requireWhole(List<Period> parts, List<Period> timeline) {
+    parts.sort(Comparator.comparingLong(Period::start));
+    int at = 0;
+    for (Period part : parts) {
+      while (at + 1 < timeline.size() && timeline.get(at + 1).start() <= part.start()) {
+        at++;
+      }
+      if (timeline.get(at).end() < part.end()) {
+        throw Errors.invalidParameter("cannot combine state summaries with overlapping times");
+      }
+    }
   }
 
   @Override
   public byte[] encode() {
     List<Period> periods = timeline();
+    if (summarized != null) {
+      requireWhole(summarized, periods);
+    }
     List<byte[]> texts =
         periods.stream().map(each -> each.state().getBytes(StandardCharsets.UTF_8)).toList();
     int length = texts.stream().mapToInt(text -> text.length + 2 * Long.BYTES).sum();
@@ -147,6 +183,8 @@ final class States implements Summary<States> {
 
   @Override
   public long retainedBytes() {
-    return (long) ROW_BYTES * times.length + (long) NAME_BYTES * names.size();
+    return (long) ROW_BYTES * times.length
+        + (long) NAME_BYTES * names.size()
+        + (summarized == null ? 0 : (long) PERIOD_BYTES * summarized.size());
   }
 }
