@@ -247,8 +247,8 @@ public final class IndexCommands {
   }
 
   /**
-   * The same with columns for the keys that storage keeps: to enforce them, or to look rows up by
-   * them.
+   * The same with columns for the keys that storage keeps: to enforce them, or to look rows of a
+   * plain table up by them.
    */
   IndexEntry stored(TableEntry table, IndexEntry index) {
     var keys = new ArrayList<IndexEntry.Key>(index.keys());
@@ -326,26 +326,14 @@ public final class IndexCommands {
     return type == BuiltinTypes.CITEXT;
   }
 
-  /** Whether rows are to be found by an expression. */
-  private boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+  /** Whether rows are to be found by an expression; a hypertable's chunks are scanned instead. */
+  private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
-    return type != null
-        && (key.storedAs() != 0 || !hasSettledChunks(table))
+    return table.hypertable() == null
+        && type != null
         && (index.method().equals(IndexEntry.BTREE)
             ? ScanOrder.isKept(type)
             : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
-  }
-
-  /**
-   * Whether a table has converted or frozen chunks. TimescaleDB builds no index of converted rows,
-   * so nobody expects an index to rewrite them.
-   */
-  private boolean hasSettledChunks(TableEntry table) {
-    TableEntry.Hypertable hypertable = table.hypertable();
-    return hypertable != null
-        && (!hypertable.frozen().isEmpty()
-            || session.catalog().compressedChunks().stream()
-                .anyMatch(each -> each.tableOid() == table.oid()));
   }
 
   /** The key that is NULL outside of a partial index: not the time, by which chunks are found. */
