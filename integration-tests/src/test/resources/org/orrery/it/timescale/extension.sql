@@ -79,4 +79,13 @@ DROP SCHEMA public CASCADE;
 SELECT count(*) FROM pg_extension WHERE extname = 'timescaledb';
 --> (count int8)
 --> 0
+-- A job brings it back, or a dump would leave the job out.
+CREATE SCHEMA public;
+CREATE PROCEDURE elsewhere.idle(job int, config jsonb) LANGUAGE sql AS 'SELECT 1';
+SELECT add_job('elsewhere.idle', '1 day', scheduled => false) > 0;
+--> (?column? bool)
+--> t
+SELECT count(*) FROM pg_extension WHERE extname = 'timescaledb';
+--> (count int8)
+--> 1
 ROLLBACK;

@@ -13,6 +13,7 @@ import org.orrery.sql.job.Job.Column;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.session.Extensions;
 import org.orrery.sql.session.SessionAccess;
 
 /** Users' changes of jobs, with their checks. */
@@ -84,6 +85,7 @@ public final class JobChanges {
   /** Checks a new job and adds it. */
   public void add(Job job) {
     check(job);
+    new Extensions(session).ensureTimescaledb();
     store.add(job);
     Long first = job.initialStart();
     if (first != null) {

@@ -17,7 +17,7 @@ public record Extensions(SessionAccess session) {
 
   /**
    * Creates {@code timescaledb} when it is not there yet. Its functions work without, but clients
-   * and pg_dump look for the extension where there are hypertables.
+   * and pg_dump look for the extension where there are hypertables or jobs.
    */
   public void ensureTimescaledb() {
     if (session.catalog().extension(ExtensionEntry.TIMESCALEDB) == null) {
