@@ -392,6 +392,25 @@ class HypertableIT extends HypertableSession {
   }
 
   @Test
+  void movedChunksKeepRowsThatAreNewerThanTheSnapshot() throws SQLException {
+    makeHypertable();
+    List<String> moves =
+        List.of(
+            "ALTER TABLE readings ALTER value TYPE numeric",
+            "DO $$ DECLARE c regclass := (SELECT show_chunks('readings') LIMIT 1);"
+                + " BEGIN CALL split_chunk(c); END $$");
+    try (Connection other = subject().connect();
+        Statement mover = other.createStatement()) {
+      for (String move : moves) {
+        mover.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+        execute("INSERT INTO readings VALUES ('2026-01-01', 'late', 1), ('2027-01-01', 'late', 1)");
+        mover.execute(move + "; COMMIT");
+        assertThat(rows("DELETE FROM readings WHERE device = 'late' RETURNING 1")).hasSize(2);
+      }
+    }
+  }
+
+  @Test
   void rowsOfAChunkThatIsDroppedMeanwhileAreNoLongerDeleted() throws Exception {
     makeHypertable();
     execute("BEGIN", "SELECT drop_chunks('readings', older_than => timestamptz '2026-01-02')");

@@ -1,6 +1,8 @@
 package org.orrery.sql.session;
 
+import java.util.List;
 import org.orrery.base.seam.MachineFiles;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SessionInfo;
@@ -15,6 +17,14 @@ public interface SessionAccess extends TransactionAccess, PlanningAccess {
   /** The session in which a function runs. */
   static SessionAccess of(EvaluationContext context) {
     return context.session(SessionAccess.class);
+  }
+
+  /**
+   * An execution that sees all committed rows, whatever the isolation. A command that moves or
+   * checks a table's rows must not miss those that are newer than the transaction's snapshot.
+   */
+  default ExecutionContext executionOnNewest() {
+    return execution(List.of(), transaction().newest());
   }
 
   /** The files of the server's machine, by absolute paths. */

@@ -38,9 +38,9 @@ public final class ChunkLayout {
     this.chunks = chunks;
   }
 
-  /** The chunks that the session sees; a plain table has none. */
+  /** The chunks that there are now; a plain table has none. */
   public static ChunkLayout of(TransactionAccess session, TableEntry table) {
-    return of(session.catalog(), session.tables(), session.snapshot(), table);
+    return of(session.catalog(), session.tables(), session.transaction().newest(), table);
   }
 
   /** The chunks that a snapshot sees of a table in any database. */

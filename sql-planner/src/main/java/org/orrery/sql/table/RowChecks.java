@@ -36,7 +36,7 @@ import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.privilege.RowReader;
-import org.orrery.sql.session.PlanningAccess;
+import org.orrery.sql.session.SessionAccess;
 
 /**
  * Looks for rows that a new constraint of a table forbids, once the constraint is in the session's
@@ -44,10 +44,10 @@ import org.orrery.sql.session.PlanningAccess;
  */
 public final class RowChecks {
 
-  private final PlanningAccess session;
+  private final SessionAccess session;
 
   /** Checks in a session. */
-  public RowChecks(PlanningAccess session) {
+  public RowChecks(SessionAccess session) {
     this.session = session;
   }
 
@@ -267,7 +267,7 @@ public final class RowChecks {
       throw Invariant.broken("not a query: " + sql);
     }
     var plan = session.authorizeCalls(session.plan(query, List.of(), RowReader.SERVER)).plan();
-    try (Operator operator = new OperatorFactory(session.execution()).start(plan)) {
+    try (Operator operator = new OperatorFactory(session.executionOnNewest()).start(plan)) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         if (batch.size() > 0) {
           var values = new ArrayList<String>();

@@ -93,7 +93,7 @@ public final class TableRewrite {
     session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
     chunks.restore(session, moved);
     TableRows.insert(
-        session,
+        session.executionOnNewest(),
         TableRows.target(session, moved, column -> !isThere(before, column)),
         withDefaults(before, moved, rows, changed));
   }

@@ -38,10 +38,10 @@ public final class TableRows {
 
   private TableRows() {}
 
-  /** Whether a table has rows that the session's transaction sees. */
+  /** Whether a table has rows now, whatever the transaction's snapshot sees. */
   public static boolean exist(SessionAccess session, TableEntry table) {
     TableSchema schema = session.catalog().storageSchema(table);
-    Snapshot snapshot = session.snapshot();
+    Snapshot snapshot = session.transaction().newest();
     var request = new ScanRequest(schema, new int[0], snapshot, List.of(), null);
     for (Split split : session.tables().splits(request)) {
       try (ScanCursor cursor = session.tables().open(request, split)) {
@@ -127,7 +127,7 @@ public final class TableRows {
     String source = SqlNames.qualified(session.catalog(), from.schemaOid(), from.name());
     PlannedStatement rows =
         new InternalStatements(session).plan("SELECT " + columns + " FROM ONLY " + source);
-    long _ = insert(session, target(session, to), rows.plan());
+    long _ = insert(session.executionOnNewest(), target(session, to), rows.plan());
   }
 
   private static long run(ExecutionContext context, PhysicalPlan.Modify modify) {

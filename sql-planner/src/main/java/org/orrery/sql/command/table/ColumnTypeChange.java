@@ -282,7 +282,8 @@ final class ColumnTypeChange {
     var checks = new RowChecks(session);
     try {
       // Generated columns keep their values, which are converted like all others.
-      TableRows.insert(session, TableRows.target(session, after, _ -> false), rows);
+      TableRows.insert(
+          session.executionOnNewest(), TableRows.target(session, after, _ -> false), rows);
     } catch (OrreryException e) {
       if (e.getCause() instanceof DuplicateKey duplicate) {
         throw notUnique(e, duplicate);

@@ -35,7 +35,7 @@ import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
 import org.orrery.sql.session.Constants;
-import org.orrery.sql.session.PlanningAccess;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner.IndexExpression;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.RowChecks;
@@ -43,10 +43,10 @@ import org.orrery.sql.table.RowChecks;
 /** Reads how a table is partitioned, and the bounds of partitions, which must not overlap. */
 final class PartitionBounds {
 
-  private final PlanningAccess session;
+  private final SessionAccess session;
   private final RowChecks rows;
 
-  PartitionBounds(PlanningAccess session) {
+  PartitionBounds(SessionAccess session) {
     this.session = session;
     this.rows = new RowChecks(session);
   }

@@ -224,7 +224,7 @@ public final class ChunkMerging {
             .map(CompressedChunkEntry::settings)
             .findFirst()
             .orElse(null);
-    Snapshot snapshot = session.snapshot();
+    Snapshot snapshot = session.transaction().newest();
     drop(others);
     ChunkInfo merged =
         session
@@ -306,7 +306,7 @@ public final class ChunkMerging {
       throw Errors.invalidParameter(
           "cannot split chunk at " + text(point, Hypertables.timeColumn(table).type()));
     }
-    Snapshot snapshot = session.snapshot();
+    Snapshot snapshot = session.transaction().newest();
     CatalogValue before = session.catalog();
     drop(List.of(chunk));
     int next =
