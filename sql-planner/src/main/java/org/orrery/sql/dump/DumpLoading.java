@@ -27,6 +27,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.time.Waiting;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
@@ -54,6 +55,11 @@ public final class DumpLoading {
 
   /** Tells the sessions that load a dump from other advisory locks. */
   private static final int LOCK_FORM = 7;
+
+  /** A loader's program may have ended a moment before its session does; readers wait that long. */
+  private static final long LEAVING_NANOS_MAX = 250_000_000;
+
+  private static final long LOOK_NANOS = 10_000_000;
 
   private final EvaluationContext context;
   private final SessionAccess session;
@@ -219,7 +225,10 @@ public final class DumpLoading {
     }
     boolean mayBeLoader = session.locks().holdsForSession();
     boolean isDue = !read.isEmpty() || (session.mayCommit() && !mayBeLoader);
-    if (isDue && !isRestoring() && endUnasked() && DumpedCatalog.isLoading(session.catalog())) {
+    if (isDue
+        && !isRestoring()
+        && endWithin(read.isEmpty() || mayBeLoader ? 0 : LEAVING_NANOS_MAX)
+        && DumpedCatalog.isLoading(session.catalog())) {
       LoadedCatalog loaded = LoadedCatalog.read(session);
       EncodedChunks encoded = EncodedChunks.find(session, loaded);
       LoadedRow unread = encoded.firstOf(session, loaded, read);
@@ -227,6 +236,17 @@ public final class DumpLoading {
         throw encoded.error(unread);
       }
     }
+  }
+
+  /** As {@link #endUnasked}, but gives the loaders some time to leave. */
+  private boolean endWithin(long nanos) {
+    for (long waited = 0; !endUnasked(); waited += LOOK_NANOS) {
+      if (waited >= nanos || !session.currentRole().isSuperuser()) {
+        return false;
+      }
+      Waiting.sleep(context, LOOK_NANOS);
+    }
+    return true;
   }
 
   /** Whether {@code timescaledb_pre_restore()} was called, so that the end will be said, too. */
