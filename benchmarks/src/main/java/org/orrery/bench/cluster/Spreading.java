@@ -82,16 +82,17 @@ final class Spreading {
       Loads loads = loads(warmUp.multipliedBy(2));
       put("COPY through all nodes", metrics.rowCount() / loads.seconds(), "%,.0f rows/s");
       put("COPY through all nodes, processor time", loads.processorSeconds(), "%.2f s");
-      for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
-        Series series = warmSeries(scan.getKey(), scan.getValue());
-        put(scan.getKey(), series.timings().medianMillis(), "%.1f ms");
-        put(scan.getKey() + ", processor time", series.processorMillis(), "%.1f ms");
-      }
       for (Map.Entry<String, String> lookUp : metrics.lookUps().entrySet()) {
         put(
             lookUp.getKey(),
             warmSeries(lookUp.getKey(), lookUp.getValue()).timings().medianMillis(),
             "%.3f ms");
+      }
+      // Last before the quotas: other queries make the JVMs compile anew, which a quota prolongs.
+      for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
+        Series series = warmSeries(scan.getKey(), scan.getValue());
+        put(scan.getKey(), series.timings().medianMillis(), "%.1f ms");
+        put(scan.getKey() + ", processor time", series.processorMillis(), "%.1f ms");
       }
       withQuotas();
       spacePartitions();
@@ -114,6 +115,7 @@ final class Spreading {
       }
       try (quotas) {
         for (Map.Entry<String, String> scan : metrics.scans().entrySet()) {
+          var _ = series(_ -> scan.getValue());
           Series series = series(_ -> scan.getValue());
           put(scan.getKey() + each, 1e3 / series.millis(), "%.1f queries/s");
           put(
