@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
@@ -44,9 +46,22 @@ final class ReadOnlyFiles implements FileStore {
     return files.isAway(file);
   }
 
+  /**
+   * Only the engine can hold a file. Once it has given up waiting for a reader, a merge may remove
+   * what that reader still wants, which is no damage.
+   *
+   * @throws OrreryException {@code 55000} when the file's name is gone
+   */
   @Override
   public boolean restore(Path file, long bytes, int crc) {
-    return repair.test(file);
+    boolean isRepaired = repair.test(file);
+    if (!isRepaired && files.find(file) == null) {
+      throw OrreryException.of(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "segment file %s was removed",
+          file.getFileName());
+    }
+    return isRepaired;
   }
 
   @Override

@@ -24,7 +24,10 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.AtomicFiles;
+import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.SegmentReader;
 
 /** Four nodes with one file of many pages, taking their steps in a chosen order. */
@@ -271,6 +274,18 @@ class KeeperDeskTest {
       assertThat(file.read(CONTENT.length, ByteBuffer.allocate(1))).isEqualTo(-1);
       assertThat(holders()).doesNotContain("x");
     }
+  }
+
+  @Test
+  void aFileThatTheJournalHasRemovedIsNoDamageToALateReader() throws IOException {
+    Keeping keeping = at("a").keeping;
+    var segments = SegmentFiles.alone(keeping.readOnlyFiles(), DIRECTORY);
+    SealedRows rows =
+        segments.reopen(1, new SegmentFile(1, "1-1.oseg", 100_000, CONTENT.length, 0, 0, 0));
+    assertThat(keeping.files().delete(FILE)).isTrue();
+
+    assertThatThrownBy(rows::open).hasMessageContaining("1-1.oseg was removed");
+    assertThat(segments.quarantine().segments()).isEmpty();
   }
 
   @Test
