@@ -2,6 +2,7 @@ package org.orrery.cluster;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -186,6 +187,14 @@ final class LocalTables implements TableAccess {
       // Every reader asks here first. Missing chunks count as read too.
       watch.reads(request, wanted == null ? ALL_TIMES : times(places));
     }
+    List<ChunkPlace> former =
+        context
+            .meta()
+            .dropped()
+            .former(request.schema().storageId(), request.snapshot().readTimestamp());
+    if (!former.isEmpty()) {
+      places = withFormer(request, places, former);
+    }
     for (ChunkPlace place : places) {
       Chunk chunk = visibleChunk(place, request.snapshot());
       if (chunk != null) {
@@ -193,6 +202,38 @@ final class LocalTables implements TableAccess {
       }
     }
     return splits;
+  }
+
+  /**
+   * The chunks of a table that was rewritten after the request's snapshot.
+   *
+   * @throws OrreryException {@code 40001} when the former chunks cannot answer the request
+   */
+  private List<ChunkPlace> withFormer(
+      ScanRequest request, List<ChunkPlace> present, List<ChunkPlace> former) {
+    // Present chunks hold only the reader's own rows, whose times may overlap the former chunks'.
+    boolean isMixed =
+        request.schema().partitioning() != null
+            && present.stream().anyMatch(place -> visibleChunk(place, request.snapshot()) != null);
+    if (isMixed
+        || request.chunkIds() != null
+        || former.stream().anyMatch(place -> lacksKeys(place, request))) {
+      throw OwnerErrors.concurrentUpdate();
+    }
+    List<ChunkPlace> all = new ArrayList<>(former);
+    all.addAll(present);
+    all.sort(Comparator.comparingLong(place -> place.info().rangeStart()));
+    return all;
+  }
+
+  /** Whether a request names computed keys of an index that is younger than a chunk. */
+  private boolean lacksKeys(ChunkPlace place, ScanRequest request) {
+    Chunk chunk = chunk(place);
+    return chunk != null
+        && request
+            .namedColumns()
+            .map(column -> request.schema().columns().get(column).columnId())
+            .anyMatch(id -> id >= TableSchema.KEPT_ID_MIN && chunk.schema().indexOf(id) < 0);
   }
 
   /** The range of time from the first of some chunks to the last. */

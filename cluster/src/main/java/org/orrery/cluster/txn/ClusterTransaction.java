@@ -412,6 +412,11 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public boolean[] lockKeys(TableSchema schema, UniqueKey key, Batch keys) {
     requireOpen();
+    if (isolation.isRepeatable()
+        && !context.meta().dropped().former(schema.storageId(), snapshots.next()).isEmpty()) {
+      // The rows that the snapshot sees cannot be locked any more.
+      throw OwnerErrors.concurrentUpdate();
+    }
     boolean[] isThere = new boolean[keys.size()];
     if (serial != null) {
       serial.readKeys(schema, key, key.columnIds(), keys);
@@ -475,6 +480,11 @@ public final class ClusterTransaction implements Transaction {
     // Files go as soon as a decision drops their rows, so no crash may take that decision back.
     isLasting |= !edit.droppedStorages().isEmpty() || !edit.droppedChunks().isEmpty();
     add(edit);
+  }
+
+  @Override
+  public void bequeath(long storageId, long heirId) {
+    onRollback(context.meta().dropped().bequeath(storageId, heirId));
   }
 
   private void add(CatalogEdit edit) {

@@ -53,7 +53,7 @@ public final class AlteredTables {
       return false;
     }
 
-    new TableRewrite(session).run(table, table, new CatalogChange(session.catalog()));
+    new TableRewrite(session).copy(table, new CatalogChange(session.catalog()));
     if (session.catalog().relation(oid) instanceof TableEntry moved) {
       written.put(moved.storageId(), session.catalog().storageSchema(moved));
     }

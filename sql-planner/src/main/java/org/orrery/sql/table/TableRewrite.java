@@ -69,10 +69,20 @@ public final class TableRewrite {
                         + (key.isDescending() ? " DESC" : "")
                         + (key.nullsFirst() ? " NULLS FIRST" : " NULLS LAST"))
             .collect(Collectors.joining(", ", " ORDER BY ", ""));
-    run(table, table, new CatalogChange(session.catalog()), order, (_, value) -> value);
+    copy(table, new CatalogChange(session.catalog()), order);
   }
 
-  private void run(
+  /** Moves the rows as they are, so that older snapshots go on seeing theirs. */
+  public void copy(TableEntry table, CatalogChange change) {
+    copy(table, change, "");
+  }
+
+  private void copy(TableEntry table, CatalogChange change, String orderBy) {
+    TableEntry moved = run(table, table, change, orderBy, (_, value) -> value);
+    session.transaction().bequeath(table.storageId(), moved.storageId());
+  }
+
+  private TableEntry run(
       TableEntry before,
       TableEntry after,
       CatalogChange change,
@@ -96,6 +106,7 @@ public final class TableRewrite {
         session.executionOnNewest(),
         TableRows.target(session, moved, column -> !isThere(before, column)),
         withDefaults(before, moved, rows, changed));
+    return moved;
   }
 
   /** The rows with the defaults of new columns, computed for each. */

@@ -1,6 +1,9 @@
 package org.orrery.storage.api;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQuery;
@@ -98,6 +101,16 @@ public record ScanRequest(
   public ScanRequest inOneOf(List<ColumnRange> oneOf) {
     var more = new Lookups(lookups.terms, lookups.nullColumns, oneOf, lookups.rowIds);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
+  }
+
+  /** The positions of the columns that are wanted or that conditions name, some perhaps twice. */
+  public IntStream namedColumns() {
+    return Stream.of(
+            Arrays.stream(columns),
+            Stream.concat(ranges.stream(), lookups.oneOf.stream()).mapToInt(ColumnRange::column),
+            lookups.terms.stream().mapToInt(TermCondition::column),
+            lookups.nullColumns.stream().mapToInt(Integer::intValue))
+        .flatMapToInt(each -> each);
   }
 
   /** This request for all rows. */

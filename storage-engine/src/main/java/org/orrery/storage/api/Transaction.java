@@ -205,6 +205,13 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
+   * Says that this transaction copies the rows of a storage, which it drops, unchanged into a new
+   * one. After the commit, older snapshots that scan the new storage read the rows of the dropped
+   * one. They fail with {@code 40001} where only the copies would do.
+   */
+  default void bequeath(long storageId, long heirId) {}
+
+  /**
    * Says which rows of a hypertable a chunk holds: for this transaction from now on, for others
    * from its commit on. Chunks that are in the way must have been dropped by this transaction, and
    * no other transaction may use the table meanwhile.

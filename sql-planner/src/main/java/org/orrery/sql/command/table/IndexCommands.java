@@ -229,7 +229,7 @@ public final class IndexCommands {
       if (index.isUnique()) {
         new RowChecks(session).unique(table, index);
       }
-      new TableRewrite(session).run(table, table, change);
+      new TableRewrite(session).copy(table, change);
       return;
     }
     TableEntry changed = table.nextVersion();

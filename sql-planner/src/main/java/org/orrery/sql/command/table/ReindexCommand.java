@@ -206,7 +206,7 @@ public final class ReindexCommand {
               new RowChecks(session).unique(locked, index);
             }
           }
-          new TableRewrite(session).run(locked, locked, new CatalogChange(session.catalog()));
+          new TableRewrite(session).copy(locked, new CatalogChange(session.catalog()));
         });
     return true;
   }
