@@ -12,6 +12,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.OperatorName;
@@ -86,7 +87,7 @@ final class CollatedSetOperation {
     var types = new ArrayList<>(RelOptUtil.getFieldTypeList(rows.getRowType()));
     names.add("$copy");
     types.add(series.getType());
-    return new Rels.ProjectSet(
+    return new ProjectSetRel(
         rows, List.of(series), Set.of(), Rels.rowType(analysis.types, names, types));
   }
 

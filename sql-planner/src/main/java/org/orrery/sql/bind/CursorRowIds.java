@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.orrery.base.error.OrreryException;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -33,7 +33,7 @@ final class CursorRowIds {
       Analysis analysis,
       List<Item> items,
       RelNode from,
-      List<Rels.LockRows.Table> locks,
+      List<LockRowsRel.Table> locks,
       List<Target> targets) {
     if (!locks.isEmpty()) {
       return locks.stream()

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
@@ -158,7 +159,7 @@ final class FromBinder {
     // What LIMIT leaves depends on the rows that can be locked.
     boolean isLockedInside =
         !query.locking().isEmpty() || query.limit() != null || query.offset() != null;
-    List<Rels.LockRows.Table> locks = isLockedInside ? List.of() : draft.passLocks();
+    List<LockRowsRel.Table> locks = isLockedInside ? List.of() : draft.passLocks();
     BoundQuery bound = draft.finish();
     var items = new ArrayList<Item>(List.of(named.apply(bound)));
     items.addAll(locking.take(bound.rel(), locks));

@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -384,7 +385,7 @@ final class FunctionTableBinder {
       }
       return Relations.project(Relations.oneRow(analysis), expressions, unique);
     }
-    return new Rels.FunctionScan(
+    return new FunctionScanRel(
         analysis.cluster,
         calls,
         item.withOrdinality(),

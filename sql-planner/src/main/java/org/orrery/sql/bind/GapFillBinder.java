@@ -16,10 +16,10 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.FillGapsRel;
+import org.orrery.sql.algebra.FillGapsRel.Role;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.Rels;
-import org.orrery.sql.algebra.Rels.FillGaps.Role;
 import org.orrery.sql.function.FunctionDef;
 
 /**
@@ -228,7 +228,7 @@ final class GapFillBinder {
       names.add("$f" + i);
     }
     RelNode project = Relations.project(input, columns, names, correlations);
-    return new Rels.FillGaps(project, key, roles, width, zone, start, finish, correlations);
+    return new FillGapsRel(project, key, roles, width, zone, start, finish, correlations);
   }
 
   /**

@@ -24,6 +24,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
@@ -109,7 +110,7 @@ final class JoinBinder {
    */
   private @Nullable RelNode withColumns(RelNode left, CorrelationId id, RelNode right) {
     if (!(right instanceof LogicalProject project)
-        || !(project.getInput() instanceof Rels.Values values)
+        || !(project.getInput() instanceof ValuesRel values)
         || values.getRowType().getFieldCount() > 0
         || values.rows().size() != 1
         || project.getProjects().stream()

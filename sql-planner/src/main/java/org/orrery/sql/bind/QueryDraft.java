@@ -15,9 +15,11 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.LimitRel;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.Reevaluation;
-import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
@@ -56,7 +58,7 @@ final class QueryDraft {
   private @Nullable RexNode offset;
   private @Nullable RexNode fetch;
   private boolean withTies;
-  private List<Rels.LockRows.Table> locks = List.of();
+  private List<LockRowsRel.Table> locks = List.of();
   private List<RowIdColumns> rowIds = List.of();
 
   /**
@@ -105,16 +107,16 @@ final class QueryDraft {
   }
 
   /** Locks rows of tables; the columns are the targets'. */
-  void lock(List<Rels.LockRows.Table> tables) {
+  void lock(List<LockRowsRel.Table> tables) {
     locks = tables;
   }
 
   /** Leaves the locks to the query around this one, whose FROM gets the names of the rows. */
-  List<Rels.LockRows.Table> passLocks() {
-    var passed = new ArrayList<Rels.LockRows.Table>();
-    for (Rels.LockRows.Table each : locks) {
+  List<LockRowsRel.Table> passLocks() {
+    var passed = new ArrayList<LockRowsRel.Table>();
+    for (LockRowsRel.Table each : locks) {
       int column = visible + 2 * passed.size();
-      passed.add(new Rels.LockRows.Table(each.schema(), column, each.lock(), each.policy()));
+      passed.add(new LockRowsRel.Table(each.schema(), column, each.lock(), each.policy()));
     }
     rowIds =
         locks.stream()
@@ -183,7 +185,7 @@ final class QueryDraft {
     int width = rel.getRowType().getFieldCount();
     rel = sorted(isDistinct ? distinct(rel) : rel);
     if (!locks.isEmpty()) {
-      rel = new Rels.LockRows(rel, locks);
+      rel = new LockRowsRel(rel, locks);
     }
     // PostgreSQL makes the volatile calls of the rows that OFFSET leaves out.
     boolean isOffsetLast =
@@ -194,7 +196,7 @@ final class QueryDraft {
     if (isOffsetLast) {
       rel = withSkippedRows(rel);
     } else if (offset != null || fetch != null) {
-      rel = new Rels.Limit(rel, offset, fetch, withTies);
+      rel = new LimitRel(rel, offset, fetch, withTies);
     }
     if (visible < targets.size() || !late.isEmpty() || rel.getRowType().getFieldCount() > width) {
       var kept = new ArrayList<RexNode>();
@@ -212,7 +214,7 @@ final class QueryDraft {
       rel = Relations.project(rel, kept, keptNames);
     }
     if (isOffsetLast) {
-      rel = new Rels.Limit(rel, offset, null, false);
+      rel = new LimitRel(rel, offset, null, false);
     }
     return new BoundQuery(rel, Relations.references(analysis, rel, columns()));
   }
@@ -223,7 +225,7 @@ final class QueryDraft {
       return rows;
     }
     RexNode count = analysis.call(ROWS_NEEDED, BuiltinTypes.INT8, List.of(offset, fetch));
-    return new Rels.Limit(rows, null, analysis.fold(count), withTies);
+    return new LimitRel(rows, null, analysis.fold(count), withTies);
   }
 
   private RelNode distinct(RelNode rows) {
@@ -231,7 +233,7 @@ final class QueryDraft {
     Collations.Keyed keyed = analysis.collations.keyed(rows, targets, all, SqlKind.EQUALS);
     return keyed.columns().equals(all)
         ? LogicalAggregate.create(rows, List.of(), ImmutableBitSet.of(all), null, List.of())
-        : new Rels.DistinctOn(keyed.rel(), keyed.columns());
+        : new DistinctOnRel(keyed.rel(), keyed.columns());
   }
 
   /** ORDER BY and DISTINCT ON, whose keys are among the sort keys. */
@@ -248,7 +250,7 @@ final class QueryDraft {
     RelNode rel = LogicalSort.create(keyed.rel(), RelCollations.of(order), null, null);
     return distinctOn.isEmpty()
         ? rel
-        : new Rels.DistinctOn(
+        : new DistinctOnRel(
             rel,
             distinctOn.stream().map(key -> keyed.columns().get(columns.indexOf(key))).toList());
   }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
@@ -310,7 +312,7 @@ final class RelationBinder {
       types.add(analysis.relType(BuiltinTypes.INT8));
       types.add(analysis.relType(BuiltinTypes.INT8));
     }
-    return new Rels.Scan(
+    return new ScanRel(
         analysis.cluster, relation, withRowIds, kept, Rels.rowType(analysis.types, names, types));
   }
 
@@ -407,7 +409,7 @@ final class RelationBinder {
                         locking,
                         name,
                         bound -> item(view, bound, name, schema, alias)));
-    return view.isBarrier() ? new Source(new Rels.Barrier(source.rel()), source.items()) : source;
+    return view.isBarrier() ? new Source(new BarrierRel(source.rel()), source.items()) : source;
   }
 
   private Source unlocked(

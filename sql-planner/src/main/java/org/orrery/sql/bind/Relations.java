@@ -14,6 +14,7 @@ import org.apache.calcite.rex.RexNode;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.exec.plan.ValueRows;
 
 /** Makes algebra nodes as the binder needs them: nothing is simplified. */
@@ -64,7 +65,7 @@ final class Relations {
 
   /** One row without columns: what a SELECT without FROM reads. */
   static RelNode oneRow(Analysis analysis) {
-    return new Rels.Values(
+    return new ValuesRel(
         analysis.cluster,
         ValueRows.oneEmptyRow(),
         Rels.rowType(analysis.types, List.of(), List.of()));
@@ -74,7 +75,7 @@ final class Relations {
   static RelNode noRows(Analysis analysis, RelDataType rowType) {
     List<SqlType> types =
         rowType.getFieldList().stream().map(field -> PgRelType.typeOf(field.getType())).toList();
-    return new Rels.Values(analysis.cluster, ValueRows.none(types), rowType);
+    return new ValuesRel(analysis.cluster, ValueRows.none(types), rowType);
   }
 
   /** A row type of targets' types; names are made unique as Calcite wants them. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
@@ -102,9 +103,9 @@ final class RowLocking {
    * @param locks the tables, and where the names of their rows are among the query's columns
    * @return items with these names
    */
-  List<Item> take(RelNode rel, List<Rels.LockRows.Table> locks) {
+  List<Item> take(RelNode rel, List<LockRowsRel.Table> locks) {
     var items = new ArrayList<Item>();
-    for (Rels.LockRows.Table each : locks) {
+    for (LockRowsRel.Table each : locks) {
       if (analysis.catalog.relation(each.schema().tableOid()) instanceof TableEntry table) {
         tables.add(new Locked(table, each.lock(), each.policy()));
         items.add(
@@ -201,15 +202,15 @@ final class RowLocking {
    * @param items what FROM has
    * @param targets the query's columns, to which two are added for each locked table
    */
-  List<Rels.LockRows.Table> addRowIds(List<Item> items, List<Target> targets) {
+  List<LockRowsRel.Table> addRowIds(List<Item> items, List<Target> targets) {
     requireKnownNames();
     List<Item> found = items.stream().filter(RowLocking::isRowIds).toList();
 
-    var locks = new ArrayList<Rels.LockRows.Table>();
+    var locks = new ArrayList<LockRowsRel.Table>();
     for (int i = 0; i < found.size(); i++) {
       Locked locked = tables.get(i);
       locks.add(
-          new Rels.LockRows.Table(
+          new LockRowsRel.Table(
               analysis.catalog.storageSchema(locked.table()),
               targets.size(),
               locked.lock(),

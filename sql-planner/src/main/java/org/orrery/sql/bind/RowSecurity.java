@@ -11,7 +11,7 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Relation;
@@ -64,7 +64,7 @@ final class RowSecurity {
    */
   RelNode filtered(RelNode rows, Command... commands) {
     if (commands.length == 0) {
-      return new Rels.Barrier(rows);
+      return new BarrierRel(rows);
     }
     Set<CorrelationId> correlations = new HashSet<>();
     var conditions = new ArrayList<RexNode>();
@@ -75,7 +75,7 @@ final class RowSecurity {
         conditions.size() == 1
             ? conditions.getFirst()
             : analysis.logic(SqlStdOperatorTable.AND, conditions);
-    return new Rels.Barrier(Relations.filter(rows, all, correlations));
+    return new BarrierRel(Relations.filter(rows, all, correlations));
   }
 
   /** What must hold for rows that are there: one permissive policy and all others. */

@@ -16,6 +16,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
@@ -341,7 +342,7 @@ final class RuleBinder {
   }
 
   private RelNode kept(Step step) {
-    return new Rels.WorkTable(analysis.cluster, step.number(), step.rel().getRowType());
+    return new WorkTableRel(analysis.cluster, step.number(), step.rel().getRowType());
   }
 
   /** A statement's RETURNING, computed from the rows that an action returns in its place. */

@@ -14,7 +14,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Kernels;
@@ -123,7 +123,7 @@ final class SampleBinder {
             Relations.project(scan, columns, names), RelCollations.of(width), null, null);
     RexNode size = analysis.fold(analysis.call(SIZE, BuiltinTypes.INT8, List.of(count)));
     return Relations.project(
-        new Rels.Limit(shuffled, null, size, false),
+        new LimitRel(shuffled, null, size, false),
         columns.subList(0, width),
         names.subList(0, width));
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -93,7 +93,7 @@ final class SelectBinder {
     GroupingBinder.Grouping grouping = grouping();
     List<Integer> distinctOn = distinctOn(sorted);
     checkDistinct();
-    List<Rels.LockRows.Table> locks = List.of();
+    List<LockRowsRel.Table> locks = List.of();
     if (!lockingClauses.isEmpty()) {
       checkLocking(grouping != null);
       locks = locking.addRowIds(scope.items(), targets);

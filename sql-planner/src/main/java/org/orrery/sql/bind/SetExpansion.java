@@ -11,6 +11,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.Rels;
 
 /**
@@ -74,7 +75,7 @@ final class SetExpansion {
       names.add("$set" + names.size());
       types.add(calls.get(i).getType());
     }
-    return new Rels.ProjectSet(
+    return new ProjectSetRel(
         input, calls, correlations, Rels.rowType(analysis.types, names, types));
   }
 }

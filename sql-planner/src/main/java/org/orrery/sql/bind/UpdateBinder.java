@@ -14,7 +14,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.bind.FromBinder.Source;
 import org.orrery.sql.catalog.RowSecurityEntry.Command;
 import org.orrery.sql.catalog.ViewEntry;
@@ -156,7 +156,7 @@ final class UpdateBinder {
             RelCollations.of(new RelFieldCollation(chunk), new RelFieldCollation(chunk + 1)),
             null,
             null);
-    return new Rels.DistinctOn(sorted, List.of(chunk, chunk + 1));
+    return new DistinctOnRel(sorted, List.of(chunk, chunk + 1));
   }
 
   /**

@@ -19,7 +19,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.exec.plan.ValueRows;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -267,7 +267,7 @@ final class ValuesBinder {
     RelNode build(List<Target> columns) {
       ValueRows<RexNode> rows = values.build();
       if (!hasSubquery) {
-        return new Rels.Values(analysis.cluster, rows, Relations.rowType(analysis, columns));
+        return new ValuesRel(analysis.cluster, rows, Relations.rowType(analysis, columns));
       }
       List<String> names = columns.stream().map(Target::name).toList();
       var inputs = new ArrayList<RelNode>();

@@ -16,7 +16,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -308,7 +308,7 @@ final class ViewTarget {
     Scope scope = scope(rows);
     RexNode condition = bound(() -> condition(scope, where));
     RelNode filtered = Relations.filter(shown, condition, scope.takeCorrelations());
-    return view.isBarrier() ? new Rels.Barrier(filtered) : filtered;
+    return view.isBarrier() ? new BarrierRel(filtered) : filtered;
   }
 
   private static RexNode condition(Scope scope, Expression where) {

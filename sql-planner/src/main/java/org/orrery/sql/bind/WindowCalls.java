@@ -20,6 +20,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.function.FunctionDef;
@@ -180,14 +181,14 @@ final class WindowCalls {
     var names = new ArrayList<>(input.getRowType().getFieldNames());
     var types = new ArrayList<RelDataType>();
     input.getRowType().getFieldList().forEach(field -> types.add(field.getType()));
-    var nodes = new ArrayList<Rels.Window.Call>();
+    var nodes = new ArrayList<WindowRel.Call>();
     for (int member : members) {
       Call call = calls.get(member);
       columns[member] = types.size();
       names.add("$w" + types.size());
       types.add(analysis.relType(call.type()));
       nodes.add(
-          new Rels.Window.Call(
+          new WindowRel.Call(
               call.function(),
               analysis.relType(call.type()),
               call.arguments().stream().map(argument -> places[argument]).toList(),
@@ -195,7 +196,7 @@ final class WindowCalls {
               call.limits().stream().map(limit -> places[limit]).toList(),
               call.frame()));
     }
-    return new Rels.Window(
+    return new WindowRel(
         input,
         spec.partition().stream().map(key -> places[key]).distinct().toList(),
         collation(spec),

@@ -23,7 +23,8 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.TypeNames;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.RecursiveUnionRel;
+import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
@@ -141,7 +142,7 @@ final class WithBinder {
               "WITH query \"%s\" does not have a RETURNING clause", expression.name()));
     }
     List<Target> columns = renamed(expression, write.columns());
-    var returned = new Rels.WorkTable(analysis.cluster, number, write.rel().getRowType());
+    var returned = new WorkTableRel(analysis.cluster, number, write.rel().getRowType());
     return CommonTable.of(returned, Relations.references(analysis, returned, columns), -1);
   }
 
@@ -255,7 +256,7 @@ final class WithBinder {
     }
     List<Target> compared = union.all() ? List.of() : operands.columns();
     RelNode rel =
-        new Rels.RecursiveUnion(
+        new RecursiveUnionRel(
             withKeys(operands.left(), compared),
             withKeys(operands.right(), compared),
             number,
@@ -287,7 +288,7 @@ final class WithBinder {
       CommonTableExpression expression, QueryDraft initial, int number) {
     return () -> {
       List<Target> columns = renamed(expression, initial.finish().columns());
-      var rows = new Rels.WorkTable(analysis.cluster, number, Relations.rowType(analysis, columns));
+      var rows = new WorkTableRel(analysis.cluster, number, Relations.rowType(analysis, columns));
       return CommonTable.of(rows, Relations.references(analysis, rows, columns), -1);
     };
   }

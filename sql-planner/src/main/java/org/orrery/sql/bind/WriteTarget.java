@@ -25,6 +25,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.ConflictRule;
+import org.orrery.sql.algebra.ModifyRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -45,7 +46,7 @@ import org.orrery.sql.parser.ast.AssignmentTarget;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
 import org.orrery.sql.pgcatalog.Publications;
-import org.orrery.sql.pgcatalog.function.IdentityValues;
+import org.orrery.sql.pgcatalog.admin.IdentityValues;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
 import org.orrery.sql.plan.RowExpressions;
 import org.orrery.sql.privilege.Privilege;
@@ -512,7 +513,7 @@ final class WriteTarget {
     var correlations = new HashSet<>(conflictCorrelations);
     correlations.addAll(scope.takeCorrelations());
     var modify =
-        new Rels.Modify(
+        new ModifyRel(
             policies.visible(input), kind, written, onConflict, expressions, correlations, rowType);
     return new BoundQuery(modify, targets);
   }

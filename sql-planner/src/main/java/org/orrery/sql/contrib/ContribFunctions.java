@@ -3,6 +3,8 @@ package org.orrery.sql.contrib;
 import java.util.List;
 import java.util.stream.Stream;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.contrib.crypto.PgCrypto;
+import org.orrery.sql.contrib.crypto.UuidOssp;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionList;
 

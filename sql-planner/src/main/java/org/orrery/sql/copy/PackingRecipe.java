@@ -7,24 +7,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.zone.TimeZones;
-import org.orrery.base.zone.ZoneAbbreviations;
-import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.SqlType;
+import org.orrery.sql.packing.Packing;
 
 /**
  * All that another node needs to parse the data of a COPY as its session would.
  *
  * <pre>
- * recipe   u8 format (1), options, settings, u8 shows rows, i32 n, n × column
+ * recipe   u8 format (1), options, settings of {@link Packing}, u8 shows rows, i32 n, n × column
  * options  text format, u8 delimiter, text null, text header, u8 quote, u8 escape
- * settings text zone, text abbreviations, text date order, text interval style, u8 array nulls, i64 now
  * column   text name, i32 type, i32 typmod, u8 required, u8 force not null, u8 force null
- * text     i32 length, UTF-8
  * </pre>
  *
  * @param required the names of the columns that take no NULL
@@ -40,36 +35,10 @@ record PackingRecipe(
   /** The format's version, for recipes and {@link PackedRows}. */
   private static final int FORMAT = 1;
 
-  /** Their values, and arrays of them, are read without the catalog. */
-  private static final Set<SqlType> TYPES =
-      Set.of(
-          BuiltinTypes.BOOL,
-          BuiltinTypes.INT2,
-          BuiltinTypes.INT4,
-          BuiltinTypes.INT8,
-          BuiltinTypes.FLOAT4,
-          BuiltinTypes.FLOAT8,
-          BuiltinTypes.NUMERIC,
-          BuiltinTypes.TEXT,
-          BuiltinTypes.VARCHAR,
-          BuiltinTypes.BPCHAR,
-          BuiltinTypes.BYTEA,
-          BuiltinTypes.UUID,
-          BuiltinTypes.DATE,
-          BuiltinTypes.TIME,
-          BuiltinTypes.TIMETZ,
-          BuiltinTypes.TIMESTAMP,
-          BuiltinTypes.TIMESTAMPTZ,
-          BuiltinTypes.INTERVAL,
-          BuiltinTypes.JSON,
-          BuiltinTypes.JSONB,
-          BuiltinTypes.INET,
-          BuiltinTypes.CIDR,
-          BuiltinTypes.MACADDR);
-
   /** The recipe's bytes; null when only the session can read the data. */
   byte @Nullable [] encode() {
-    if (options.encoding() != null || !columns.stream().allMatch(each -> isPlain(each.type()))) {
+    if (options.encoding() != null
+        || !columns.stream().allMatch(each -> Packing.isPlain(each.type()))) {
       return null;
     }
     var sink = new ByteSink(256);
@@ -80,7 +49,7 @@ record PackingRecipe(
     Wire.writeText(options.header().name(), sink);
     sink.writeByte(options.quote());
     sink.writeByte(options.escape());
-    write(settings, sink);
+    Packing.write(settings, sink);
     Wire.writeFlag(showsRows, sink);
     sink.writeInt(columns.size());
     for (CopyColumn column : columns) {
@@ -92,20 +61,6 @@ record PackingRecipe(
       Wire.writeFlag(options.forceNull().contains(column.name()), sink);
     }
     return sink.toByteArray();
-  }
-
-  static void write(FormatSettings settings, ByteSink sink) {
-    Wire.writeText(settings.timeZone().name(), sink);
-    Wire.writeText(settings.zoneAbbreviations().name(), sink);
-    Wire.writeText(settings.dateOrder().name(), sink);
-    Wire.writeText(settings.intervalStyle().name(), sink);
-    Wire.writeFlag(settings.arrayNulls(), sink);
-    sink.writeLong(settings.currentMicros());
-  }
-
-  static boolean isPlain(SqlType type) {
-    return TYPES.contains(type)
-        || TYPES.stream().anyMatch(each -> type.equals(BuiltinTypes.arrayOf(each)));
   }
 
   /** Reads a recipe; null when it has another format, or names a zone that this node lacks. */
@@ -126,7 +81,7 @@ record PackingRecipe(
             new HashSet<>(),
             new HashSet<>(),
             null);
-    FormatSettings settings = settings(source);
+    FormatSettings settings = Packing.settings(source);
     if (settings == null) {
       return null;
     }
@@ -144,26 +99,6 @@ record PackingRecipe(
       }
     }
     return new PackingRecipe(options, settings, columns, required, showsRows);
-  }
-
-  /** The settings that only change output have their defaults. */
-  static @Nullable FormatSettings settings(ByteBuffer source) {
-    ZoneOffsets zone = TimeZones.named(Wire.readText(source));
-    ZoneAbbreviations abbreviations = ZoneAbbreviations.named(Wire.readText(source));
-    FormatSettings others = FormatSettings.DEFAULT;
-    return zone == null || abbreviations == null
-        ? null
-        : new FormatSettings(
-            zone,
-            abbreviations,
-            others.dateStyle(),
-            FormatSettings.DateOrder.valueOf(Wire.readText(source)),
-            FormatSettings.IntervalStyle.valueOf(Wire.readText(source)),
-            others.extraFloatDigits(),
-            others.byteaHex(),
-            source.get() != 0,
-            source.getLong(),
-            others.names());
   }
 
   /** Whether the session may refuse any row of the batch that the columns hold. */

@@ -8,6 +8,8 @@ import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
+import org.orrery.sql.packing.PackedValues;
+import org.orrery.sql.packing.Packing;
 import org.orrery.storage.kernel.ColumnBlocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,12 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RowPacker implements CopyPacker {
   private static final Logger LOG = LoggerFactory.getLogger(RowPacker.class);
-
-  /**
-   * The largest batch, as text and packed. Longer rows are left to the session, which has their
-   * limits.
-   */
-  static final int BATCH_BYTES_MAX = 4 << 20;
 
   /** A batch is in the heap so many times on its way: as text, as columns, and packed. */
   private static final int COPIES = 6;
@@ -82,7 +78,7 @@ public final class RowPacker implements CopyPacker {
       }
       var batch = new ByteSink(1 << 14);
       PackedRows.write(reader, recipe.mayRefuse() ? reader.rowCount : 1, blocks, batch);
-      return batch.length() > BATCH_BYTES_MAX ? null : batch.toByteArray();
+      return batch.length() > Packing.BATCH_BYTES_MAX ? null : batch.toByteArray();
     } catch (OrreryException | StackOverflowError e) {
       LOG.debug("copy.left_to_leader line={}", reader.line, e);
       return null;
@@ -102,7 +98,7 @@ public final class RowPacker implements CopyPacker {
 
     @Override
     public byte @Nullable [] next() {
-      if (bytes > BATCH_BYTES_MAX) {
+      if (bytes > Packing.BATCH_BYTES_MAX) {
         throw OrreryException.notSupported("such long rows are not packed");
       }
       if (bytes >= HeapGuard.REQUEST_BYTES_MIN) {

@@ -24,7 +24,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.parser.deparse.Deparser;
-import org.orrery.sql.plan.IndexPath;
+import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.schema.UniqueKey;
 

@@ -11,7 +11,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.plan.IndexPath;
+import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**

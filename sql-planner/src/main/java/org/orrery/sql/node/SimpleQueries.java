@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.pgwire.spi.ClientChannel;
-import org.orrery.sql.copy.RelayedValues;
+import org.orrery.sql.packing.RelayedValues;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;

@@ -21,6 +21,9 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.OuterValues;
+import org.orrery.sql.rule.PlanContext;
 
 /** Lowers grouping, GROUPING() included. */
 final class AggregateLowering {

@@ -4,16 +4,16 @@ import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelShuttleImpl;
 import org.apache.calcite.rel.RelWriter;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ScanRel;
 
 /** WHERE CURRENT OF: of all rows of a scan the one that a cursor stands at. */
 public final class CursorScan extends AbstractRelNode {
 
-  private final Rels.Scan scan;
+  private final ScanRel scan;
   private final String cursor;
   private final int parameter;
 
-  private CursorScan(Rels.Scan scan, String cursor, int parameter) {
+  private CursorScan(ScanRel scan, String cursor, int parameter) {
     super(scan.getCluster(), scan.getTraitSet());
     this.scan = scan;
     this.cursor = cursor;
@@ -31,7 +31,7 @@ public final class CursorScan extends AbstractRelNode {
         new RelShuttleImpl() {
           @Override
           public RelNode visit(RelNode node) {
-            return node instanceof Rels.Scan scan
+            return node instanceof ScanRel scan
                 ? new CursorScan(scan, cursor, parameter)
                 : super.visit(node);
           }
@@ -39,7 +39,7 @@ public final class CursorScan extends AbstractRelNode {
   }
 
   /** The scan with row ids whose place it takes. */
-  Rels.Scan scan() {
+  ScanRel scan() {
     return scan;
   }
 

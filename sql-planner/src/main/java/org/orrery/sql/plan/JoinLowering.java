@@ -21,6 +21,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.set.DistinctElements;
+import org.orrery.sql.rule.PlanContext;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */
 final class JoinLowering {

@@ -21,6 +21,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.plan.estimate.ColumnSource;
 import org.orrery.sql.plan.estimate.JoinGraph;
 import org.orrery.sql.plan.estimate.RowEstimates;
+import org.orrery.sql.rule.CorrelatedRows;
 
 /**
  * Lowers one chain of inner joins in an order that leaves few rows between them. Again and again

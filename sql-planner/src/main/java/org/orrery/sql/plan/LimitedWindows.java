@@ -18,6 +18,7 @@ import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.WindowFunction;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.rule.PlanContext;
 
 /**
  * Hands a LIMIT down below a window that has the query's order and no partitions. If calls look

@@ -10,6 +10,9 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.plan.bounds.IndexPath;
+import org.orrery.sql.plan.bounds.PartitionPruning;
+import org.orrery.sql.rule.PlanContext;
 
 /**
  * Joins by a condition that an index answers, such as BETWEEN, ANY or ranges that overlap: instead
@@ -140,7 +143,7 @@ final class LookupLoops {
   private @Nullable PhysicalPlan lookedUp(
       PhysicalPlan plan, Expr condition, Side side, boolean isOnce) {
     var conditions = new ArrayList<Expr>();
-    for (Expr conjunct : ScanLowering.conjuncts(condition)) {
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
       Expr seen = side.isOfBoth(conjunct) ? side.seen(conjunct) : null;
       if (seen != null) {
         conditions.add(seen);

@@ -14,6 +14,8 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.OuterValues;
 
 /**
  * Rows that an outer row looks up by keys.

@@ -35,12 +35,25 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.ConflictRule;
+import org.orrery.sql.algebra.DistinctOnRel;
+import org.orrery.sql.algebra.FillGapsRel;
+import org.orrery.sql.algebra.FunctionScanRel;
+import org.orrery.sql.algebra.LimitRel;
+import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.algebra.ModifyRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.ProjectSetRel;
+import org.orrery.sql.algebra.RecursiveUnionRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.RulePlanner;
+import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.ValuesRel;
+import org.orrery.sql.algebra.WindowRel;
+import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.GapFill;
@@ -48,6 +61,11 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.plan.bounds.PartitionPruning;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.LogicalOptimizer;
+import org.orrery.sql.rule.OuterValues;
+import org.orrery.sql.rule.PlanContext;
 
 /**
  * Lowers rewritten algebra to a physical plan. Goes top down with the columns that are needed, so
@@ -145,7 +163,7 @@ final class PlanLowering {
     return switch (plan) {
       case LogicalProject project ->
           project.copy(project.getTraitSet(), List.of(withoutLimit(project.getInput())));
-      case Rels.Limit limit -> limit.getInput();
+      case LimitRel limit -> limit.getInput();
       default -> plan;
     };
   }
@@ -171,18 +189,18 @@ final class PlanLowering {
   Lowered lower(RelNode node, ImmutableBitSet needed) {
     RulePlanner.check(node);
     return switch (node) {
-      case Rels.Scan scan -> scans.scan(scan, needed);
+      case ScanRel scan -> scans.scan(scan, needed);
       case LogicalFilter filter -> filter(filter, needed);
       case LogicalProject project -> project(project, needed);
-      case Rels.Barrier barrier -> lower(barrier.getInput(), needed);
+      case BarrierRel barrier -> lower(barrier.getInput(), needed);
       case LogicalJoin join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
           UnusedJoins.without(join, lower(join.getLeft(), needed));
       case LogicalJoin join -> joins.join(join, needed);
       case LogicalCorrelate correlate -> joins.correlate(correlate, needed);
       case LogicalAggregate aggregate -> aggregates.aggregate(aggregate, needed);
       case LogicalSort sort -> sort(sort, needed);
-      case Rels.Limit limit -> limit(limit, needed);
-      case Rels.DistinctOn distinct -> {
+      case LimitRel limit -> limit(limit, needed);
+      case DistinctOnRel distinct -> {
         Lowered input =
             lower(distinct.getInput(), needed.union(ImmutableBitSet.of(distinct.keys())));
         List<Integer> keys = distinct.keys().stream().map(input::column).toList();
@@ -193,9 +211,9 @@ final class PlanLowering {
                     : input.plan(),
                 keys));
       }
-      case Rels.LockRows lock -> lockRows(lock, needed);
-      case Rels.ProjectSet projectSet -> projectSet(projectSet);
-      case Rels.Window window -> windows.window(window, needed);
+      case LockRowsRel lock -> lockRows(lock, needed);
+      case ProjectSetRel projectSet -> projectSet(projectSet);
+      case WindowRel window -> windows.window(window, needed);
       default -> Lowered.same(complete(node));
     };
   }
@@ -203,11 +221,11 @@ final class PlanLowering {
   /** Lowers nodes that keep all their columns. */
   private PhysicalPlan complete(RelNode node) {
     return switch (node) {
-      case Rels.Values values ->
+      case ValuesRel values ->
           new PhysicalPlan.Values(values.rows().map(expressions::lowerConstant));
       case LogicalValues values when values.getTuples().isEmpty() ->
           new PhysicalPlan.Values(List.of(), types(values.getRowType()));
-      case Rels.FunctionScan scan ->
+      case FunctionScanRel scan ->
           new PhysicalPlan.FunctionScan(
               calls(scan.calls(), IntUnaryOperator.identity()),
               scan.withOrdinality(),
@@ -216,7 +234,7 @@ final class PlanLowering {
       case Intersect intersect -> setOperation(intersect.getInputs(), false, intersect.all);
       case Minus minus -> setOperation(minus.getInputs(), true, minus.all);
       case SharedResult shared -> shared(shared);
-      case Rels.RecursiveUnion union ->
+      case RecursiveUnionRel union ->
           new PhysicalPlan.RecursiveUnion(
               union.number(),
               union.isAll(),
@@ -224,7 +242,7 @@ final class PlanLowering {
               lower(union.getRight()),
               types(union.getRowType()));
       case CursorScan scan -> scans.current(scan);
-      case Rels.WorkTable table ->
+      case WorkTableRel table ->
           new PhysicalPlan.WorkTable(table.number(), types(table.getRowType()));
       case WithWrites with -> {
         var writes = new ArrayList<PhysicalPlan.WithWrites.Write>();
@@ -235,8 +253,8 @@ final class PlanLowering {
         yield new PhysicalPlan.WithWrites(
             writes, lower(with.getInput(writes.size())), with.isInTurn());
       }
-      case Rels.FillGaps fill -> fillGaps(fill);
-      case Rels.Modify modify ->
+      case FillGapsRel fill -> fillGaps(fill);
+      case ModifyRel modify ->
           new PhysicalPlan.Modify(
               modify.kind(),
               modify.target(),
@@ -257,14 +275,14 @@ final class PlanLowering {
     if (known != null) {
       return known;
     }
-    PhysicalPlan definition = lower(Planner.optimized(shared.definition(), context));
+    PhysicalPlan definition = lower(LogicalOptimizer.optimized(shared.definition(), context));
     var spool = new PhysicalPlan.Spool(shared.number(), definition);
     results.put(shared.number(), spool);
     return spool;
   }
 
   /** The rows of a DELETE, with values only in the columns that something looks at. */
-  private PhysicalPlan deleted(Rels.Modify delete) {
+  private PhysicalPlan deleted(ModifyRel delete) {
     List<RexNode> returning = delete.returning();
     RelNode input = delete.getInput();
     if (!delete.getVariablesSet().isEmpty() || delete.target().tree() != null) {
@@ -382,7 +400,7 @@ final class PlanLowering {
         new PhysicalPlan.Project(keyed.all(), ofAll));
   }
 
-  private Lowered projectSet(Rels.ProjectSet projectSet) {
+  private Lowered projectSet(ProjectSetRel projectSet) {
     Lowered input = lower(projectSet.getInput(), all(projectSet.getInput()));
     PhysicalPlan complete = input.complete();
     return Lowered.same(
@@ -437,9 +455,9 @@ final class PlanLowering {
     return keys;
   }
 
-  private Lowered lockRows(Rels.LockRows lock, ImmutableBitSet needed) {
+  private Lowered lockRows(LockRowsRel lock, ImmutableBitSet needed) {
     ImmutableBitSet used = needed;
-    for (Rels.LockRows.Table each : lock.tables()) {
+    for (LockRowsRel.Table each : lock.tables()) {
       used = used.union(ImmutableBitSet.of(each.column(), each.column() + 1));
     }
     Lowered input = lower(lock.getInput(), used);
@@ -458,7 +476,7 @@ final class PlanLowering {
                 .toList()));
   }
 
-  private Lowered limit(Rels.Limit limit, ImmutableBitSet needed) {
+  private Lowered limit(LimitRel limit, ImmutableBitSet needed) {
     RelCollation order = limit.withTies() ? collation(limit.getInput()) : null;
     if (limit.withTies() && order == null) {
       throw OrreryException.notSupported("WITH TIES needs the columns of ORDER BY in its input");
@@ -480,7 +498,7 @@ final class PlanLowering {
     if (node instanceof LogicalSort sort) {
       return sort.getCollation();
     }
-    if (node instanceof Rels.LockRows || node instanceof Rels.DistinctOn) {
+    if (node instanceof LockRowsRel || node instanceof DistinctOnRel) {
       return collation(node.getInput(0));
     }
     if (!(node instanceof LogicalProject project)) {
@@ -537,7 +555,7 @@ final class PlanLowering {
     return result;
   }
 
-  private PhysicalPlan fillGaps(Rels.FillGaps fill) {
+  private PhysicalPlan fillGaps(FillGapsRel fill) {
     List<GapFill.Role> roles = new ArrayList<>();
     fill.roles().forEach(role -> roles.add(role(role)));
     return new GapFill(
@@ -550,7 +568,7 @@ final class PlanLowering {
         roles);
   }
 
-  private GapFill.Role role(Rels.FillGaps.Role role) {
+  private GapFill.Role role(FillGapsRel.Role role) {
     Expr previous = overInput(role.previous());
     Expr next = overInput(role.next());
     return switch (role.kind()) {

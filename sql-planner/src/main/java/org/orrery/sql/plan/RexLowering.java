@@ -33,6 +33,9 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.plan.estimate.AskedKeys;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.OuterValues;
+import org.orrery.sql.rule.PlanContext;
 
 /** Lowers Rex expressions to the executor's. */
 final class RexLowering {

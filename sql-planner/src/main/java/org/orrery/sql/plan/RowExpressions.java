@@ -11,6 +11,8 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.rule.LogicalOptimizer;
+import org.orrery.sql.rule.PlanContext;
 
 /** Lowers expressions that stand outside of a plan: defaults and constraints. */
 public final class RowExpressions {
@@ -43,7 +45,7 @@ public final class RowExpressions {
     RexBuilder rex = rows.getCluster().getRexBuilder();
     var context = new PlanContext(catalog, rex, _ -> 0, CORRELATIONS_FIRST);
     var filter = LogicalFilter.create(rows, condition, ImmutableSet.copyOf(correlations));
-    RexNode rewritten = Planner.withSubqueries(filter, context);
+    RexNode rewritten = LogicalOptimizer.withSubqueries(filter, context);
     return new RexLowering(context, new PlanLowering(context))
         .lowerAll(List.of(rewritten), places)
         .getFirst();

@@ -16,7 +16,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
@@ -38,6 +38,13 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.plan.bounds.BranchBounds;
+import org.orrery.sql.plan.bounds.ConditionBounds;
+import org.orrery.sql.plan.bounds.ExcludedValues;
+import org.orrery.sql.plan.bounds.ImpliedBounds;
+import org.orrery.sql.plan.bounds.IndexPath;
+import org.orrery.sql.plan.bounds.TermPaths;
+import org.orrery.sql.rule.PlanContext;
 
 /** Lowers scans: prunes columns, takes filters into table scans, and derives bounds from them. */
 final class ScanLowering {
@@ -52,7 +59,7 @@ final class ScanLowering {
   }
 
   /** A scan of the needed columns. */
-  Lowered scan(Rels.Scan scan, ImmutableBitSet needed) {
+  Lowered scan(ScanRel scan, ImmutableBitSet needed) {
     Relation relation = scan.relation();
     List<ColumnEntry> entries = relation.columns();
     var columns = new int[scan.getRowType().getFieldCount()];
@@ -148,7 +155,7 @@ final class ScanLowering {
   PhysicalPlan filter(PhysicalPlan input, Expr condition) {
     if (input instanceof PhysicalPlan.SystemScan scan && isForScan(condition)) {
       List<Bound> bounds = new ArrayList<>(scan.bounds());
-      for (Expr conjunct : conjuncts(condition)) {
+      for (Expr conjunct : Exprs.conjuncts(condition)) {
         new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
       }
       return new PhysicalPlan.Filter(
@@ -162,7 +169,7 @@ final class ScanLowering {
     PhysicalPlan.TableScan bounded = bounded(scan, condition);
     if (!isForScan(condition)) {
       // The scan compares with a bound's value, so it never runs such a subquery itself.
-      return conjuncts(condition).stream()
+      return Exprs.conjuncts(condition).stream()
               .allMatch(each -> isForScan(each) || LongBounds.saying(each, bounded) != null)
           ? bounded.withFilter(scan.filter() == null ? condition : and(scan.filter(), condition))
           : new PhysicalPlan.Filter(bounded, condition);
@@ -182,13 +189,13 @@ final class ScanLowering {
     IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
     List<KeptExpression> expressions =
         scan.indexes().kept().stream()
-            .flatMap(each -> Stream.of(each, each.where(conjuncts(condition), inSchema)))
+            .flatMap(each -> Stream.of(each, each.where(Exprs.conjuncts(condition), inSchema)))
             .distinct()
             .toList();
     var derived =
         new ConditionBounds(
             context, scan.columns(), ScanIndexes.of(expressions, scan.indexes().widths()));
-    for (Expr conjunct : conjuncts(condition)) {
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
       derived.addBounds(conjunct, bounds);
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
       for (Expr.Or or : ImpliedBounds.switched(conjunct)) {
@@ -197,7 +204,8 @@ final class ScanLowering {
     }
     var terms = new ArrayList<TermBound>(scan.indexes().asked().terms());
     terms.addAll(
-        new TermPaths(scan, expressions, context.catalog().functions()).of(conjuncts(condition)));
+        new TermPaths(scan, expressions, context.catalog().functions())
+            .of(Exprs.conjuncts(condition)));
     return indexed(
         new PhysicalPlan.TableScan(
             scan.table(),
@@ -224,7 +232,7 @@ final class ScanLowering {
   /** The positions in the schema of the columns that a scan's filter wants to be NULL. */
   private static List<Integer> nullColumns(PhysicalPlan.TableScan scan, @Nullable Expr filter) {
     var columns = new ArrayList<Integer>();
-    for (Expr conjunct : filter == null ? List.<Expr>of() : conjuncts(filter)) {
+    for (Expr conjunct : filter == null ? List.<Expr>of() : Exprs.conjuncts(filter)) {
       if (conjunct instanceof Expr.IsNull(Expr.Input(int index, SqlType type), boolean isNegated)
           && !isNegated
           && index < scan.columns().size()
@@ -240,7 +248,7 @@ final class ScanLowering {
    */
   private @Nullable Expr tids(PhysicalPlan.TableScan scan, Expr condition) {
     Predicate<Expr> isCtid = each -> TupleId.rowIdColumn(each) == scan.columns().size() + 1;
-    for (Expr conjunct : scan.withRowIds() ? conjuncts(condition) : List.<Expr>of()) {
+    for (Expr conjunct : scan.withRowIds() ? Exprs.conjuncts(condition) : List.<Expr>of()) {
       Expr tids =
           switch (conjunct) {
             case Expr.Call(FunctionDef function, List<Expr> sides, var _)
@@ -255,7 +263,7 @@ final class ScanLowering {
                 array;
             default -> null;
           };
-      if (tids != null && isKnownAtStart(tids)) {
+      if (tids != null && Exprs.isKnownAtStart(tids)) {
         return tids;
       }
     }
@@ -267,7 +275,7 @@ final class ScanLowering {
    * row belongs to the first branch that holds for it. Null when some branch has no index.
    */
   private @Nullable PhysicalPlan byBranches(PhysicalPlan.TableScan scan, Expr condition) {
-    List<Expr> conjuncts = conjuncts(condition);
+    List<Expr> conjuncts = Exprs.conjuncts(condition);
     for (Expr conjunct : conjuncts) {
       if (!(conjunct instanceof Expr.Or(List<Expr> branches))
           || branches.size() > BranchBounds.BRANCHES_MAX
@@ -308,28 +316,8 @@ final class ScanLowering {
   }
 
   private static Expr and(Expr a, Expr b) {
-    List<Expr> operands = new ArrayList<>(conjuncts(a));
-    operands.addAll(conjuncts(b));
+    List<Expr> operands = new ArrayList<>(Exprs.conjuncts(a));
+    operands.addAll(Exprs.conjuncts(b));
     return new Expr.And(operands);
-  }
-
-  static List<Expr> conjuncts(Expr condition) {
-    if (!(condition instanceof Expr.And(var operands))) {
-      return List.of(condition);
-    }
-    return operands.stream().flatMap(operand -> conjuncts(operand).stream()).toList();
-  }
-
-  /** Whether an expression has one value for a whole execution. */
-  static boolean isKnownAtStart(Expr expression) {
-    return Exprs.all(
-        expression,
-        node ->
-            switch (node) {
-              case Expr.Input _ -> false;
-              case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
-              case Expr.Call call -> !call.function().isVolatile();
-              default -> true;
-            });
   }
 }

@@ -21,6 +21,9 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.OuterValues;
+import org.orrery.sql.rule.PlanContext;
 
 /**
  * Lowers the conjuncts of a filter. [NOT] EXISTS and {@code x = ANY} become semi- and anti-joins,

@@ -18,10 +18,11 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.rule.OuterValues;
 
 /**
  * Finds left joins that change nothing: no column of the right side is read, and a unique key gives
@@ -82,7 +83,7 @@ final class UnusedJoins {
       case LogicalAggregate groups ->
           groups.getGroupSets().size() == 1
               && columns.containsAll(ImmutableBitSet.range(groups.getGroupCount()).asList());
-      case Rels.Scan scan when scan.relation() instanceof TableEntry table -> {
+      case ScanRel scan when scan.relation() instanceof TableEntry table -> {
         List<Integer> numbers =
             columns.stream()
                 .filter(column -> column < table.columns().size())

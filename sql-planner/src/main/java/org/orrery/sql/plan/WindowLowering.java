@@ -9,7 +9,7 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.WindowCall;
 
@@ -24,14 +24,14 @@ final class WindowLowering {
     this.expressions = expressions;
   }
 
-  Lowered window(Rels.Window window, ImmutableBitSet needed) {
+  Lowered window(WindowRel window, ImmutableBitSet needed) {
     int width = window.getInput().getRowType().getFieldCount();
     ImmutableBitSet used = needed.intersect(ImmutableBitSet.range(width));
     used = used.union(ImmutableBitSet.of(window.partition()));
     used = used.union(ImmutableBitSet.of(window.order().getKeys()));
-    List<Rels.Window.Call> kept = new ArrayList<>();
+    List<WindowRel.Call> kept = new ArrayList<>();
     for (int i = 0; i < window.calls().size(); i++) {
-      Rels.Window.Call call = window.calls().get(i);
+      WindowRel.Call call = window.calls().get(i);
       if (needed.get(width + i)) {
         kept.add(call);
         used = used.union(ImmutableBitSet.of(call.arguments()));
@@ -59,7 +59,7 @@ final class WindowLowering {
     return RelCollations.of(columns.stream().map(RelFieldCollation::new).toList());
   }
 
-  private WindowCall call(Rels.Window.Call call, Lowered input) {
+  private WindowCall call(WindowRel.Call call, Lowered input) {
     return new WindowCall(
         call.function(),
         call.arguments().stream().map(input::column).toList(),

@@ -18,7 +18,7 @@ public final class WithWrites extends AbstractRelNode {
   /**
    * Writes and a query.
    *
-   * @param numbers of the writes, by which {@code Rels.WorkTable} reads what they return
+   * @param numbers of the writes, by which {@code WorkTableRel} reads what they return
    * @param inputs the writes, then the query
    */
   public WithWrites(List<Integer> numbers, List<RelNode> inputs, boolean isInTurn) {

@@ -13,16 +13,19 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.BarrierRel;
+import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.Reevaluation;
-import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.WindowRel;
 
 /**
  * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
  * the same: below a sort, below windows and DISTINCT ON if they read only the keys, below a
- * projection whose subqueries and volatile calls they do not read, and below a {@link Rels.Barrier}
+ * projection whose subqueries and volatile calls they do not read, and below a {@link BarrierRel}
  * if they can tell nobody of the rows they see, because only leakproof functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
@@ -63,7 +66,7 @@ final class Barriers extends PlanShuttle {
 
   private static boolean isAdmitted(RexNode condition, RelNode node) {
     return switch (node) {
-      case Rels.Barrier _ -> isLeakproof(condition);
+      case BarrierRel _ -> isLeakproof(condition);
       case LogicalProject project ->
           !Reevaluation.isRepeatable(project)
               && RexUtil.isDeterministic(condition)
@@ -71,9 +74,9 @@ final class Barriers extends PlanShuttle {
                   .map(project.getProjects()::get)
                   .allMatch(Reevaluation::isRepeatable);
       case LogicalSort _ -> Reevaluation.isRepeatable(condition);
-      case Rels.Window window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
-      case Rels.DistinctOn distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
-      case Rels.ProjectSet set ->
+      case WindowRel window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
+      case DistinctOnRel distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
+      case ProjectSetRel set ->
           !Failures.mayFail(condition)
               && readsOnly(
                   condition, ImmutableBitSet.range(set.getInput().getRowType().getFieldCount()));

@@ -16,8 +16,8 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PlanShuttle;
-import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.SubqueryFinder;
 
 /**
@@ -61,7 +61,7 @@ final class LateSubqueries extends PlanShuttle {
               lower.getInput(),
               RelOptUtil.pushPastProject(upper.getProjects(), lower),
               upper.getRowType());
-      case Rels.Limit limit when limit.fetch() != null -> aboveLimit(limit);
+      case LimitRel limit when limit.fetch() != null -> aboveLimit(limit);
       default -> visited;
     };
   }
@@ -79,7 +79,7 @@ final class LateSubqueries extends PlanShuttle {
     return columns(lower).asList().stream().allMatch(column -> reads[column] <= 1);
   }
 
-  private static RelNode aboveLimit(Rels.Limit limit) {
+  private static RelNode aboveLimit(LimitRel limit) {
     LogicalSort sort = limit.getInput() instanceof LogicalSort sorted ? sorted : null;
     RelNode below = sort == null ? limit.getInput() : sort.getInput();
     if (!(below instanceof LogicalProject project)

@@ -22,6 +22,7 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.ValueRows;
 import org.orrery.sql.function.FunctionDef;
@@ -158,7 +159,7 @@ final class ListedValues extends RexShuttle {
       }
     }
     var values =
-        new Rels.Values(
+        new ValuesRel(
             cluster,
             rows.build(),
             Rels.rowType((PgTypeFactory) rex.getTypeFactory(), names, relTypes));

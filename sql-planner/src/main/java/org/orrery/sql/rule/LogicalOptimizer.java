@@ -12,6 +12,7 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterMergeRule;
@@ -19,15 +20,20 @@ import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.RulePlanner;
 
 /**
- * The Hep program: filters go down through projections, joins, unions and aggregates to the scans,
- * and projections merge. Expressions are never simplified by Calcite, whose arithmetic, NULLs and
- * errors are not PostgreSQL's.
+ * Runs all rewrites in their order. In the program of Calcite's rules, filters go down through
+ * projections, joins, unions and aggregates to the scans, and projections merge. Expressions are
+ * never simplified by Calcite, whose arithmetic, NULLs and errors are not PostgreSQL's.
  */
 public final class LogicalOptimizer {
 
@@ -127,8 +133,35 @@ public final class LogicalOptimizer {
     return aggregate.getGroupSets().stream().noneMatch(set -> set.isEmpty());
   }
 
+  /** Bound algebra with plans for its subqueries, rewritten by all rules. */
+  public static RelNode optimized(RelNode bound, PlanContext context) {
+    return optimize(new SubqueryRewriter(context).rewrite(bound), context);
+  }
+
+  /** The condition of a filter with plans for its subqueries. */
+  public static RexNode withSubqueries(LogicalFilter filter, PlanContext context) {
+    RelNode rewritten = new SubqueryRewriter(context).rewrite(filter);
+    return ((LogicalFilter) rewritten.accept(new SubqueryOptimizer(context))).getCondition();
+  }
+
+  /** Optimizes a plan and the plans of the subqueries in its expressions, inner ones first. */
+  private static RelNode optimize(RelNode plan, PlanContext context) {
+    RelNode withSubqueries =
+        plan.accept(
+            new PlanShuttle() {
+              @Override
+              public RelNode visit(RelNode node) {
+                RulePlanner.check(node);
+                return visitChildren(node).accept(new SubqueryOptimizer(context));
+              }
+            });
+    RelNode optimized = rewrite(withSubqueries);
+    RelNode moved = optimized.accept(new EarlyLaterals()).accept(new LateOuterJoins());
+    return moved.equals(optimized) ? optimized : rewrite(moved);
+  }
+
   /** Rewrites a plan; the row type stays the same. */
-  public static RelNode optimize(RelNode plan) {
+  private static RelNode rewrite(RelNode plan) {
     RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan)));
     RelNode narrowed = BranchConditions.spread(optimized);
     if (!narrowed.equals(optimized)) {
@@ -163,5 +196,31 @@ public final class LogicalOptimizer {
     HepPlanner planner = RulePlanner.of(PROGRAM, plan.getCluster().getPlanner());
     planner.setRoot(plan);
     return planner.findBestExp();
+  }
+
+  private static final class SubqueryOptimizer extends RexShuttle {
+    private final PlanContext context;
+
+    SubqueryOptimizer(PlanContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public RexNode visitCall(RexCall call) {
+      RexCall inner = (RexCall) super.visitCall(call);
+      if (!(inner.getOperator() instanceof PgForm form)
+          || !(form.form() instanceof PgForm.Subquery subquery)) {
+        return inner;
+      }
+      var optimized =
+          new PgForm.Subquery(
+              subquery.kind(),
+              optimize(subquery.plan(), context),
+              subquery.correlation(),
+              subquery.operators());
+      return context
+          .rexBuilder()
+          .makeCall(inner.getType(), new PgForm(optimized, inner.getType()), inner.getOperands());
+    }
   }
 }

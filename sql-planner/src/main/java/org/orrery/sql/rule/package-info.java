@@ -1,6 +1,7 @@
 /**
- * Rewrites of logical plans: which of Calcite's rules run, in which order, and Orrery's own. The
- * number of rules is the planning budget, so each one here earns its place.
+ * All rewrites from algebra to algebra, Calcite's and Orrery's own. {@code LogicalOptimizer} runs
+ * them in their order. Every rule costs planning time, so each one here earns its place. Thread:
+ * the planner's.
  */
 @NullMarked
 package org.orrery.sql.rule;

@@ -55,9 +55,29 @@ public final class Exprs {
     return !has(expression, node -> node instanceof Expr.Input || isVolatileCall(node));
   }
 
-  /** The conditions that all hold when a condition does. */
+  /** Whether an expression has one value for a whole execution. */
+  public static boolean isKnownAtStart(Expr expression) {
+    return all(
+        expression,
+        node ->
+            switch (node) {
+              case Expr.Input _ -> false;
+              case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
+              case Expr.Call call -> !call.function().isVolatile();
+              default -> true;
+            });
+  }
+
+  /** The conditions that all hold when a condition does. None of them is an AND. */
   public static List<Expr> conjuncts(Expr condition) {
-    return condition instanceof Expr.And(var operands) ? operands : List.of(condition);
+    if (!(condition instanceof Expr.And(var operands))) {
+      return List.of(condition);
+    }
+    var all = new ArrayList<Expr>(operands.size());
+    for (Expr operand : operands) {
+      all.addAll(conjuncts(operand));
+    }
+    return all;
   }
 
   /** Whether a subquery is somewhere in the expression. */

@@ -18,6 +18,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.privilege.Acl;
 import org.orrery.sql.privilege.Grantable;
@@ -108,6 +109,6 @@ final class AclFunctions {
         }
       }
     }
-    return RowFunctions.rows(rows, EXPLODED);
+    return Contributions.rows(rows, EXPLODED);
   }
 }

@@ -6,7 +6,18 @@ import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.admin.ClusterFunctions;
+import org.orrery.sql.pgcatalog.admin.FileFunctions;
+import org.orrery.sql.pgcatalog.admin.IndexMaintenance;
+import org.orrery.sql.pgcatalog.admin.LargeObjectFunctions;
+import org.orrery.sql.pgcatalog.admin.LockFunctions;
+import org.orrery.sql.pgcatalog.admin.NotifyFunctions;
+import org.orrery.sql.pgcatalog.admin.SequenceFunctions;
+import org.orrery.sql.pgcatalog.admin.SignalFunctions;
+import org.orrery.sql.pgcatalog.admin.SizeTexts;
+import org.orrery.sql.pgcatalog.admin.Sizes;
 import org.orrery.sql.pgcatalog.information.TypeFunctions;
 
 /** Adds this package's functions to the registry. */

@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.role.Permissions;

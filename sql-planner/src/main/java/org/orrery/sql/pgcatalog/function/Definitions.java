@@ -31,6 +31,7 @@ import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.parser.deparse.Layout;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.pgcatalog.Publications;
 import org.orrery.sql.pgcatalog.RowWriter;

@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 
 /** {@code obj_description} and its relatives: the comments on objects. */

@@ -5,6 +5,7 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.List;
 import java.util.Locale;
+import org.orrery.sql.pgcatalog.Contributions;
 
 /** Names of character encodings, by PostgreSQL's numbers. */
 final class EncodingNames {

@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.routine.event.CommandObjects;
 import org.orrery.sql.routine.event.EventObject;
 import org.orrery.sql.routine.event.EventTriggers;
@@ -68,7 +69,7 @@ final class EventTriggerFunctions {
                 null));
       }
     }
-    return RowFunctions.rows(
+    return Contributions.rows(
         rows, List.of(OID, OID, INT4, TEXT, TEXT, TEXT, TEXT, BOOL, PG_DDL_COMMAND));
   }
 
@@ -95,7 +96,7 @@ final class EventTriggerFunctions {
               identity.names(),
               identity.arguments()));
     }
-    return RowFunctions.rows(
+    return Contributions.rows(
         rows,
         List.of(OID, OID, INT4, BOOL, BOOL, BOOL, TEXT, TEXT, TEXT, TEXT, TEXT_ARRAY, TEXT_ARRAY));
   }

@@ -10,6 +10,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.pgcatalog.Contributions;
 
 /** The validator that PostgreSQL has for wrappers of connections to other PostgreSQL servers. */
 final class ForeignDataFunctions {

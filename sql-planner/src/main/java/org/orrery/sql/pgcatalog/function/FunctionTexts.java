@@ -22,6 +22,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.ViewText;

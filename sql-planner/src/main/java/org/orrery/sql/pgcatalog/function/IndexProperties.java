@@ -12,6 +12,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 
 /** What access methods, indexes and their columns can do, as drivers ask for it. */

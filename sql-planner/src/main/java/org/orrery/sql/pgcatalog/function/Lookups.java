@@ -8,6 +8,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 
 /** Objects by name: the family of {@code to_regclass}. */
 final class Lookups {

@@ -21,6 +21,7 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.information.CatalogQueries;

@@ -10,6 +10,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.information.CatalogQueries;

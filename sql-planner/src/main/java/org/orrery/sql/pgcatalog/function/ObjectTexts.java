@@ -10,6 +10,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.information.CatalogQueries;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;

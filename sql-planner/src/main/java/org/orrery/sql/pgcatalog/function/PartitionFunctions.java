@@ -28,6 +28,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.inheritance.Partitions;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.pgcatalog.text.StoredText;
@@ -68,7 +69,7 @@ final class PartitionFunctions {
           if (arguments[0] instanceof Long oid) {
             ancestors(catalog(context), oid.intValue()).forEach(each -> rows.add(List.of(each)));
           }
-          return RowFunctions.rows(rows, List.of(BuiltinTypes.REGCLASS));
+          return Contributions.rows(rows, List.of(BuiltinTypes.REGCLASS));
         });
     to.set(
         "pg_partition_tree(regclass)",
@@ -77,7 +78,7 @@ final class PartitionFunctions {
           if (arguments[0] instanceof Long oid && isPart(catalog(context), oid.intValue())) {
             addTree(catalog(context), oid.intValue(), rows);
           }
-          return RowFunctions.rows(
+          return Contributions.rows(
               rows,
               List.of(
                   BuiltinTypes.REGCLASS,

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.privilege.Privilege;

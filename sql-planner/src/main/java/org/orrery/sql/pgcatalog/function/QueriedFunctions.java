@@ -12,6 +12,7 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.pgcatalog.information.CatalogQueries;
 

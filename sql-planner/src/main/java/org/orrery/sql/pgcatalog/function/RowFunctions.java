@@ -5,19 +5,17 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
-import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Resources;
-import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.pgcatalog.RowWriter;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.TableAccess;
@@ -47,15 +45,17 @@ final class RowFunctions {
   private RowFunctions() {}
 
   static void addTo(Contributions to) {
-    to.set("pg_get_keywords()", (_, _, _) -> rows(keywords(), KEYWORD_TYPES));
+    to.set("pg_get_keywords()", (_, _, _) -> Contributions.rows(keywords(), KEYWORD_TYPES));
     to.set(
         "pg_options_to_table(_text)",
         (_, arguments, _) ->
-            rows(options(arguments[0]), List.of(BuiltinTypes.TEXT, BuiltinTypes.TEXT)));
+            Contributions.rows(
+                options(arguments[0]), List.of(BuiltinTypes.TEXT, BuiltinTypes.TEXT)));
     to.set(
         "pg_prepared_xact()",
         (context, _, _) ->
-            rows(prepared(context.session(TableAccess.class).prepared()), PREPARED_TYPES));
+            Contributions.rows(
+                prepared(context.session(TableAccess.class).prepared()), PREPARED_TYPES));
     to.add(new FunctionContribution.Own(expandArray()));
   }
 
@@ -89,7 +89,7 @@ final class RowFunctions {
       row.add((long) i + 1);
       rows.add(row);
     }
-    return rows(rows, List.of(array.elementType(), BuiltinTypes.INT4));
+    return Contributions.rows(rows, List.of(array.elementType(), BuiltinTypes.INT4));
   }
 
   private static ArrayValue array(@Nullable Object argument, SqlType element) {
@@ -144,20 +144,5 @@ final class RowFunctions {
       rows.add(row);
     }
     return rows;
-  }
-
-  /** A result of these rows. */
-  static SetFunction.Rows rows(List<List<@Nullable Object>> rows, List<SqlType> types) {
-    var store = new RowStore(types);
-    var current = new Vector[types.size()];
-    for (List<@Nullable Object> row : rows) {
-      for (int i = 0; i < current.length; i++) {
-        current[i] = Vector.allocate(types.get(i).kind(), 1);
-        RowWriter.put(types.get(i), row.get(i), current[i], 0);
-      }
-      store.appendRow(current, 0);
-    }
-    RowStore.Reader reader = store.reader();
-    return reader::next;
   }
 }

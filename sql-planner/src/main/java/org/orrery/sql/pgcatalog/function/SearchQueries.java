@@ -20,6 +20,7 @@ import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.search.QueryRewriting;
 import org.orrery.sql.function.search.SearchFunctions;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 

@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
+import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.OperatorText;
 import org.orrery.sql.pgcatalog.text.SqlNames;

@@ -1,0 +1,43 @@
+package org.orrery.sql.algebra;
+
+import java.util.List;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.SingleRel;
+import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.RowWait;
+import org.orrery.storage.api.schema.TableSchema;
+
+/** Locks the rows of tables that its input was made of. */
+public final class LockRowsRel extends SingleRel {
+  private final List<Table> tables;
+
+  /**
+   * A table whose rows are locked.
+   *
+   * @param column the row's chunk in the input; its name follows
+   */
+  public record Table(TableSchema schema, int column, RowLock lock, RowWait policy) {}
+
+  /** Locks rows of tables. */
+  public LockRowsRel(RelNode input, List<Table> tables) {
+    super(input.getCluster(), Rels.traits(input.getCluster()), input);
+    this.tables = List.copyOf(tables);
+  }
+
+  /** The tables. */
+  public List<Table> tables() {
+    return tables;
+  }
+
+  @Override
+  public RelNode copy(RelTraitSet traitSet, List<RelNode> inputs) {
+    return new LockRowsRel(inputs.getFirst(), tables);
+  }
+
+  @Override
+  public RelWriter explainTerms(RelWriter writer) {
+    return super.explainTerms(writer).item("tables", tables);
+  }
+}

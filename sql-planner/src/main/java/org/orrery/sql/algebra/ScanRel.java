@@ -1,0 +1,57 @@
+package org.orrery.sql.algebra;
+
+import java.util.List;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.type.RelDataType;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.exec.plan.KeptExpression;
+
+/**
+ * Reads a table or built-in relation: its live columns in order, then, when {@code withRowIds},
+ * chunk id and row id as int8.
+ */
+public final class ScanRel extends AbstractRelNode {
+  private final Relation relation;
+  private final boolean withRowIds;
+  private final List<KeptExpression> kept;
+
+  /**
+   * A scan with the given row type.
+   *
+   * @param kept expressions by which rows may be looked up
+   */
+  public ScanRel(
+      RelOptCluster cluster,
+      Relation relation,
+      boolean withRowIds,
+      List<KeptExpression> kept,
+      RelDataType rowType) {
+    super(cluster, Rels.traits(cluster));
+    this.relation = relation;
+    this.withRowIds = withRowIds;
+    this.kept = List.copyOf(kept);
+    this.rowType = rowType;
+  }
+
+  /** Expressions by which rows may be looked up. */
+  public List<KeptExpression> kept() {
+    return kept;
+  }
+
+  /** The relation that is read. */
+  public Relation relation() {
+    return relation;
+  }
+
+  /** Whether row ids follow the columns. */
+  public boolean withRowIds() {
+    return withRowIds;
+  }
+
+  @Override
+  public RelWriter explainTerms(RelWriter writer) {
+    return super.explainTerms(writer).item("relation", relation.oid()).item("rowIds", withRowIds);
+  }
+}

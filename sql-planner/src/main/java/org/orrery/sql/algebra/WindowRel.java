@@ -1,0 +1,99 @@
+package org.orrery.sql.algebra;
+
+import java.util.List;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.SingleRel;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.orrery.sql.exec.plan.WindowFrame;
+import org.orrery.sql.function.FunctionDef;
+
+/** Window functions of one window: input columns, then one per call, sorted by its keys. */
+public final class WindowRel extends SingleRel {
+  private final List<Integer> partition;
+  private final RelCollation order;
+  private final List<Call> calls;
+
+  /**
+   * A call: arguments and limits are input columns, {@code filter} one of them or -1; see {@link
+   * org.orrery.sql.exec.plan.WindowCall}.
+   */
+  public record Call(
+      FunctionDef function,
+      RelDataType type,
+      List<Integer> arguments,
+      int filter,
+      List<Integer> limits,
+      WindowFrame<RexNode> frame) {
+
+    private Call accept(RexShuttle shuttle) {
+      return new Call(
+          function, type, arguments, filter, limits, frame.map(offset -> offset.accept(shuttle)));
+    }
+  }
+
+  /** Calls over partitions by input columns. */
+  public WindowRel(
+      RelNode input,
+      List<Integer> partition,
+      RelCollation order,
+      List<Call> calls,
+      RelDataType rowType) {
+    super(input.getCluster(), Rels.traits(input.getCluster()), input);
+    this.partition = List.copyOf(partition);
+    this.order = order;
+    this.calls = List.copyOf(calls);
+    this.rowType = rowType;
+  }
+
+  /** Columns that rows of a partition share. */
+  public List<Integer> partition() {
+    return partition;
+  }
+
+  /** Order of a partition's rows. */
+  public RelCollation order() {
+    return order;
+  }
+
+  /** The calls. */
+  public List<Call> calls() {
+    return calls;
+  }
+
+  @Override
+  public RelNode copy(RelTraitSet traitSet, List<RelNode> inputs) {
+    return new WindowRel(inputs.getFirst(), partition, order, calls, getRowType());
+  }
+
+  @Override
+  public RelNode accept(RexShuttle shuttle) {
+    return new WindowRel(
+        getInput(),
+        partition,
+        order,
+        calls.stream().map(call -> call.accept(shuttle)).toList(),
+        getRowType());
+  }
+
+  @Override
+  public RelWriter explainTerms(RelWriter writer) {
+    super.explainTerms(writer).item("partition", partition).item("order", order);
+    for (int i = 0; i < calls.size(); i++) {
+      Call call = calls.get(i);
+      writer.item(
+          "call" + i,
+          call.function().oid()
+              + call.type().getFullTypeString()
+              + call.arguments()
+              + call.filter()
+              + call.limits()
+              + call.frame());
+    }
+    return writer;
+  }
+}

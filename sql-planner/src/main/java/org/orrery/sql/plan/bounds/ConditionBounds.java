@@ -1,0 +1,335 @@
+package org.orrery.sql.plan.bounds;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.CastDef;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.time.ComparedTimes;
+import org.orrery.sql.rule.PlanContext;
+import org.orrery.sql.timeseries.bucket.UuidFunctions;
+
+/** Derives from the conditions on a scan's rows the ranges that its table's columns lie in. */
+public final class ConditionBounds {
+  private final PlanContext context;
+  private final List<Integer> columns;
+  private final List<KeptExpression> expressions;
+  private final Map<Integer, Integer> widths;
+
+  /**
+   * Derives the bounds of one scan.
+   *
+   * @param columns positions in the schema of the scan's columns
+   */
+  public ConditionBounds(PlanContext context, List<Integer> columns, ScanIndexes indexes) {
+    this.context = context;
+    this.columns = columns;
+    this.expressions = indexes.kept();
+    this.widths = indexes.widths();
+  }
+
+  /** The values of IN as an array; null when their type has none. */
+  public static @Nullable Expr listed(Expr.In in) {
+    SqlType type = in.operand().type();
+    SqlType array = BuiltinTypes.arrayOf(type);
+    return array == null
+        ? null
+        : new Expr.ArrayOf(
+            in.values().stream().<Expr>map(value -> new Expr.Constant(value, type)).toList(),
+            false,
+            array);
+  }
+
+  private ImpliedBounds implied() {
+    return new ImpliedBounds(context.catalog().functions());
+  }
+
+  /** Adds the bounds of an OR of which only one branch reads the row. */
+  public void addOptional(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
+    List<Expr> ofRow = or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
+    boolean isFixed =
+        !Exprs.has(or, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
+    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed) {
+      return;
+    }
+    var bounds = new ArrayList<Bound>();
+    Exprs.conjuncts(ofRow.getFirst()).forEach(each -> addBounds(each, bounds));
+    if (!bounds.isEmpty()) {
+      List<Expr> switches = or.operands().stream().filter(Exprs::isKnownAtStart).toList();
+      optional.add(
+          new ScanIndexes.OptionalBounds(
+              switches.size() == 1 ? switches.getFirst() : new Expr.Or(switches), bounds));
+    }
+  }
+
+  /** Adds the bounds that a conjunct implies. */
+  public void addBounds(Expr conjunct, List<Bound> bounds) {
+    switch (conjunct) {
+      case Expr.Call(FunctionDef function, List<Expr> operands, var _)
+          when operands.size() == 2 -> {
+        Comparison comparison = context.ordering(function);
+        if (comparison == null) {
+          addPrefix(function, operands, bounds);
+          addBetween(implied().ofNetwork(function, operands), bounds);
+          addBetween(implied().ofRange(function, operands), bounds);
+          return;
+        }
+        addBound(operands.get(0), comparison, operands.get(1), bounds);
+        addBound(operands.get(1), flip(comparison), operands.get(0), bounds);
+        if (!expressions.isEmpty() && function.argumentTypes().getFirst() == BuiltinTypes.CITEXT) {
+          Expr left = folded(operands.get(0));
+          Expr right = folded(operands.get(1));
+          addBound(left, comparison, right, bounds);
+          addBound(right, flip(comparison), left, bounds);
+        }
+      }
+      case Expr.In in -> {
+        Expr all = listed(in);
+        if (all != null) {
+          addListed(in.operand(), all, bounds);
+        }
+      }
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+          when !isAll && context.ordering(operator) == Comparison.EQUAL ->
+          addListed(operand, array, bounds);
+      case Expr.Or(List<Expr> operands) when operands.size() <= BranchBounds.BRANCHES_MAX -> {
+        List<List<Bound>> branches = new ArrayList<>();
+        for (Expr operand : operands) {
+          List<Bound> ofBranch = new ArrayList<>();
+          Exprs.conjuncts(operand).forEach(each -> addBounds(each, ofBranch));
+          branches.add(ofBranch);
+        }
+        bounds.addAll(new BranchBounds(context).around(branches));
+      }
+      case Expr.Input flag ->
+          addBound(flag, Comparison.EQUAL, new Expr.Constant(1L, BuiltinTypes.BOOL), bounds);
+      case Expr.Not(Expr.Input flag) ->
+          addBound(flag, Comparison.EQUAL, new Expr.Constant(0L, BuiltinTypes.BOOL), bounds);
+      case Expr.Not(Expr.Call(FunctionDef function, List<Expr> operands, var _))
+          when operands.size() == 2 -> {
+        Comparison opposite = opposite(function);
+        if (opposite != null) {
+          addBound(operands.get(0), opposite, operands.get(1), bounds);
+          addBound(operands.get(1), flip(opposite), operands.get(0), bounds);
+        }
+      }
+      default -> {
+        // Other conditions say nothing about a range.
+      }
+    }
+  }
+
+  private void addBetween(ImpliedBounds.@Nullable Between range, List<Bound> bounds) {
+    if (range != null) {
+      addBound(range.operand(), Comparison.GREATER_OR_EQUAL, range.low(), bounds);
+      addBound(range.operand(), Comparison.LESS_OR_EQUAL, range.high(), bounds);
+    }
+  }
+
+  private void addListed(Expr operand, Expr array, List<Bound> bounds) {
+    addBound(operand, Comparison.ANY, array, bounds);
+    if (!expressions.isEmpty()
+        && operand.type() == BuiltinTypes.CITEXT
+        && array.type().element() == BuiltinTypes.CITEXT) {
+      SqlType texts = Objects.requireNonNull(BuiltinTypes.arrayOf(BuiltinTypes.TEXT));
+      Expr keys = new Expr.ArrayCast(array, folded(new Expr.Input(0, BuiltinTypes.CITEXT)), texts);
+      addBound(folded(operand), Comparison.ANY, keys, bounds);
+    }
+  }
+
+  /** What a unique key on a {@code citext} keeps, and that it compares by. */
+  private Expr folded(Expr citext) {
+    FunctionDef lower = context.catalog().functions().functions("lower").getFirst();
+    Expr text = new Expr.Relabel(citext, BuiltinTypes.TEXT);
+    return new Expr.Call(lower, List.of(text), BuiltinTypes.TEXT);
+  }
+
+  /** What LIKE or a regular expression with a known pattern says of a string. */
+  private void addPrefix(FunctionDef function, List<Expr> operands, List<Bound> bounds) {
+    if (!(operands.get(1) instanceof Expr.Constant(byte[] bytes, SqlType type))) {
+      return;
+    }
+    String pattern = new String(bytes, StandardCharsets.UTF_8);
+    if (function.name().equals("textregexeq") || function.name().equals("nameregexeq")) {
+      byte[] only = LikePrefix.onlyMatch(pattern);
+      if (only != null) {
+        Expr value = new Expr.Constant(only, type);
+        addBound(operands.getFirst(), Comparison.EQUAL, value, bounds);
+      }
+    }
+    if (function.name().equals("ltree_risparent")
+        && type == BuiltinTypes.LTREE
+        && bytes.length > 0) {
+      // A path's descendants follow it with a dot, and the slash follows the dot.
+      Expr above = new Expr.Constant((pattern + "/").getBytes(StandardCharsets.UTF_8), type);
+      addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, operands.get(1), bounds);
+      addBound(operands.getFirst(), Comparison.LESS, above, bounds);
+    }
+    LikePrefix prefix = function.name().equals("textlike") ? LikePrefix.of(pattern) : null;
+    if (prefix != null) {
+      Expr low = new Expr.Constant(prefix.low(), type);
+      addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, low, bounds);
+      byte[] high = prefix.high();
+      if (high != null) {
+        Expr above = new Expr.Constant(high, type);
+        addBound(operands.getFirst(), Comparison.LESS, above, bounds);
+      }
+    }
+  }
+
+  private void addBound(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    if (!Exprs.isKnownAtStart(value)) {
+      return;
+    }
+    if (value.type() == BuiltinTypes.TIMESTAMPTZ
+        && ComparedTimes.conversion(column.type(), value.type()) != null) {
+      addLocal(column, comparison, value, bounds);
+      return;
+    }
+    Expr bare = column instanceof Expr.Relabel(Expr operand, var _) ? operand : column;
+    if (bare instanceof Expr.Input(int index, SqlType type)) {
+      if (index < columns.size()) {
+        addBound(columns.get(index), type, comparison, value, bounds);
+      }
+      if (type == BuiltinTypes.UUID && !expressions.isEmpty()) {
+        addTimeOfUuid(bare, comparison, value, bounds);
+      }
+      return;
+    }
+    for (KeptExpression each : expressions) {
+      if (each.is(column, index -> index < columns.size() ? columns.get(index) : -1)) {
+        addBound(each.column(), each.type(), comparison, value, bounds);
+      }
+    }
+    if (comparison != Comparison.ANY) {
+      addRounded(column, comparison, value, bounds);
+    }
+  }
+
+  /** What a comparison with an instant says of a date or a time without zone. */
+  private void addLocal(Expr column, Comparison comparison, Expr instant, List<Bound> bounds) {
+    boolean isEqual = comparison == Comparison.EQUAL;
+    if (comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL) {
+      Expr earliest = Expr.Call.of(ComparedTimes.EARLIEST_LOCAL, instant);
+      addBound(column, isEqual ? Comparison.GREATER_OR_EQUAL : comparison, earliest, bounds);
+    }
+    if (comparison != Comparison.GREATER && comparison != Comparison.GREATER_OR_EQUAL) {
+      Expr latest = Expr.Call.of(ComparedTimes.LATEST_LOCAL, instant);
+      addBound(column, isEqual ? Comparison.LESS_OR_EQUAL : comparison, latest, bounds);
+    }
+  }
+
+  /** UUIDs of version 7 are in the order of their times, by which there may be chunks. */
+  private void addTimeOfUuid(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    Comparison ofTimes =
+        switch (comparison) {
+          case LESS, LESS_OR_EQUAL -> Comparison.LESS_OR_EQUAL;
+          case GREATER, GREATER_OR_EQUAL -> Comparison.GREATER_OR_EQUAL;
+          case EQUAL, ANY -> comparison;
+        };
+    if (ofTimes != Comparison.ANY && value.type() == BuiltinTypes.UUID) {
+      FunctionDef timeOf = context.catalog().functions().functions("uuid_timestamp").getFirst();
+      addBound(
+          new Expr.Call(timeOf, List.of(column), timeOf.returnType()),
+          ofTimes,
+          new Expr.Call(UuidFunctions.LEADING_TIME, List.of(value), timeOf.returnType()),
+          bounds);
+    }
+  }
+
+  /** What a comparison of a rounded time says of the time itself. */
+  private void addRounded(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    FunctionRegistry functions = context.catalog().functions();
+    RoundedTime rounded = RoundedTime.of(column, functions);
+    if (rounded == null) {
+      return;
+    }
+    boolean hasStart = comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL;
+    if (hasStart) {
+      Comparison from = comparison == Comparison.EQUAL ? Comparison.GREATER_OR_EQUAL : comparison;
+      addBound(rounded.time(), from, value, bounds);
+    }
+    boolean hasEnd = comparison == Comparison.EQUAL || !hasStart;
+    Expr end = hasEnd ? rounded.end(value, functions) : null;
+    if (end != null) {
+      addBound(rounded.time(), Comparison.LESS, end, bounds);
+    }
+  }
+
+  private void addBound(
+      int column, SqlType type, Comparison comparison, Expr value, List<Bound> bounds) {
+    if (type == BuiltinTypes.DATE && value.type() == BuiltinTypes.TIMESTAMP) {
+      // A date compares as its midnight, so the timestamp's own day may be before the timestamp.
+      CastDef cast = Objects.requireNonNull(context.catalog().functions().cast(value.type(), type));
+      Expr day = new Expr.Call(Objects.requireNonNull(cast.function()), List.of(value), type);
+      bounds.add(
+          new Bound(
+              column, comparison == Comparison.LESS ? Comparison.LESS_OR_EQUAL : comparison, day));
+      return;
+    }
+    if (type == BuiltinTypes.BPCHAR) {
+      bounds.addAll(implied().ofPadded(column, widths.get(column), comparison, value));
+      return;
+    }
+    boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
+    boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isRanged(type);
+    Expr comparable = isKnown ? comparable(type, comparison, value) : null;
+    if (comparable != null) {
+      bounds.add(new Bound(column, comparison, comparable));
+    }
+  }
+
+  /** The value as storage's statistics of a column of the type order it; null when they do not. */
+  private @Nullable Expr comparable(SqlType column, Comparison comparison, Expr value) {
+    if (comparison == Comparison.ANY) {
+      var element = new Expr.Input(0, Objects.requireNonNull(value.type().element()));
+      Expr each = comparable(column, Comparison.EQUAL, element);
+      if (each == null || each.equals(element)) {
+        return each == null ? null : value;
+      }
+      return new Expr.ArrayCast(value, each, Objects.requireNonNull(BuiltinTypes.arrayOf(column)));
+    }
+    if (ScanOrder.isSame(column, value.type())) {
+      return value;
+    }
+    FunctionDef conversion = ComparedTimes.conversion(value.type(), column);
+    return conversion == null ? null : Expr.Call.of(conversion, value);
+  }
+
+  /** The comparison that holds when a built-in one is false; null for other functions. */
+  private @Nullable Comparison opposite(FunctionDef function) {
+    return switch (context.ordering(function)) {
+      case LESS -> Comparison.GREATER_OR_EQUAL;
+      case LESS_OR_EQUAL -> Comparison.GREATER;
+      case GREATER_OR_EQUAL -> Comparison.LESS;
+      case GREATER -> Comparison.LESS_OR_EQUAL;
+      case EQUAL, ANY -> null;
+      case null -> context.isInequality(function) ? Comparison.EQUAL : null;
+    };
+  }
+
+  private static Comparison flip(Comparison comparison) {
+    return switch (comparison) {
+      case LESS -> Comparison.GREATER;
+      case LESS_OR_EQUAL -> Comparison.GREATER_OR_EQUAL;
+      case EQUAL -> Comparison.EQUAL;
+      case GREATER_OR_EQUAL -> Comparison.LESS_OR_EQUAL;
+      case GREATER -> Comparison.LESS;
+      case ANY -> throw Invariant.broken("a list to be compared from the right");
+    };
+  }
+}

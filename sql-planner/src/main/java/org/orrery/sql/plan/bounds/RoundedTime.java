@@ -1,0 +1,145 @@
+package org.orrery.sql.plan.bounds;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Interval;
+import org.orrery.data.time.Dates;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.OperatorDef;
+
+/**
+ * A time rounded down, by {@code time_bucket}, {@code date_trunc} or to a date. The time is not
+ * before what it is rounded to, and not a width after it.
+ *
+ * @param time what is rounded
+ * @param width no less than what lies between two rounded times: an interval or a whole number;
+ *     null when nobody knows
+ */
+record RoundedTime(Expr time, Expr.@Nullable Constant width) {
+
+  /** How much longer than usual a local day or hour may be. */
+  private static final Interval LOCAL = new Interval(0, 1, 0);
+
+  /** How many days earlier a month may end when it is counted in another zone. */
+  private static final int MONTH_DAYS = 4;
+
+  private static final Map<String, Interval> UNITS =
+      Map.of(
+          "minute", new Interval(0, 0, 60 * Dates.MICROS_PER_SECOND),
+          "hour", new Interval(0, 0, 3_600 * Dates.MICROS_PER_SECOND),
+          "day", new Interval(0, 1, 0),
+          "week", new Interval(0, 7, 0),
+          "month", new Interval(1, 0, 0),
+          "quarter", new Interval(3, 0, 0),
+          "year", new Interval(12, 0, 0));
+
+  /** What an expression rounds; null when it does not. */
+  static @Nullable RoundedTime of(Expr expression, FunctionRegistry functions) {
+    if (!(expression instanceof Expr.Call(FunctionDef function, List<Expr> arguments, var _))) {
+      return null;
+    }
+    if (!Oids.isBuiltIn(function.oid())) {
+      return null;
+    }
+    return switch (function.name()) {
+      case "time_bucket" -> bucket(arguments, functions);
+      case "date_trunc" ->
+          arguments.get(1).type() == BuiltinTypes.INTERVAL
+              ? null
+              : new RoundedTime(arguments.get(1), unit(arguments.getFirst()));
+      case "date" ->
+          new RoundedTime(arguments.getFirst(), new Expr.Constant(1L, BuiltinTypes.INT4));
+      default -> null;
+    };
+  }
+
+  private static RoundedTime bucket(List<Expr> arguments, FunctionRegistry functions) {
+    Expr time = arguments.get(1);
+    if (time.type() == BuiltinTypes.UUID) {
+      FunctionDef timeOf = functions.functions("uuid_timestamp").getFirst();
+      time = new Expr.Call(timeOf, List.of(time), timeOf.returnType());
+    }
+    if (!(arguments.getFirst() instanceof Expr.Constant(Object width, SqlType type))) {
+      return new RoundedTime(time, null);
+    }
+    if (arguments.size() > 2 && mayHaveMonths(arguments.getLast())) {
+      // A month back and forth moves the last days of a month to an earlier one.
+      return new RoundedTime(time, null);
+    }
+    boolean isLocal = arguments.size() > 2 && arguments.get(2).type() == BuiltinTypes.TEXT;
+    return new RoundedTime(
+        time,
+        width instanceof Interval interval
+            ? new Expr.Constant(isLocal ? longer(interval) : exact(interval), type)
+            : new Expr.Constant(width, type));
+  }
+
+  private static boolean mayHaveMonths(Expr offset) {
+    return offset instanceof Expr.Constant(var value, var _)
+        ? value instanceof Interval interval && interval.months() != 0
+        : offset.type() == BuiltinTypes.INTERVAL;
+  }
+
+  /** Days are of 24 hours, whatever the session's zone. */
+  private static Interval exact(Interval width) {
+    return width.months() == 0
+        ? new Interval(0, 0, width.days() * Dates.MICROS_PER_DAY + width.micros())
+        : longer(width);
+  }
+
+  private static Interval longer(Interval width) {
+    return new Interval(
+        width.months(),
+        width.days() + (width.months() == 0 ? LOCAL.days() : MONTH_DAYS),
+        width.micros());
+  }
+
+  private static Expr.@Nullable Constant unit(Expr name) {
+    if (!(name instanceof Expr.Constant(byte[] text, var _))) {
+      return null;
+    }
+    Interval unit =
+        UNITS.get(new String(text, StandardCharsets.UTF_8).strip().toLowerCase(Locale.ROOT));
+    return unit == null ? null : new Expr.Constant(longer(unit), BuiltinTypes.INTERVAL);
+  }
+
+  /** Whether the sum may be no value of the type: then it is not computed. */
+  private static boolean mayOverflow(Expr value, Expr.Constant width) {
+    long greatest =
+        value.type() == BuiltinTypes.INT2
+            ? Short.MAX_VALUE
+            : value.type() == BuiltinTypes.INT4 || value.type() == BuiltinTypes.DATE
+                ? Integer.MAX_VALUE
+                : Long.MAX_VALUE;
+    boolean isOfTime = value.type().category() == 'D';
+    return value instanceof Expr.Constant(Object constant, var _)
+        ? !(constant instanceof Long number)
+            || number > (width.value() instanceof Long more ? greatest - more : greatest / 2)
+        : !isOfTime;
+  }
+
+  /**
+   * What the time is before when it is rounded to a value or less; null when nobody knows.
+   *
+   * @param value a value of the rounded time's type
+   */
+  @Nullable Expr end(Expr value, FunctionRegistry functions) {
+    if (width == null || mayOverflow(value, width)) {
+      return null;
+    }
+    for (OperatorDef plus : functions.operators("+")) {
+      if (plus.left() == value.type() && plus.right() == width.type()) {
+        return new Expr.Call(plus.function(), List.of(value, width), plus.function().returnType());
+      }
+    }
+    return null;
+  }
+}

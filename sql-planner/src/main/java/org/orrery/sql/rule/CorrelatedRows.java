@@ -1,0 +1,159 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a subquery for all outer rows at once, and the conditions that say which of them an
+ * outer row has. Conditions are found wherever the optimizer has put them.
+ *
+ * @param rows rows that do not depend on the outer query: the subquery's columns, then further ones
+ *     that the conditions read
+ * @param conditions conjuncts over these rows that read outer values
+ */
+public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
+
+  /** Takes a subquery apart; null when outer values are read elsewhere than in such conditions. */
+  public static @Nullable CorrelatedRows of(RelNode node, int correlation) {
+    if (!OuterValues.isReadBy(node, correlation)) {
+      return new CorrelatedRows(node, List.of());
+    }
+    return switch (node) {
+      case LogicalFilter filter -> filter(filter, correlation);
+      case LogicalProject project -> project(project, correlation);
+      case LogicalJoin join -> join(join, correlation);
+      case LogicalSort sort -> {
+        CorrelatedRows input = of(sort.getInput(), correlation);
+        yield input == null
+            ? null
+            : new CorrelatedRows(
+                LogicalSort.create(input.rows, sort.getCollation(), null, null), input.conditions);
+      }
+      default -> null;
+    };
+  }
+
+  private static @Nullable CorrelatedRows filter(LogicalFilter filter, int correlation) {
+    CorrelatedRows input = of(filter.getInput(), correlation);
+    if (input == null) {
+      return null;
+    }
+    var conditions = new ArrayList<RexNode>(input.conditions);
+    List<RexNode> own = separate(filter.getCondition(), correlation, conditions);
+    RelNode rows = own.isEmpty() ? input.rows : LogicalFilter.create(input.rows, all(own, filter));
+    return new CorrelatedRows(rows, conditions);
+  }
+
+  private static @Nullable CorrelatedRows project(LogicalProject project, int correlation) {
+    CorrelatedRows input = of(project.getInput(), correlation);
+    if (input == null
+        || project.getProjects().stream().anyMatch(e -> OuterValues.isReadBy(e, correlation))) {
+      return null;
+    }
+    return input.projected(project.getProjects(), project.getRowType().getFieldNames());
+  }
+
+  /** These expressions over the rows, and behind them what the conditions read. */
+  private CorrelatedRows projected(List<RexNode> expressions, List<String> names) {
+    var columns = new ArrayList<>(expressions);
+    var allTranslations = new ArrayList<>(names);
+    var places = new int[rows.getRowType().getFieldCount()];
+    for (int column : read(conditions)) {
+      places[column] = columns.size();
+      columns.add(rows.getCluster().getRexBuilder().makeInputRef(rows, column));
+      allTranslations.add("outer" + column);
+    }
+    return new CorrelatedRows(
+        LogicalProject.create(rows, List.of(), columns, allTranslations, Set.of()),
+        conditions.stream().map(condition -> moved(condition, i -> places[i])).toList());
+  }
+
+  /** The columns that conditions read. */
+  public static ImmutableBitSet read(List<RexNode> conditions) {
+    return RelOptUtil.InputFinder.bits(conditions, null);
+  }
+
+  /** An expression over the same columns at other places. */
+  public static RexNode moved(RexNode expression, IntUnaryOperator places) {
+    return expression.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitInputRef(RexInputRef reference) {
+            return new RexInputRef(places.applyAsInt(reference.getIndex()), reference.getType());
+          }
+        });
+  }
+
+  private static @Nullable CorrelatedRows join(LogicalJoin join, int correlation) {
+    boolean isInner = join.getJoinType() == JoinRelType.INNER;
+    if (!isInner
+        && (join.getJoinType() != JoinRelType.LEFT
+            || OuterValues.isReadBy(join.getRight(), correlation)
+            || OuterValues.isReadBy(join.getCondition(), correlation))) {
+      return null;
+    }
+    CorrelatedRows left = of(join.getLeft(), correlation);
+    CorrelatedRows right = of(join.getRight(), correlation);
+    if (left == null || right == null) {
+      return null;
+    }
+    int leftWidth = join.getLeft().getRowType().getFieldCount();
+    int further = left.rows.getRowType().getFieldCount() - leftWidth;
+    IntUnaryOperator places = column -> column < leftWidth ? column : column + further;
+    var conditions = new ArrayList<RexNode>(left.conditions);
+    right.conditions.forEach(
+        condition -> conditions.add(RexUtil.shift(condition, leftWidth + further)));
+    var correlated = new ArrayList<RexNode>();
+    List<RexNode> own = separate(join.getCondition(), correlation, correlated);
+    correlated.forEach(condition -> conditions.add(moved(condition, places)));
+    RelNode rows =
+        LogicalJoin.create(
+            left.rows,
+            right.rows,
+            join.getHints(),
+            moved(all(own, join), places),
+            join.getVariablesSet(),
+            join.getJoinType());
+    var joined = new CorrelatedRows(rows, conditions);
+    int width = join.getRowType().getFieldCount();
+    if (rows.getRowType().getFieldCount() == width) {
+      return joined;
+    }
+    var columns = new ArrayList<RexNode>();
+    for (int column = 0; column < width; column++) {
+      columns.add(join.getCluster().getRexBuilder().makeInputRef(rows, places.applyAsInt(column)));
+    }
+    return joined.projected(columns, join.getRowType().getFieldNames());
+  }
+
+  /** Adds the conjuncts that read outer values to {@code correlated}, and gives the others. */
+  private static List<RexNode> separate(
+      RexNode condition, int correlation, List<RexNode> correlated) {
+    var own = new ArrayList<RexNode>();
+    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+      (OuterValues.isReadBy(conjunct, correlation) ? correlated : own).add(conjunct);
+    }
+    return own;
+  }
+
+  private static RexNode all(List<RexNode> conditions, RelNode of) {
+    RexBuilder rex = of.getCluster().getRexBuilder();
+    return RexUtil.composeConjunction(rex, conditions);
+  }
+}
