@@ -45,6 +45,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Map<Integer, OuterRow> outerRows = new HashMap<>();
   private final Map<Integer, Stored> spools = new HashMap<>();
   private final Queue<QueryMemory.Share> shares = new ConcurrentLinkedQueue<>();
+  private @Nullable Map<Integer, QueryMemory.Share> resultShares;
   private final Map<String, Long> numbers = new ConcurrentHashMap<>();
   private final Map<Long, Object> namings = new ConcurrentHashMap<>();
   private final List<Runnable> closings = new ArrayList<>();
@@ -270,6 +271,17 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return share;
   }
 
+  /**
+   * The share for the remembered results of a correlated subquery. When an outer query starts it
+   * again, the new results take the share over from the former ones.
+   */
+  public QueryMemory.Share shareOfResults(int correlation) {
+    if (resultShares == null) {
+      resultShares = new HashMap<>();
+    }
+    return resultShares.computeIfAbsent(correlation, _ -> shareOfExecution("A subquery"));
+  }
+
   /** Ends the execution: gives back what its operators shared. Idempotent. */
   @Override
   public void close() {
@@ -278,6 +290,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     }
     shares.forEach(QueryMemory.Share::close);
     shares.clear();
+    resultShares = null;
     spools.values().forEach(Stored::close);
     spools.clear();
   }

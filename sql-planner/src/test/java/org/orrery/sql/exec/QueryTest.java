@@ -378,6 +378,35 @@ class QueryTest {
     assertThat(lab.memory.bytes()).isZero();
   }
 
+  /** The most bytes that a plan holds while it gives its rows; it must give all of them back. */
+  private long mostBytes(PhysicalPlan plan) {
+    long[] most = {0};
+    Executor.run(plan, lab.context(), _ -> most[0] = Math.max(most[0], lab.memory.bytes()));
+    assertThat(lab.memory.bytes()).isZero();
+    return most[0];
+  }
+
+  @Test
+  void rememberedRunsCountAsMemoryAndYieldWhenItIsShort() {
+    PhysicalPlan outer =
+        literals(ONE, IntStream.range(0, 400).mapToObj(String::valueOf).toArray(String[]::new));
+    var inner =
+        new PhysicalPlan.Filter(
+            literals(List.of(Lab.TEXT), "x".repeat(1_000)), op(lit(0), "<=", outer(7, 0, INT)));
+    Expr scalar = subquery(Kind.SCALAR, inner, 7, List.of(in(0, INT)), null, null, Lab.TEXT);
+    List<PhysicalPlan> plans =
+        List.of(
+            new PhysicalPlan.Project(outer, List.of(scalar)),
+            new PhysicalPlan.NestedLoop(PhysicalPlan.JoinKind.INNER, outer, inner, 7, null));
+
+    for (PhysicalPlan plan : plans) {
+      lab.memory = Lab.pool(Long.MAX_VALUE).query();
+      assertThat(mostBytes(plan)).isGreaterThan(300_000);
+      lab.memory = Lab.pool(100_000).query();
+      assertThat(mostBytes(plan)).isBetween(1L, 25_000L);
+    }
+  }
+
   @Test
   void cancellingEndsAScanAndClosesIt() {
     TableSchema table = FakeTables.schema(1, "t", List.of("a"), ONE);

@@ -35,13 +35,13 @@ final class SubqueryEvaluator implements Evaluator {
   private final Evaluator[] captures;
   private final Evaluator[] operands;
   private final Scratch scratch;
-  private final SubqueryResults results = new SubqueryResults();
   private final boolean isRepeatable;
   private final int[] variantSpools;
 
   /** The values for all outer rows, where they are found by keys. */
   private final Subplans.@Nullable Keyed byKey;
 
+  private @Nullable SubqueryResults results;
   private @Nullable Evaluator value;
   private @Nullable ScalarKernel comparison;
   private @Nullable RowStore kept;
@@ -269,6 +269,9 @@ final class SubqueryEvaluator implements Evaluator {
     }
     if (!isRepeatable) {
       return runFor(captured, row);
+    }
+    if (results == null) {
+      results = new SubqueryResults(context.shareOfResults(subquery.correlation()));
     }
     List<Object> key = SubqueryResults.key(captured, row);
     RowStore known = results.get(key);

@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * Results of a correlated subquery by the values it captured, so that rows with the same values
- * share one run. Bounded; when full it starts over.
+ * share one run. They count as the query's memory. When they are many, or the query runs short of
+ * memory, they are dropped and collected anew.
  */
 public final class SubqueryResults {
 
@@ -21,8 +23,18 @@ public final class SubqueryResults {
 
   private static final int ROWS_MAX = 65_536;
 
+  /** Heap of a result's objects, apart from its key's strings and its vectors. */
+  private static final int RESULT_BYTES = 256;
+
+  private final QueryMemory.Share memory;
   private final Map<List<Object>, RowStore> results = new HashMap<>();
   private int rowCount;
+  private long bytes;
+
+  /** No results yet; the caller closes the share. */
+  public SubqueryResults(QueryMemory.Share memory) {
+    this.memory = memory;
+  }
 
   /** Distinguishes all values that a query could tell apart, even values that are equal in SQL. */
   public static List<Object> key(Batch captured, int row) {
@@ -47,13 +59,23 @@ public final class SubqueryResults {
   }
 
   public void put(List<Object> key, RowStore rows) {
-    if (results.size() >= RESULTS_MAX || rowCount + rows.rowCount() > ROWS_MAX) {
+    long more = RESULT_BYTES + rows.retainedBytes();
+    for (Object value : key) {
+      more += value instanceof ByteBuffer string ? string.capacity() : 0;
+    }
+    if (results.size() >= RESULTS_MAX
+        || rowCount + rows.rowCount() > ROWS_MAX
+        || memory.isLarge(bytes + more)
+        || memory.isTight()) {
       results.clear();
       rowCount = 0;
+      bytes = 0;
     }
-    if (rows.rowCount() <= ROWS_MAX) {
+    if (rows.rowCount() <= ROWS_MAX && !memory.isLarge(more)) {
       results.put(key, rows);
       rowCount += rows.rowCount();
+      bytes += more;
     }
+    memory.set(bytes);
   }
 }

@@ -234,10 +234,11 @@ final class NestedLoopOperator implements Operator {
   private Supplier<@Nullable Batch> rowsOf(Batch batch, int position) {
     factory.context().checkCancelled();
     if (++runCount == RUNS_BEFORE_REMEMBERING) {
-      remembered = RememberedRuns.of(join);
+      remembered = RememberedRuns.of(join, memory);
     }
     if (remembered != null && !remembered.pays()) {
       remembered = null;
+      memory.set(0);
     }
     return remembered == null
         ? startRun(batch, position)::next

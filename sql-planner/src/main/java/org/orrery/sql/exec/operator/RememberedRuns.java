@@ -11,6 +11,7 @@ import org.orrery.sql.exec.eval.SubqueryResults;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 
 /**
@@ -29,19 +30,22 @@ final class RememberedRuns {
 
   private final List<Integer> columns;
   private final List<SqlType> types;
-  private final SubqueryResults results = new SubqueryResults();
+  private final SubqueryResults results;
   private long starts;
   private long hits;
 
-  private RememberedRuns(List<Integer> columns, List<SqlType> types) {
+  private RememberedRuns(List<Integer> columns, List<SqlType> types, QueryMemory.Share memory) {
+    this.results = new SubqueryResults(memory);
     this.columns = columns;
     this.types = types;
   }
 
   /**
    * No runs yet; null when a second run may give other rows, or costs no more than finding them.
+   *
+   * @param memory counts the runs; the caller closes it
    */
-  static @Nullable RememberedRuns of(PhysicalPlan.NestedLoop join) {
+  static @Nullable RememberedRuns of(PhysicalPlan.NestedLoop join, QueryMemory.Share memory) {
     PhysicalPlan right = join.right();
     if (Plans.inputs(right).isEmpty() || !Plans.isRepeatable(right) || Plans.hasEffects(right)) {
       return null;
@@ -54,7 +58,7 @@ final class RememberedRuns {
             read.add(outer.index());
           }
         });
-    return new RememberedRuns(List.copyOf(read), right.types());
+    return new RememberedRuns(List.copyOf(read), right.types(), memory);
   }
 
   /** Whether left rows have repeated enough so far. */
