@@ -92,7 +92,8 @@ final class KeptCatalogRows {
     return index;
   }
 
-  private static Object key(Object value) {
+  /** A value in a form that maps can compare. */
+  static Object key(Object value) {
     return value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value;
   }
 }

@@ -49,13 +49,19 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
     return all(catalog, _ -> true);
   }
 
-  /** The triggers of the keys that concern some tables, on either side. */
+  /** The triggers that are on some tables. */
   public static List<KeyTrigger> all(Catalog catalog, IntPredicate isWantedTable) {
-    return catalog.foreignKeys().stream()
-        .filter(
-            key -> isWantedTable.test(key.tableOid()) || isWantedTable.test(key.referencedOid()))
-        .flatMap(key -> of(catalog, key).stream())
-        .toList();
+    var triggers = new ArrayList<KeyTrigger>();
+    for (ForeignKeyEntry key : catalog.foreignKeys()) {
+      if (isWantedTable.test(key.tableOid()) || isWantedTable.test(key.referencedOid())) {
+        for (KeyTrigger each : of(catalog, key)) {
+          if (isWantedTable.test(each.tableOid())) {
+            triggers.add(each);
+          }
+        }
+      }
+    }
+    return triggers;
   }
 
   /** The trigger of an OID, or null. */
@@ -102,10 +108,10 @@ public record KeyTrigger(ForeignKeyEntry key, boolean isReferenced, Event event)
     Action action = event == Event.UPDATE ? key.onUpdate() : key.onDelete();
     boolean mayWait = !isReferenced || action == Action.NO_ACTION;
     String function =
-        "RI_FKey_%s_%s"
-            .formatted(
-                isReferenced ? action.sql().replace(" ", "").toLowerCase(Locale.ROOT) : "check",
-                event.name().substring(0, 3).toLowerCase(Locale.ROOT));
+        "RI_FKey_"
+            + (isReferenced ? action.sql().replace(" ", "").toLowerCase(Locale.ROOT) : "check")
+            + "_"
+            + event.name().substring(0, 3).toLowerCase(Locale.ROOT);
     InheritanceEntry inherited = catalog.inheritance(key.oid());
     return new TriggerEntry(
         oid(),

@@ -2,8 +2,9 @@ package org.orrery.sql.pgcatalog.text;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry.Action;
 import org.orrery.sql.catalog.Relation;
@@ -42,17 +43,11 @@ public final class ForeignKeyText {
   }
 
   private static String columns(Relation relation, List<Integer> numbers) {
-    return numbers.stream()
-        .map(number -> name(relation, number))
-        .collect(Collectors.joining(", ", "(", ")"));
-  }
-
-  private static String name(Relation relation, int number) {
-    return ((TableEntry) relation)
-        .columns().stream()
-            .filter(column -> column.number() == number)
-            .map(column -> Deparser.identifier(column.name()))
-            .findFirst()
-            .orElse("");
+    var names = new StringJoiner(", ", "(", ")");
+    for (int number : numbers) {
+      ColumnEntry column = ((TableEntry) relation).columnNumbered(number);
+      names.add(column == null ? "" : Deparser.identifier(column.name()));
+    }
+    return names.toString();
   }
 }
