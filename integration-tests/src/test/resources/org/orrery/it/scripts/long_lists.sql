@@ -28,3 +28,9 @@ SELECT counted('d NOT IN', 'quote_literal(date ''2020-01-01'' + g)'), counted('i
 SELECT counted('i IN', 'quote_literal(g)', ', ''x'''), counted('v IN', 'g::text');
 --> (counted text, counted text)
 --> invalid input syntax for type integer: "x" | operator does not exist: character varying = integer
+SELECT counted('n IN', 'g::text'), counted('n NOT IN', '(g + 0.00)::text', ', 3, 5e0, 7.5, 99999999999999999999'), counted('i IN', '(g / 4.0)::text');
+--> (counted text, counted text, counted text)
+--> 150 of 300 | 148 of 300 | 100 of 300
+SELECT counted('n IN', 'g::text', ', ''NaN'', ''3'''), counted('n IN', 'g::text', ', 1e999999');
+--> (counted text, counted text)
+--> 151 of 300 | value overflows numeric format

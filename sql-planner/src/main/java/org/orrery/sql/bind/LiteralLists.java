@@ -5,9 +5,11 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -49,28 +51,46 @@ final class LiteralLists {
       return null;
     }
     for (Expression each : written) {
-      boolean isPlain =
-          each instanceof Expression.IntegerLiteral
-              ? type.isInteger()
-              : each instanceof Expression.StringLiteral;
-      if (!isPlain) {
+      if (!isPlain(each, type)) {
         return null;
       }
     }
     Vector elements = Vector.allocate(type.kind(), count);
     for (int i = 0; i < count; i++) {
-      if (written.get(i) instanceof Expression.IntegerLiteral number) {
-        ((LongVector) elements).values()[i] = number.value();
-      } else if (written.get(i) instanceof Expression.StringLiteral string) {
-        try {
-          analysis.parse(string.value(), type, -1, elements, i);
-        } catch (OrreryException e) {
-          throw e.at(string.position());
+      switch (written.get(i)) {
+        case Expression.IntegerLiteral(int value, int _) -> {
+          if (elements instanceof LongVector integers) {
+            integers.values()[i] = value;
+          } else {
+            elements.set(i, Numeric.of(value));
+          }
         }
+        case Expression.NumericLiteral(String text, int position) ->
+            parse(analysis, text, position, type, elements, i);
+        case Expression.StringLiteral(String text, int position) ->
+            parse(analysis, text, position, type, elements, i);
+        default -> throw Invariant.broken("not a plain literal");
       }
     }
     var array = new BytesVector(1);
     ArrayValue.of(type, elements, count).store(array, 0);
     return analysis.constant(Objects.requireNonNull(BuiltinTypes.arrayOf(type)), array.get(0));
+  }
+
+  private static boolean isPlain(Expression written, SqlType type) {
+    return switch (written) {
+      case Expression.IntegerLiteral _ -> type.isInteger() || type == BuiltinTypes.NUMERIC;
+      case Expression.NumericLiteral _ -> type == BuiltinTypes.NUMERIC;
+      default -> written instanceof Expression.StringLiteral;
+    };
+  }
+
+  private static void parse(
+      Analysis analysis, String text, int position, SqlType type, Vector target, int row) {
+    try {
+      analysis.parse(text, type, -1, target, row);
+    } catch (OrreryException e) {
+      throw e.at(position);
+    }
   }
 }
