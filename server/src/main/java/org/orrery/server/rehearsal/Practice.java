@@ -114,6 +114,7 @@ public final class Practice implements Runnable, AutoCloseable {
       SeriesRehearsal.load(session, this::awaitTurn);
       SeriesRehearsal.run(inTurn, shortRounds, longRounds);
       ApplicationRehearsal.run(inTurn, shortRounds, longRounds);
+      RoutineRehearsal.run(inTurn, longRounds);
       ToolRehearsal.run(inTurn, longRounds);
       return count[0];
     } finally {

@@ -53,6 +53,7 @@ public final class Rehearsal implements ServerCommand.FirstTask {
 
   private static void ask(Statements statements) {
     ApplicationRehearsal.run(statements, SHORT_ROUNDS, 2 * LONG_ROUNDS);
+    RoutineRehearsal.run(statements, LONG_ROUNDS);
     ToolRehearsal.run(statements, LONG_ROUNDS);
     SeriesRehearsal.run(statements, SHORT_ROUNDS, LONG_ROUNDS);
     for (int round = 0; round < LONG_ROUNDS; round++) {
