@@ -20,6 +20,8 @@ public enum PhysicalKind {
   /** Months, days and microseconds. */
   INTERVAL(5);
 
+  private static final PhysicalKind[] ALL = values();
+
   private final int code;
 
   PhysicalKind(int code) {
@@ -33,7 +35,7 @@ public enum PhysicalKind {
 
   /** The kind with a {@link #code}; null when there is none. */
   public static @Nullable PhysicalKind ofCode(int code) {
-    for (PhysicalKind kind : values()) {
+    for (PhysicalKind kind : ALL) {
       if (kind.code == code) {
         return kind;
       }

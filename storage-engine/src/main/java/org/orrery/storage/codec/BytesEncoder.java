@@ -38,7 +38,6 @@ final class BytesEncoder {
   private static final int SORTED_ENTRIES_MAX = 64;
 
   private static final int SLOTS = 2 * BlockLimits.BLOCK_ROWS_MAX;
-  private static final int SLOT_SHIFT = Integer.SIZE - 11;
 
   /** Values from this length on are hashed by an instruction made for it. */
   private static final int LONG_BYTES_MIN = 64;
@@ -168,7 +167,9 @@ final class BytesEncoder {
 
   /** Numbers the distinct values in order of appearance; false when they are over half the rows. */
   private boolean buildDictionary(BytesVector vector, int from, int rows, long @Nullable [] nulls) {
-    Arrays.fill(slots, -1);
+    // Only a part of the table is cleared for few rows: at least two slots for each.
+    int slotBits = Integer.SIZE + 1 - Integer.numberOfLeadingZeros(rows - 1);
+    Arrays.fill(slots, 0, 1 << slotBits, -1);
     entryCount = 0;
     int entriesMax = Math.max(1, rows / 2);
     int previous = -1;
@@ -182,7 +183,7 @@ final class BytesEncoder {
       if (previous >= 0 && isEqual(vector, from + previous, from + i)) {
         codes[i] = codes[previous];
       } else {
-        codes[i] = codeOf(vector, from + i);
+        codes[i] = codeOf(vector, from + i, slotBits);
         if (entryCount > entriesMax) {
           return false;
         }
@@ -192,7 +193,7 @@ final class BytesEncoder {
     return leadingNulls < rows;
   }
 
-  private int codeOf(BytesVector vector, int row) {
+  private int codeOf(BytesVector vector, int row, int slotBits) {
     byte[] data = vector.data();
     int start = vector.offsets()[row];
     int length = vector.lengths()[row];
@@ -206,12 +207,12 @@ final class BytesEncoder {
         hash = hash * 31 + data[i];
       }
     }
-    int slot = (hash * 0x9E3779B9) >>> SLOT_SHIFT;
+    int slot = (hash * 0x9E3779B9) >>> (Integer.SIZE - slotBits);
     while (slots[slot] >= 0) {
       if (isEqual(vector, entryRows[slots[slot]], row)) {
         return slots[slot];
       }
-      slot = (slot + 1) & (SLOTS - 1);
+      slot = (slot + 1) & ((1 << slotBits) - 1);
     }
     slots[slot] = entryCount;
     entryRows[entryCount] = row;

@@ -90,7 +90,10 @@ final class LockRowsOperator implements Operator {
       }
       byChunk.forEach(
           (chunk, rows) -> {
-            long[] ids = rows.stream().mapToLong(i -> rowIds[batch.position(from + i)]).toArray();
+            var ids = new long[rows.size()];
+            for (int i = 0; i < ids.length; i++) {
+              ids[i] = rowIds[batch.position(from + rows.get(i))];
+            }
             boolean[] done =
                 context
                     .transaction()

@@ -1,10 +1,23 @@
 package org.orrery.storage.api.lock;
 
+import org.jspecify.annotations.Nullable;
+
 /** Names a thing that can be locked. */
 public sealed interface LockTag {
 
   /** A table or view, by OID, of the database of an OID. */
-  record Relation(int database, int oid) implements LockTag {}
+  record Relation(int database, int oid) implements LockTag {
+    // Each statement looks these up. A record's own methods are slow until they are fully compiled.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Relation that && oid == that.oid && database == that.database;
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * database + oid;
+    }
+  }
 
   /** A hypertable's chunk. Writers hold this lock, so that the chunk is not dropped meanwhile. */
   record Chunk(long chunkId) implements LockTag {}

@@ -32,7 +32,7 @@ import org.orrery.storage.segment.StoredOrder;
  * Hot rows in the order of columns: sorted runs of row numbers, each at least twice as long as the
  * next, as in a log-structured merge tree (O'Neil et al., 1996). It follows the rows when it is
  * asked. The last rows, less than a block, are in no run until looking through them has cost more
- * than sorting them will. Four bytes a row. Any thread.
+ * than sorting them will, or a reader wants their order. Four bytes a row. Any thread.
  */
 public final class HotIndex {
 
@@ -204,9 +204,10 @@ public final class HotIndex {
     return found;
   }
 
-  /** The sorted runs of at least the published rows that are in full blocks. */
+  /** The sorted runs of at least the published rows. */
   public Runs runs(int rowCount) {
-    return follow(rowCount, 1);
+    Runs current = runs;
+    return current.end >= rowCount ? current : sortThrough(rowCount);
   }
 
   /** The deleted stretches of a run. */

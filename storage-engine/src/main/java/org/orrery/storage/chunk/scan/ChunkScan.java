@@ -285,7 +285,7 @@ public final class ChunkScan {
   private static void addParts(
       StagedRows own, @Nullable RowLookup lookup, List<BlockSource> sources) {
     for (StagedRows.Part part : own.parts()) {
-      WantedRows found = lookup == null ? null : lookup.in(part);
+      WantedRows found = lookup == null ? null : lookup.in(own, part);
       if (found != null && found.areFew()) {
         sources.add(GatheredSource.of(own, part, found));
       } else {

@@ -1,12 +1,10 @@
 package org.orrery.storage.chunk.scan;
 
-import java.util.Arrays;
 import java.util.List;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.SeenRows;
-import org.orrery.storage.chunk.index.ColumnOrder;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.hot.HotColumn;
@@ -42,30 +40,13 @@ final class HotRun extends SortedRun {
     return new HotRun(seen, keys, columns, index, sorted);
   }
 
-  /** A run of the rows {@code [from, to)} that the snapshot sees. */
-  static HotRun sorted(HotRows rows, SeenRows seen, HotIndex index, int from, int to) {
-    var wanted = new int[to - from];
-    int count = 0;
-    for (int row = from; row < to; row++) {
-      if (seen.sees(row)) {
-        wanted[count++] = row - from;
-      }
-    }
-    HotRun unsorted = of(rows, seen, index, wanted);
-    int[] order =
-        ColumnOrder.of(
-            ColumnOrder.columns(rows, from, index.columnIds()),
-            to - from,
-            Arrays.copyOf(wanted, count));
-    for (int i = 0; i < order.length; i++) {
-      order[i] += from;
-    }
-    return new HotRun(seen, unsorted.keys, unsorted.columns, index, order);
-  }
-
   @Override
   int place(IndexPlace place) {
-    return placeWithin(place, 0, sorted.length);
+    // Most places are at an end: a reader has no bound there, or the run has none of its rows.
+    if (isBefore(sorted.length - 1, place)) {
+      return sorted.length;
+    }
+    return isBefore(0, place) ? placeWithin(place, 1, sorted.length - 1) : 0;
   }
 
   @Override

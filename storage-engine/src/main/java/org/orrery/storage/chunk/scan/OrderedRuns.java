@@ -142,14 +142,10 @@ final class OrderedRuns implements AutoCloseable {
     return true;
   }
 
-  /** Adds the runs of an index of rows in memory, and the newest rows, which are in none. */
+  /** Adds the runs of an index of rows in memory. */
   private void add(HotRows rows, SeenRows seen, HotIndex index) {
-    HotIndex.Runs sorted = index.runs(seen.rowCount());
-    for (int[] run : sorted.sorted()) {
+    for (int[] run : index.runs(seen.rowCount()).sorted()) {
       all.add(HotRun.of(rows, seen, index, run));
-    }
-    if (sorted.end() < seen.rowCount()) {
-      all.add(HotRun.sorted(rows, seen, index, sorted.end(), seen.rowCount()));
     }
   }
 

@@ -25,6 +25,7 @@ import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.StagedRows;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
  * Finds by indexes which rows a scan wants. An index is not asked where a scan costs little, and
@@ -57,6 +58,9 @@ public final class RowLookup {
 
   /** Rows from which on parts of values are looked up: they cost more to read than to find. */
   private static final int TERM_ROWS_MIN = 128;
+
+  /** So many of a transaction's own rows are tested sooner than an index is asked. */
+  private static final int LEFT_ROWS_MAX = 32;
 
   /** The best index first. The next is asked where one names many rows. */
   private final List<KeyRanges> keys;
@@ -220,10 +224,22 @@ public final class RowLookup {
   }
 
   /** Candidates among a transaction's own rows; null for all rows. */
-  @Nullable WantedRows in(StagedRows.Part part) {
-    return rowIds != null
-        ? named(rowIds, RowIds.staged(part.first()), part.count())
-        : in(part.rows(), part.count(), index -> index);
+  @Nullable WantedRows in(StagedRows own, StagedRows.Part part) {
+    long firstRowId = RowIds.staged(part.first());
+    if (rowIds != null) {
+      return named(rowIds, firstRowId, part.count());
+    }
+    // An index would name all former versions of a row that the transaction changes again and
+    // again.
+    int deletedMin = part.count() - LEFT_ROWS_MAX;
+    if (part.count() > WantedRows.FEW && own.deletes().size() >= deletedMin) {
+      RoaringBitmap rows = own.deletes().within(firstRowId, part.count());
+      if (rows.getCardinality() >= deletedMin) {
+        rows.flip(0L, part.count());
+        return new WantedRows(rows.toArray(), rows.getCardinality());
+      }
+    }
+    return in(part.rows(), part.count(), index -> index);
   }
 
   private @Nullable WantedRows in(HotRows rows, int rowCount, UnaryOperator<HotIndex> seen) {

@@ -124,8 +124,7 @@ abstract class SealedRun extends SortedRun {
     }
     int order = compareFirst(firstBlock + block, place.values()[0]);
     if (order == 0) {
-      read(block * Batch.ROWS_MAX);
-      return place.isAfter(keys, keyRow);
+      return isBefore(block * Batch.ROWS_MAX, place);
     }
     return order < 0;
   }

@@ -107,14 +107,19 @@ abstract class SortedRun {
     int high = to;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      read(middle);
-      if (place.isAfter(keys, keyRow)) {
+      if (isBefore(middle, place)) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
     return low;
+  }
+
+  /** Whether an entry lies before a place. */
+  final boolean isBefore(int entry, IndexPlace place) {
+    read(entry);
+    return place.isAfter(keys, keyRow);
   }
 
   /** The container's row that an entry is about. */
