@@ -65,8 +65,7 @@ class ConcurrencyTest {
 
   private static void writeAndWatch(Scheduler scheduler, Clock clock) throws InterruptedException {
     var disk = new SimFileStore();
-    try (LocalNode node =
-        LocalNode.open(disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+    try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
       TableAccess tables = node.tables();
       List<Scheduler.Task> sessions = new ArrayList<>();
       var writing = new AtomicInteger(3);
@@ -135,8 +134,7 @@ class ConcurrencyTest {
 
   private static void raceForKeys(Scheduler scheduler, Clock clock) throws InterruptedException {
     try (LocalNode node =
-        LocalNode.open(
-            new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+        TestTables.node(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT)) {
       var won = new AtomicInteger();
       List<Scheduler.Task> sessions = new ArrayList<>();
       for (int session = 0; session < 4; session++) {
@@ -201,9 +199,7 @@ class ConcurrencyTest {
             assertThat(rows(node.tables(), SERIES)).containsExactly(row(1, "t", 1));
           }
           assertThat(fatal.get()).isEqualTo(SqlState.IO_ERROR);
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             assertThat(rows(node.tables(), SERIES)).contains(row(1, "t", 1));
           }
         });
@@ -215,9 +211,7 @@ class ConcurrencyTest {
         1,
         (scheduler, clock) -> {
           var disk = new SimFileStore();
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
             int refused = 0;
             List<TestTables.Row> expected = new ArrayList<>();
             for (int i = 0; i < 400; i++) {

@@ -26,7 +26,6 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 
 /** What a node does by itself. */
 class MaintenanceTest {
@@ -37,9 +36,7 @@ class MaintenanceTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             insert(node.tables(), SERIES, range(0, 1000, "a"));
             try (Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
               open.snapshot();
@@ -61,13 +58,7 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(
-                  new SimFileStore(),
-                  scheduler,
-                  clock,
-                  NodeOptions.DEFAULT,
-                  Workshops.NONE,
-                  _ -> {})) {
+              TestTables.node(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT)) {
             insert(node.tables(), SERIES, range(0, 1000, "a"));
             assertThat(node.usage().hotBytes()).isPositive();
             try (Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
@@ -94,9 +85,7 @@ class MaintenanceTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             List<TestTables.Row> rows = new ArrayList<>();
             for (int i = 0; i < chunks; i++) {
               rows.add(TestTables.row(i * 1000L, "a", i));
@@ -122,9 +111,7 @@ class MaintenanceTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             for (int i = 0; i < 3; i++) {
               insert(node.tables(), SERIES, range(i * 300L, i * 300 + 300, "a"));
               node.sealAll();
@@ -138,9 +125,7 @@ class MaintenanceTest {
             assertThat(segmentFiles(disk, ".map")).isEmpty();
             assertThat(rows(node.tables(), SERIES)).hasSize(900);
           }
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             assertThat(rows(node.tables(), SERIES)).hasSize(900);
             return true;
           }
@@ -153,9 +138,7 @@ class MaintenanceTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             for (int i = 0; i < 20; i++) {
               insert(node.tables(), SERIES, range(i * 10L, i * 10 + 10, "a"));
               node.sealAll();
@@ -176,9 +159,7 @@ class MaintenanceTest {
         1,
         (scheduler, clock) -> {
           SimFileStore killed;
-          try (LocalNode node =
-                  LocalNode.open(
-                      disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {});
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL);
               Transaction open = node.tables().begin(Isolation.READ_COMMITTED)) {
             for (int chunk = 0; chunk < NodeOptions.SHARDS; chunk++) {
               open.append(SERIES, range(chunk * 1000L, chunk * 1000 + 10, "open"));
@@ -192,16 +173,13 @@ class MaintenanceTest {
             killed = disk.crash(1);
           }
           SimFileStore killedAgain;
-          try (LocalNode node =
-              LocalNode.open(
-                  killed, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(killed, scheduler, clock, CrashWorkload.SMALL)) {
             fillOtherChunks(node);
             sleep(clock, CrashWorkload.SMALL.maintenanceNanos() * 3 / 2);
             killedAgain = killed.crash(2);
           }
           try (LocalNode node =
-              LocalNode.open(
-                  killedAgain, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+              TestTables.node(killedAgain, scheduler, clock, CrashWorkload.SMALL)) {
             assertThat(rows(node.tables(), SERIES)).hasSize(61 * NodeOptions.SHARDS * 250);
             return true;
           }
@@ -214,9 +192,7 @@ class MaintenanceTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             insert(node.tables(), SERIES, range(0, 300, "a"));
             insert(node.tables(), SERIES, range(1000, 1300, "b"));
             node.sealAll();
@@ -254,9 +230,7 @@ class MaintenanceTest {
           1,
           (scheduler, clock) -> {
             var store = new FaultyFileStore(disk, FaultPlan.NONE);
-            try (LocalNode node =
-                LocalNode.open(
-                    store, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+            try (LocalNode node = TestTables.node(store, scheduler, clock, NodeOptions.DEFAULT)) {
               insert(node.tables(), SERIES, range(0, 300, "a"));
               try (Transaction old = node.tables().begin(Isolation.READ_COMMITTED)) {
                 old.snapshot();
@@ -272,9 +246,7 @@ class MaintenanceTest {
               // Now the deleted rows would be left out.
               sealUnlessFailed(node);
             }
-            try (LocalNode node =
-                LocalNode.open(
-                    disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+            try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
               assertThat(rows(node.tables(), SERIES)).as("call %d", after).hasSize(295);
               return true;
             }

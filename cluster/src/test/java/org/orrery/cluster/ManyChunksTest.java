@@ -19,7 +19,6 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Transaction;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -102,8 +101,7 @@ class ManyChunksTest {
 
   private static LocalNode open(FileStore store) {
     var clock = new SystemClock();
-    return LocalNode.open(
-        store, new SystemScheduler(), clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {});
+    return TestTables.node(store, new SystemScheduler(), clock, NodeOptions.DEFAULT);
   }
 
   /** The serial collector leaves garbage in place, except in every fourth full collection. */

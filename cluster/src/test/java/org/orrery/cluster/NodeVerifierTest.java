@@ -14,7 +14,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.Transaction;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.Slice;
 
 class NodeVerifierTest {
@@ -54,9 +53,7 @@ class NodeVerifierTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
             TestTables.insert(node.tables(), TestTables.SERIES, TestTables.range(0, 20, "a"));
             try (Transaction moving = node.tables().begin(Transaction.Isolation.READ_COMMITTED)) {
               ChunkInfo chunk =
@@ -135,9 +132,7 @@ class NodeVerifierTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
             for (long time = 0; time < 800; time += 20) {
               TestTables.insert(
                   node.tables(), TestTables.SERIES, TestTables.range(time, time + 20, "a"));
@@ -162,9 +157,7 @@ class NodeVerifierTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (LocalNode _ =
-              LocalNode.open(
-                  store, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode _ = TestTables.node(store, scheduler, clock, CrashWorkload.SMALL)) {
             return true;
           } catch (OrreryException e) {
             state.set(e.state());

@@ -39,7 +39,6 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.ChunkState;
@@ -74,9 +73,7 @@ class ReplayTest {
         (scheduler, clock) -> {
           var disk = new SimFileStore();
           SimFileStore left;
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
             TableAccess tables = node.tables();
             // These stay hot, so that the log is kept.
             for (long chunk = 1; chunk < 9; chunk++) {
@@ -98,9 +95,7 @@ class ReplayTest {
             pause(clock);
             left = disk.crash(1);
           }
-          try (LocalNode node =
-              LocalNode.open(
-                  left, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(left, scheduler, clock, CrashWorkload.SMALL)) {
             assertThat(TestTables.rows(node.tables(), TestTables.SERIES)).hasSize(8);
           }
           return true;

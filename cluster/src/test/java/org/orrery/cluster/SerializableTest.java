@@ -29,7 +29,6 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.mvcc.SerialGraph;
 import org.orrery.storage.mvcc.SerialGraph.Node;
 
@@ -104,13 +103,7 @@ class SerializableTest {
         seed,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(
-                  new SimFileStore(),
-                  scheduler,
-                  clock,
-                  CrashWorkload.SMALL,
-                  Workshops.NONE,
-                  _ -> {})) {
+              TestTables.node(new SimFileStore(), scheduler, clock, CrashWorkload.SMALL)) {
             for (int key = 0; key < KEYS; key += 2) {
               TestTables.insert(node.tables(), KEYED, batch(row(key * STEP, "a", 0)));
             }

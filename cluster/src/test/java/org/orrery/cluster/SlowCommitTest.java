@@ -30,7 +30,6 @@ import org.orrery.base.seam.sim.SimScheduler;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** What other transactions can do, and see, while a commit waits for the disk. */
@@ -228,9 +227,7 @@ class SlowCommitTest {
         "test",
         () -> {
           FileStore disk = slowed(FileStore.class, new SimFileStore());
-          try (LocalNode node =
-              LocalNode.open(
-                  disk, scheduler, clock, NodeOptions.DEFAULT, Workshops.NONE, _ -> {})) {
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, NodeOptions.DEFAULT)) {
             TableAccess tables = node.tables();
             insert(tables, KEYED, batch(row(1, "t", 1)));
             isSlow.set(true);

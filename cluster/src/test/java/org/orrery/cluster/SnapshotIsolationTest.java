@@ -22,7 +22,6 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 
 /**
  * Random transactions on keys in chunks of several shards, in many interleavings, searched for what
@@ -109,13 +108,7 @@ class SnapshotIsolationTest {
         seed,
         (scheduler, clock) -> {
           try (LocalNode node =
-              LocalNode.open(
-                  new SimFileStore(),
-                  scheduler,
-                  clock,
-                  CrashWorkload.SMALL,
-                  Workshops.NONE,
-                  _ -> {})) {
+              TestTables.node(new SimFileStore(), scheduler, clock, CrashWorkload.SMALL)) {
             TestTables.Row[] initial = new TestTables.Row[KEYS];
             for (int key = 0; key < KEYS; key++) {
               initial[key] = row(key * 1000L, "a", History.INITIAL);

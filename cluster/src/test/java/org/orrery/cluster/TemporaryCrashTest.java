@@ -18,7 +18,6 @@ import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Temporary tables do not wait for the disk, so a power cut may take their chunks back. */
@@ -108,9 +107,7 @@ class TemporaryCrashTest {
     Simulation.run(
         1,
         (scheduler, clock) -> {
-          try (var node =
-              LocalNode.open(
-                  store, scheduler, clock, CrashWorkload.SMALL, Workshops.NONE, _ -> {})) {
+          try (var node = TestTables.node(store, scheduler, clock, CrashWorkload.SMALL)) {
             work.accept(node);
           }
           return true;

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -18,6 +20,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
+import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.lock.LockWaits;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
@@ -31,6 +34,11 @@ final class TestTables {
       series(16600, List.of(new UniqueKey(77, "series_pkey", List.of(2, 1))));
 
   private TestTables() {}
+
+  /** A node that works alone, and tells nobody of a fatal error. */
+  static LocalNode node(FileStore files, Scheduler scheduler, Clock clock, NodeOptions options) {
+    return LocalNode.open(files, scheduler, clock, options, Workshops.NONE, _ -> {});
+  }
 
   static TableSchema series(long storageId, List<UniqueKey> keys) {
     return series(storageId, 1, keys);

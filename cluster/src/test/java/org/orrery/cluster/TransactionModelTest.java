@@ -25,7 +25,6 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 
 /**
  * Sessions that move amounts between accounts in chunks of several shards, in many interleavings,
@@ -60,13 +59,7 @@ class TransactionModelTest {
         "test",
         () -> {
           try (LocalNode node =
-              LocalNode.open(
-                  new SimFileStore(),
-                  scheduler,
-                  clock,
-                  NodeOptions.DEFAULT,
-                  Workshops.NONE,
-                  _ -> {})) {
+              TestTables.node(new SimFileStore(), scheduler, clock, NodeOptions.DEFAULT)) {
             run(seed, node, scheduler);
             ended.add("test");
           } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.NodeDescription;
 import org.orrery.cluster.replica.NodeDescription.Standing;
+import org.orrery.data.time.Dates;
 import org.orrery.server.cluster.Survey.Answer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,6 @@ final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
   private static final String CLOCK_OFFSET = "orrery.max_clock_offset";
-  private static final long MICROS_PER_SECOND = 1_000_000;
 
   private static final String EMPTY_IT =
       "To make it a node of that cluster, start it with an empty data directory.";
@@ -135,14 +135,14 @@ final class Admission {
 
   static boolean isFarOff(Answer answer, NodeSetup setup) {
     long secondsMax = setup.settings().number(CLOCK_OFFSET);
-    return secondsMax > 0 && Math.abs(answer.aheadMicros()) / MICROS_PER_SECOND > secondsMax;
+    return secondsMax > 0 && Math.abs(answer.aheadMicros()) / Dates.MICROS_PER_SECOND > secondsMax;
   }
 
   static OrreryException farOff(Answer answer, SqlState state) {
     return OrreryException.of(
             state,
             "the clock is %d s %s that of node %s",
-            Math.round((double) Math.abs(answer.aheadMicros()) / MICROS_PER_SECOND),
+            Math.round((double) Math.abs(answer.aheadMicros()) / Dates.MICROS_PER_SECOND),
             answer.aheadMicros() > 0 ? "behind" : "ahead of",
             answer.asked())
         .withHint("Set the clock, or raise " + CLOCK_OFFSET + ".");

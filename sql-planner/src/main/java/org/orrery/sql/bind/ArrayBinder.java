@@ -8,6 +8,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -22,8 +23,6 @@ import org.orrery.sql.parser.ast.Expression;
 
 /** ARRAY[…] and subscripts. */
 final class ArrayBinder {
-
-  private static final int DIMENSIONS_MAX = 6;
 
   private final ExpressionBinder binder;
   private final Analysis analysis;
@@ -275,12 +274,8 @@ final class ArrayBinder {
 
   /** Refuses more subscripts than an array can have dimensions. */
   static void checkCount(List<Expression.Index> indexes) {
-    if (indexes.size() > DIMENSIONS_MAX) {
-      throw OrreryException.of(
-          SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "number of array dimensions (%d) exceeds the maximum allowed (%d)",
-          indexes.size(),
-          DIMENSIONS_MAX);
+    if (indexes.size() > ArrayValue.DIMENSIONS_MAX) {
+      throw ArrayValue.tooManyDimensions(indexes.size());
     }
   }
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Dependency.Kind;
 
 /**
@@ -211,5 +213,23 @@ public final class Cascade {
   public boolean isNeeding(ObjectAddress object) {
     Target target = find(object);
     return target != null && target.ways.contains(Way.NEEDING);
+  }
+
+  /** {@code 2BP01 cannot drop X because Y requires it}. */
+  public static OrreryException required(String piece, String whole) {
+    return OrreryException.of(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot drop %s because %s requires it",
+            piece,
+            whole)
+        .withHint("You can drop " + whole + " instead.");
+  }
+
+  /** {@code 2BP01} for an object that every database has. */
+  public static OrreryException builtIn(String object) {
+    return OrreryException.of(
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+        "cannot drop %s because it is required by the database system",
+        object);
   }
 }

@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.nio.charset.StandardCharsets;
+import org.orrery.data.form.Typmods;
 import org.orrery.storage.api.ChunkInfo;
 
 /**
@@ -16,7 +17,6 @@ public final class ChunkNames {
   /** CHECK constraints of a chunk that have OIDs for themselves. */
   private static final int CHECKS_MAX = 64;
 
-  private static final int NAME_BYTES_MAX = 63;
   private static final String SUFFIX = "_chunk";
 
   private ChunkNames() {}
@@ -73,7 +73,7 @@ public final class ChunkNames {
   /** A name without the characters that are too many for the catalog. */
   static String cut(String name) {
     String kept = name;
-    while (kept.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX) {
+    while (kept.getBytes(StandardCharsets.UTF_8).length > Typmods.NAME_BYTES_MAX) {
       kept = kept.substring(0, kept.offsetByCodePoints(kept.length(), -1));
     }
     return kept;

@@ -154,4 +154,15 @@ public final class RowTypes {
     }
     return false;
   }
+
+  /** The composite type whose row of {@code pg_class} has an OID; null when there is none. */
+  public static @Nullable TypeEntry composite(Catalog catalog, int relationOid) {
+    for (TypeEntry type : catalog.definedTypes()) {
+      if (type.definition() instanceof TypeEntry.Composite composite
+          && composite.relationOid() == relationOid) {
+        return type;
+      }
+    }
+    return null;
+  }
 }

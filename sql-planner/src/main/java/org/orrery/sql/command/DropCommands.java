@@ -105,7 +105,7 @@ final class DropCommands {
       if (catalog.continuousAggregate(other.oid()) != null
           && !named.contains(other)
           && catalog.relation(other.oid()) instanceof ViewEntry view) {
-        throw Drops.required(
+        throw Cascade.required(
             new ObjectDescriptions(session).of(object), "continuous aggregate " + view.name());
       }
     }
@@ -124,7 +124,7 @@ final class DropCommands {
         }
         session.permissions().requireOwner(SecuredObject.of(schema));
         if (SystemSchemas.isSystem(schema.oid())) {
-          throw required("schema " + schema.name());
+          throw Cascade.builtIn("schema " + schema.name());
         }
         yield ObjectAddress.of(schema);
       }
@@ -136,7 +136,7 @@ final class DropCommands {
         }
         session.permissions().requireOwner(SecuredObject.of(session.catalog(), extension));
         if (extension.isBuiltIn()) {
-          throw required("extension " + extension.name());
+          throw Cascade.builtIn("extension " + extension.name());
         }
         new HypertableRemoval(session).before(extension, drop.cascade());
         yield ObjectAddress.of(extension);
@@ -172,17 +172,10 @@ final class DropCommands {
         throw Roles.denied(
             hasOwner ? "must be owner of " + noun + " " + name.name() : "must be superuser");
       }
-      throw required(noun + " " + name.name());
+      throw Cascade.builtIn(noun + " " + name.name());
     }
     skipOrFail(drop, SqlState.UNDEFINED_OBJECT, noun, name);
     return null;
-  }
-
-  private static OrreryException required(String object) {
-    return OrreryException.of(
-        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        "cannot drop %s because it is required by the database system",
-        object);
   }
 
   private @Nullable ObjectAddress findType(Drop drop, ObjectReference reference) {
@@ -203,8 +196,8 @@ final class DropCommands {
       session.permissions().requireOwner(TypeFinder.secured(session, type));
       String words = "type " + SqlNames.type(session.catalog(), session.searchPath(), type);
       throw extension == null
-          ? required(words)
-          : Drops.required(words, "extension " + extension.sqlName());
+          ? Cascade.builtIn(words)
+          : Cascade.required(words, "extension " + extension.sqlName());
     }
     TypeEntry entry = TypeFinder.findDefined(session, name, LockMode.ACCESS_EXCLUSIVE);
     type = TypeFinder.find(session.catalog(), session.searchPath(), name);
@@ -225,7 +218,7 @@ final class DropCommands {
     Relation relation = Names.findLocked(session, name, LockMode.ACCESS_EXCLUSIVE);
     String extension = relation == null ? null : ExtensionViews.extension(relation.oid());
     if (extension != null) {
-      throw Drops.required(noun + " " + name.display(), "extension " + extension);
+      throw Cascade.required(noun + " " + name.display(), "extension " + extension);
     }
     IndexEntry index = relation == null ? lockedIndex(name) : null;
     NamedRelation found = NamedRelation.find(session, name);

@@ -18,7 +18,6 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Acting;
-import org.orrery.sql.role.RoleGraph;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
@@ -39,10 +38,7 @@ final class SchemaCommands {
     RoleEntry role = owner == null ? session.currentRole() : Roles.find(session, owner);
     String name = given != null ? given : role.name();
     session.permissions().require(session.database(), Privilege.CREATE.bit());
-    if (!new RoleGraph(session.catalog()).isMember(session.currentRole(), role.oid())) {
-      throw OrreryException.of(
-          SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"%s\"", role.name());
-    }
+    session.permissions().requireMember(role);
     checkName(name);
     if (session.catalog().schema(name) != null) {
       if (!create.ifNotExists()) {

@@ -87,8 +87,7 @@ public record CopyOptions(
     CopyOptions read(List<Option> options) {
       for (Option option : options) {
         if (!seen.add(option.name())) {
-          throw OrreryException.of(SqlState.SYNTAX_ERROR, "conflicting or redundant options")
-              .at(option.position());
+          throw Option.conflict().at(option.position());
         }
         read(option);
       }

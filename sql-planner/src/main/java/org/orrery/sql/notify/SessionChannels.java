@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.form.Typmods;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -17,8 +18,6 @@ public final class SessionChannels implements AutoCloseable {
 
   /** Bytes of a notification's payload. */
   public static final int PAYLOAD_BYTES_MAX = 7999;
-
-  private static final int NAME_BYTES_MAX = 63;
 
   /** LISTEN or UNLISTEN; {@code channel} null for all. */
   private record Change(@Nullable String channel, boolean isListen) {}
@@ -72,7 +71,7 @@ public final class SessionChannels implements AutoCloseable {
     if (channel.isEmpty()) {
       throw Errors.invalidParameter("channel name cannot be empty");
     }
-    if (bytes(channel) > NAME_BYTES_MAX) {
+    if (bytes(channel) > Typmods.NAME_BYTES_MAX) {
       throw Errors.invalidParameter("channel name too long");
     }
     if (bytes(payload) > PAYLOAD_BYTES_MAX) {

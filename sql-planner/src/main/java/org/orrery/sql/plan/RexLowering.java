@@ -198,7 +198,7 @@ final class RexLowering {
       case PgForm.Shaped _, PgForm.Direct _ -> operands.getFirst();
       case PgForm.IsDistinct(FunctionDef equality, boolean isNegated) ->
           new Expr.IsDistinct(operands.get(0), operands.get(1), equality, isNegated);
-      case PgForm.In(FunctionDef equality) -> in(operands, equality);
+      case PgForm.In _ -> in(operands);
       case PgForm.Quantified(FunctionDef operator, boolean isAll) ->
           new Expr.Quantified(operands.get(0), operands.get(1), operator, isAll);
       case PgForm.ArrayOf(boolean isNested) -> new Expr.ArrayOf(operands, isNested, type);
@@ -214,7 +214,7 @@ final class RexLowering {
     };
   }
 
-  private static Expr in(List<Expr> operands, FunctionDef equality) {
+  private static Expr in(List<Expr> operands) {
     var values = new ArrayList<Object>();
     boolean hasNull = false;
     for (Expr operand : operands.subList(1, operands.size())) {
@@ -227,7 +227,7 @@ final class RexLowering {
         values.add(value);
       }
     }
-    return new Expr.In(operands.getFirst(), values, hasNull, equality);
+    return new Expr.In(operands.getFirst(), values, hasNull);
   }
 
   private Expr subquery(PgForm.Subquery subquery, List<Expr> operands, SqlType type) {

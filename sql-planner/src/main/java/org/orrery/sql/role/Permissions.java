@@ -365,4 +365,12 @@ public final class Permissions {
     return privilege.isIn(
         privileges(SecuredObject.ofParameter(name, ParameterEntry.of(catalog, name))));
   }
+
+  /** Refuses with {@code 42501} unless the role could become another one. */
+  public void requireMember(RoleEntry other) {
+    if (!new RoleGraph(catalog).isMember(role, other.oid())) {
+      throw OrreryException.of(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be member of role \"%s\"", other.name());
+    }
+  }
 }

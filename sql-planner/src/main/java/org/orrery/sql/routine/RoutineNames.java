@@ -11,6 +11,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -180,21 +181,14 @@ public final class RoutineNames {
     AvailableExtension extension = AvailableExtension.of(function);
     throw extension == null
         ? required(function.name(), function.argumentTypes())
-        : OrreryException.of(
-                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-                "cannot drop %s because extension %s requires it",
-                new ObjectDescriptions(session).of(ObjectAddress.function(function.oid())),
-                extension.sqlName())
-            .withHint("You can drop extension " + extension.sqlName() + " instead.");
+        : Cascade.required(
+            new ObjectDescriptions(session).of(ObjectAddress.function(function.oid())),
+            "extension " + extension.sqlName());
   }
 
   /** The error of a command that would drop or change a function that every database has. */
   public static OrreryException required(String name, List<SqlType> types) {
-    return OrreryException.of(
-        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        "cannot drop function %s(%s) because it is required by the database system",
-        name,
-        types(types));
+    return Cascade.builtIn("function " + name + "(" + types(types) + ")");
   }
 
   /**

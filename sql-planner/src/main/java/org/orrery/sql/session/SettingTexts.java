@@ -8,14 +8,13 @@ import org.orrery.base.zone.TimeZones;
 import org.orrery.data.ByteSink;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.UtilityStatement.SetVariable;
 
 /** The values of SET as settings take them. */
 public final class SettingTexts {
-
-  private static final long MICROS_PER_SECOND = 1_000_000;
 
   private SettingTexts() {}
 
@@ -59,6 +58,6 @@ public final class SettingTexts {
               "Cannot specify %s in time zone interval."
                   .formatted(value.months()[0] != 0 ? "months" : "days"));
     }
-    return TimeZones.ofOffset((int) (value.micros()[0] / MICROS_PER_SECOND));
+    return TimeZones.ofOffset((int) (value.micros()[0] / Dates.MICROS_PER_SECOND));
   }
 }

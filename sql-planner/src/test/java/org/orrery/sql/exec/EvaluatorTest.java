@@ -105,8 +105,8 @@ class EvaluatorTest {
   void membershipFollowsThreeValuedLogic() {
     Expr x = in(0, TEXT);
     List<Object> values = List.of(bytes("a"), bytes("b"));
-    Expr plain = new Expr.In(x, values, false, operator("=", TEXT, TEXT));
-    Expr withNull = new Expr.In(x, values, true, operator("=", TEXT, TEXT));
+    Expr plain = new Expr.In(x, values, false);
+    Expr withNull = new Expr.In(x, values, true);
     Expr array = lit(BuiltinTypes.TEXT_ARRAY, "{a,NULL}");
     Expr any = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), false);
     Expr all = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), true);

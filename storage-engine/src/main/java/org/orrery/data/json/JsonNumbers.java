@@ -8,9 +8,6 @@ import org.orrery.data.number.NumericText;
 /** Numbers of JSON as numerics. */
 public final class JsonNumbers {
 
-  private static final int INTEGER_DIGITS_MAX = 131_072;
-  private static final int SCALE_MAX = 16_383;
-
   private JsonNumbers() {}
 
   /**
@@ -21,8 +18,8 @@ public final class JsonNumbers {
   public static Numeric parse(String token) {
     try {
       var value = new BigDecimal(token);
-      if ((long) value.precision() - value.scale() > INTEGER_DIGITS_MAX
-          || value.scale() > SCALE_MAX) {
+      if ((long) value.precision() - value.scale() > NumericText.INTEGER_DIGITS_MAX
+          || value.scale() > NumericText.SCALE_MAX) {
         throw NumericText.overflow();
       }
       return Numeric.of(value);

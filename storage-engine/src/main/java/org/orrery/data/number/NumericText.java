@@ -16,10 +16,10 @@ import org.orrery.data.form.Typmods;
 public final class NumericText {
 
   /** Digits that may stand before the point. */
-  static final int INTEGER_DIGITS_MAX = 131_072;
+  public static final int INTEGER_DIGITS_MAX = 131_072;
 
   /** Digits that may stand after the point. */
-  static final int SCALE_MAX = 16_383;
+  public static final int SCALE_MAX = 16_383;
 
   private static final int FAST_DIGITS_MAX = 18;
 

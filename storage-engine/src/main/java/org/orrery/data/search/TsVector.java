@@ -19,9 +19,6 @@ import org.orrery.data.search.Lexeme.Position;
  */
 public record TsVector(List<Lexeme> lexemes) {
 
-  /** A document without words. */
-  public static final TsVector EMPTY = new TsVector(List.of());
-
   private static final int WEIGHT_SHIFT = 14;
 
   public TsVector {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
@@ -12,8 +13,6 @@ final class Elements {
 
   /** The term of an array without elements that are not NULL. */
   private static final long NONE = 1;
-
-  private static final int HEADER_BYTES = 12;
 
   /** Types whose equal values have equal bytes. */
   private static final Set<SqlType> PLAIN =
@@ -52,7 +51,7 @@ final class Elements {
     ByteBuffer in = ByteBuffer.wrap(data, offset, length);
     int dimensions = in.getInt();
     int type = in.getInt(offset + 8);
-    in.position(offset + HEADER_BYTES + 8 * dimensions);
+    in.position(offset + ArrayValue.HEADER_BYTES + 8 * dimensions);
     while (in.hasRemaining()) {
       int size = in.getInt();
       if (size >= 0) {

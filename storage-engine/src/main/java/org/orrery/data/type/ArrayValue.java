@@ -33,7 +33,8 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   /** The most elements an array may have. */
   public static final int ELEMENTS_MAX = 134_217_727;
 
-  private static final int HEADER_BYTES = 12;
+  /** The bytes before the sizes and lower bounds of the dimensions. */
+  public static final int HEADER_BYTES = 12;
 
   /** A one-dimensional array from index 1 over the first {@code count} rows of a vector. */
   public static ArrayValue of(SqlType elementType, Vector elements, int count) {
@@ -180,7 +181,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
     }
   }
 
-  static OrreryException tooManyDimensions(int dimensions) {
+  public static OrreryException tooManyDimensions(int dimensions) {
     return OrreryException.of(
         SqlState.PROGRAM_LIMIT_EXCEEDED,
         "number of array dimensions (%d) exceeds the maximum allowed (%d)",

@@ -14,6 +14,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.time.Dates;
 import org.orrery.data.type.SqlType;
 
 /**
@@ -48,7 +49,6 @@ public enum PartitionHash {
   GIVEN;
 
   private static final BigInteger DIGIT_BASE = BigInteger.valueOf(10_000);
-  private static final long MICROS_PER_DAY = 86_400_000_000L;
   private static final int SEED = 0x9e3779b9 + 3923095;
   private static final long DAYS_TO_2000 = 10_957;
   private static final long MICROS_TO_2000 = 946_684_800_000_000L;
@@ -174,7 +174,7 @@ public enum PartitionHash {
   }
 
   private static long span(int months, int days, long micros, long seed) {
-    return int64((months * 30L + days) * MICROS_PER_DAY + micros, seed);
+    return int64((months * 30L + days) * Dates.MICROS_PER_DAY + micros, seed);
   }
 
   /**

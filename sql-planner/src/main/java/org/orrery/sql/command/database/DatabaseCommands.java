@@ -22,7 +22,6 @@ import org.orrery.sql.parser.ast.RoleName;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.privilege.Privilege;
-import org.orrery.sql.role.RoleGraph;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
@@ -135,14 +134,8 @@ public final class DatabaseCommands {
     }
     RoleEntry owner =
         Roles.find(session, new RoleName(RoleName.Kind.NAMED, name, OrreryException.NO_POSITION));
-    requireMember(owner);
+    session.permissions().requireMember(owner);
     return owner;
-  }
-
-  private void requireMember(RoleEntry owner) {
-    if (!new RoleGraph(session.catalog()).isMember(session.currentRole(), owner.oid())) {
-      throw denied("must be member of role \"" + owner.name() + "\"");
-    }
   }
 
   /** One at a time, so that numbers and names stay unique. */
@@ -310,7 +303,7 @@ public final class DatabaseCommands {
     RoleEntry owner = Roles.find(session, change.newOwner());
     if (owner.oid() != database.ownerOid()) {
       session.permissions().requireOwner(SecuredObject.of(database));
-      requireMember(owner);
+      session.permissions().requireMember(owner);
       RoleEntry current = session.currentRole();
       if (!current.isSuperuser() && !current.is(Attribute.CREATEDB)) {
         throw denied("permission denied to change owner of database");

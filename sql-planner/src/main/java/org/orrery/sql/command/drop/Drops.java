@@ -68,7 +68,7 @@ public final class Drops {
     var names = new ObjectDescriptions(session);
     Cascade.Piece piece = cascade.piece();
     if (piece != null) {
-      throw required(names.of(piece.object()), names.of(piece.whole()));
+      throw Cascade.required(names.of(piece.object()), names.of(piece.whole()));
     }
     // Chunks are not entries, so the graph does not know which of them a schema holds.
     List<ChunkRelation> housed = ChunkSchemas.housed(session, cascade.objects());
@@ -117,16 +117,6 @@ public final class Drops {
         return cascade;
       }
     }
-  }
-
-  /** {@code 2BP01 cannot drop X because Y requires it}. */
-  public static OrreryException required(String piece, String whole) {
-    return OrreryException.of(
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "cannot drop %s because %s requires it",
-            piece,
-            whole)
-        .withHint("You can drop " + whole + " instead.");
   }
 
   private static OrreryException stillNeeded(
@@ -280,5 +270,10 @@ public final class Drops {
         // The catalog has all that is known of the others.
       }
     }
+  }
+
+  /** See {@link Cascade#required}. */
+  public static OrreryException required(String piece, String whole) {
+    return Cascade.required(piece, whole);
   }
 }

@@ -9,6 +9,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -179,11 +180,7 @@ final class NamedObjects {
         if (entry instanceof TextObjectEntry object
             && object.isBuiltIn()
             && object.schemaOid() == SystemSchemas.PG_CATALOG) {
-          throw OrreryException.of(
-              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "cannot drop %s %s because it is required by the database system",
-              entry.noun(),
-              Deparser.identifier(entry.name()));
+          throw Cascade.builtIn(entry.noun() + " " + Deparser.identifier(entry.name()));
         }
         if (entry instanceof SubscriptionEntry subscription && subscription.slot() != null) {
           session.refuseBlock("DROP SUBSCRIPTION");

@@ -196,7 +196,7 @@ final class SubscriptionCommands {
         throw syntax("unrecognized subscription parameter: \"" + option.name() + "\"");
       }
       if (values.put(option.name(), value(option)) != null) {
-        throw syntax("conflicting or redundant options").at(option.position());
+        throw Option.conflict().at(option.position());
       }
     }
     return values;

@@ -13,8 +13,6 @@ import org.orrery.sql.parser.ast.RoleStatement.GrantPrivileges;
 import org.orrery.sql.privilege.Acl;
 import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.privilege.Privilege;
-import org.orrery.sql.role.RoleGraph;
-import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 
 /** ALTER DEFAULT PRIVILEGES. */
@@ -45,9 +43,7 @@ final class DefaultPrivilegesCommand {
     List<Integer> grantees = GrantCommand.grantees(session, alter.grant());
     List<Integer> schemas = schemas(alter.schemas());
     for (RoleEntry role : GrantCommand.rolesOf(session, alter.roles())) {
-      if (!new RoleGraph(session.catalog()).isMember(session.currentRole(), role.oid())) {
-        throw Roles.denied("must be member of role \"" + role.name() + "\"");
-      }
+      session.permissions().requireMember(role);
       for (int schema : schemas) {
         change(role.oid(), schema, kind, alter.grant(), privileges, grantees);
       }

@@ -32,7 +32,6 @@ import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.RoleName;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
-import org.orrery.sql.role.RoleGraph;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.Roles;
@@ -90,7 +89,7 @@ public final class Ownership {
     SecuredObject object = SecuredObject.of(schema);
     if (owner.oid() != schema.ownerOid()) {
       session.permissions().requireOwner(object);
-      requireMember(owner);
+      session.permissions().requireMember(owner);
       session.permissions().require(session.database(), Privilege.CREATE.bit());
       apply(schema, owner.oid());
     }
@@ -147,16 +146,9 @@ public final class Ownership {
    */
   public void checkGiven(SecuredObject object, RoleEntry owner, int schemaOid) {
     session.permissions().requireOwner(object);
-    requireMember(owner);
+    session.permissions().requireMember(owner);
     if (!session.currentRole().isSuperuser()) {
       new Permissions(session.catalog(), owner).requireCreate(schemaOid);
-    }
-  }
-
-  /** One gives objects only to roles that one could become. */
-  private void requireMember(RoleEntry owner) {
-    if (!new RoleGraph(session.catalog()).isMember(session.currentRole(), owner.oid())) {
-      throw Roles.denied("must be member of role \"" + owner.name() + "\"");
     }
   }
 

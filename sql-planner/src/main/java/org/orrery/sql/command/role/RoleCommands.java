@@ -26,6 +26,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.MembershipEntry;
 import org.orrery.sql.catalog.RoleEntry;
@@ -305,10 +306,7 @@ public final class RoleCommands {
       throw Roles.denied("must be superuser to drop superusers");
     }
     if (role.oid() < Oids.FIRST_OF_USERS && role.oid() > 0) {
-      throw OrreryException.of(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "cannot drop role %s because it is required by the database system",
-          role.name());
+      throw Cascade.builtIn("role " + role.name());
     }
     List<String> dependents = new RoleDependencies(session).describe(role.oid());
     if (!dependents.isEmpty()) {

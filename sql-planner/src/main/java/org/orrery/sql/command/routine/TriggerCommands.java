@@ -8,6 +8,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ForeignKeyEntry;
@@ -220,7 +221,7 @@ public final class TriggerCommands {
       KeyTrigger ofKey = KeyTrigger.find(session.catalog(), table.oid(), reference.name().name());
       if (ofKey != null) {
         var described = new ObjectDescriptions(session);
-        throw Drops.required(
+        throw Cascade.required(
             "trigger " + ofKey.name() + " on " + described.of(ObjectAddress.relation(table.oid())),
             described.of(ObjectAddress.of(ofKey.key())));
       } else if (trigger != null) {

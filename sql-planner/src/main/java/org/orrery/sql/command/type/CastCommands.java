@@ -9,6 +9,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.TypeEntry;
@@ -224,10 +225,7 @@ public final class CastCommands {
     }
     requireOwner(source, target);
     if (!isUsers(cast)) {
-      throw OrreryException.of(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "cannot drop %s because it is required by the database system",
-          shown(source, target).replace("type ", ""));
+      throw Cascade.builtIn(shown(source, target).replace("type ", ""));
     }
     new Drops(session).dropEntries(List.of(CastEntry.of(cast)), false);
     return "DROP CAST";

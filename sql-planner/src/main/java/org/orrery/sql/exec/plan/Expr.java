@@ -178,8 +178,7 @@ public sealed interface Expr {
    * @param values distinct constants of the operand's type, not NULL
    * @param hasNull whether NULL was among them
    */
-  record In(Expr operand, List<Object> values, boolean hasNull, FunctionDef equality)
-      implements Expr {
+  record In(Expr operand, List<Object> values, boolean hasNull) implements Expr {
     public In {
       values = List.copyOf(values);
     }

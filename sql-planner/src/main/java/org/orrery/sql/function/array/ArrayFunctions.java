@@ -30,8 +30,6 @@ import org.orrery.sql.function.kernel.Kernels;
 /** Operators and functions of arrays. */
 public final class ArrayFunctions {
 
-  private static final int HEADER_BYTES = 12;
-
   private static final int SEARCHES_BEFORE_SORT = 16;
 
   private ArrayFunctions() {}
@@ -124,7 +122,7 @@ public final class ArrayFunctions {
     int dimensions = ArrayElements.dimensions(a, 0, row);
     long count = dimensions == 0 ? 0 : 1;
     for (int i = 0; i < dimensions; i++) {
-      count *= ArrayElements.intAt((BytesVector) a[0], row, HEADER_BYTES + 8 * i);
+      count *= ArrayElements.intAt((BytesVector) a[0], row, ArrayValue.HEADER_BYTES + 8 * i);
     }
     return count;
   }
@@ -138,7 +136,7 @@ public final class ArrayFunctions {
             result.setNull(row);
             return;
           }
-          int at = HEADER_BYTES + 8 * (dimension - 1);
+          int at = ArrayValue.HEADER_BYTES + 8 * (dimension - 1);
           long size = ArrayElements.intAt((BytesVector) a[0], row, at);
           long low = ArrayElements.intAt((BytesVector) a[0], row, at + 4);
           result.set(row, what == 0 ? size : what == 1 ? low : low + size - 1);
@@ -337,11 +335,7 @@ public final class ArrayFunctions {
   /** How many elements an array has, if there can be such a one. */
   private static long count(int[] sizes, int[] bounds) {
     if (sizes.length > ArrayValue.DIMENSIONS_MAX) {
-      throw OrreryException.of(
-          SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "number of array dimensions (%d) exceeds the maximum allowed (%d)",
-          sizes.length,
-          ArrayValue.DIMENSIONS_MAX);
+      throw ArrayValue.tooManyDimensions(sizes.length);
     }
     long count = sizes.length == 0 ? 0 : 1;
     for (int size : sizes) {

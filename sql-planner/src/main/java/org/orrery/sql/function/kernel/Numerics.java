@@ -22,12 +22,6 @@ public final class Numerics {
   /** Digits after the point that a computed (not exact) result has at most. */
   public static final int DISPLAY_SCALE_MAX = 1000;
 
-  /** Digits after the point that any result has at most. */
-  static final int SCALE_MAX = 16_383;
-
-  /** Digits before the point that any result has at most. */
-  static final int INTEGER_DIGITS_MAX = 131_072;
-
   private static final int BASE_DIGITS = 4;
 
   /** Squares of up to so many bits have a root that a long holds with room to round. */
@@ -38,8 +32,11 @@ public final class Numerics {
   /** The number with PostgreSQL's limits checked. */
   public static Numeric of(BigDecimal value) {
     BigDecimal result =
-        value.scale() > SCALE_MAX ? value.setScale(SCALE_MAX, RoundingMode.HALF_UP) : value;
-    if (result.signum() != 0 && result.precision() - result.scale() > INTEGER_DIGITS_MAX) {
+        value.scale() > NumericText.SCALE_MAX
+            ? value.setScale(NumericText.SCALE_MAX, RoundingMode.HALF_UP)
+            : value;
+    if (result.signum() != 0
+        && result.precision() - result.scale() > NumericText.INTEGER_DIGITS_MAX) {
       throw NumericText.overflow();
     }
     return Numeric.of(result);
@@ -204,7 +201,7 @@ public final class Numerics {
     if (!a.isFinite()) {
       return a;
     }
-    int bounded = Math.max(-INTEGER_DIGITS_MAX, Math.min(scale, SCALE_MAX));
+    int bounded = Math.max(-NumericText.INTEGER_DIGITS_MAX, Math.min(scale, NumericText.SCALE_MAX));
     return of(a.value().setScale(bounded, mode));
   }
 

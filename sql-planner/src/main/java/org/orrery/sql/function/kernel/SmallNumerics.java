@@ -8,6 +8,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
+import org.orrery.data.number.NumericText;
 import org.orrery.sql.function.ScalarKernel;
 
 /**
@@ -139,7 +140,8 @@ public final class SmallNumerics {
       scales[row] = scalesA[row] + scalesB[row];
       allScales |= scales[row];
     }
-    return allScales <= Numerics.SCALE_MAX && bits(magnitudesA) + bits(magnitudesB) < Long.SIZE - 1;
+    return allScales <= NumericText.SCALE_MAX
+        && bits(magnitudesA) + bits(magnitudesB) < Long.SIZE - 1;
   }
 
   /**
@@ -205,7 +207,7 @@ public final class SmallNumerics {
         long product = times(a.mantissas()[row], b.mantissas()[row]);
         int scale = a.scales()[row] + b.scales()[row];
         if (product == TOO_LARGE
-            || scale > Numerics.SCALE_MAX
+            || scale > NumericText.SCALE_MAX
             || (mayBeBig && (a.isBig(row) || b.isBig(row)))) {
           target.setNumeric(row, Numerics.multiply(a.getNumeric(row), b.getNumeric(row)));
         } else {

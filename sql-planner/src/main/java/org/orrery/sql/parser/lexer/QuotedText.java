@@ -24,7 +24,7 @@ final class QuotedText {
   }
 
   /** Text with the offset in the query string of each of its characters. */
-  record Raw(String sql, String text, int[] offsets) {}
+  record Raw(String text, int[] offsets) {}
 
   /** Reads to the closing quote; with {@code escapes} a backslash protects the next character. */
   Raw scan(boolean escapes, String unterminated) {
@@ -37,7 +37,7 @@ final class QuotedText {
     if (!escapes && isPlainEnd(close)) {
       String text = sql.substring(position, close);
       position = close + 1;
-      return new Raw(sql, text, new int[0]);
+      return new Raw(text, new int[0]);
     }
     return scanParts(escapes, unterminated);
   }
@@ -76,7 +76,7 @@ final class QuotedText {
         } else {
           int next = continuation(position);
           if (next < 0) {
-            return new Raw(sql, text.toString(), offsets);
+            return new Raw(text.toString(), offsets);
           }
           position = next;
           continue;

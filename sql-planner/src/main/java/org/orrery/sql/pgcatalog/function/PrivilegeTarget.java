@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.ServerEntry;
 import org.orrery.sql.catalog.SystemClasses;
@@ -162,12 +163,10 @@ enum PrivilegeTarget {
     if (index != null) {
       return SecuredObject.of(catalog, index);
     }
-    for (TypeEntry type : catalog.definedTypes()) {
-      if (type.definition() instanceof TypeEntry.Composite fields && fields.relationOid() == oid) {
-        return new SecuredObject(
+    TypeEntry type = RowTypes.composite(catalog, oid);
+    return type == null
+        ? null
+        : new SecuredObject(
             Grantable.TABLE, SystemClasses.PG_CLASS, oid, type.ownerOid(), "table", type.name());
-      }
-    }
-    return null;
   }
 }

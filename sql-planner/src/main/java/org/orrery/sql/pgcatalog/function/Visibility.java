@@ -8,8 +8,10 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TextObjectEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.catalog.TypeEntry;
@@ -26,8 +28,6 @@ import org.orrery.sql.pgcatalog.text.StatisticsObjects;
  * for an object that does not exist.
  */
 final class Visibility {
-
-  private static final int PG_CATALOG = 11;
 
   private Visibility() {}
 
@@ -108,7 +108,7 @@ final class Visibility {
   }
 
   private static boolean isSystemVisible(SearchPath path) {
-    return path.schemaOids().contains(PG_CATALOG);
+    return path.schemaOids().contains(SystemSchemas.PG_CATALOG);
   }
 
   private static @Nullable Boolean table(Catalog catalog, SearchPath path, int oid) {
@@ -120,13 +120,8 @@ final class Visibility {
     if (index != null) {
       return isFirst(catalog, path, index.name(), index.schemaOid());
     }
-    for (TypeEntry type : catalog.definedTypes()) {
-      if (type.definition() instanceof TypeEntry.Composite composite
-          && composite.relationOid() == oid) {
-        return isFirst(catalog, path, type.name(), type.schemaOid());
-      }
-    }
-    return null;
+    TypeEntry type = RowTypes.composite(catalog, oid);
+    return type == null ? null : isFirst(catalog, path, type.name(), type.schemaOid());
   }
 
   /** Whether no schema before it on the path has a relation or index of the name. */

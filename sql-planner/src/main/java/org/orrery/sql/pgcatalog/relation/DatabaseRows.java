@@ -11,6 +11,7 @@ import org.orrery.base.zone.TimeZones;
 import org.orrery.base.zone.ZoneAbbreviations;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
+import org.orrery.data.time.Dates;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.ExtensionEntry;
@@ -29,7 +30,6 @@ final class DatabaseRows {
   /** How {@code pg_encoding_to_char} knows the encoding. */
   private static final int UTF8 = 6;
 
-  private static final long MICROS_PER_SECOND = 1_000_000;
   private static final String LOCALE = "C.UTF-8";
 
   private DatabaseRows() {}
@@ -105,7 +105,7 @@ final class DatabaseRows {
   }
 
   private static void setOffset(ZoneOffsets zone, long now, RowWriter rows) {
-    rows.set("utc_offset", new Interval(0, 0, zone.offsetSeconds(now) * MICROS_PER_SECOND))
+    rows.set("utc_offset", new Interval(0, 0, zone.offsetSeconds(now) * Dates.MICROS_PER_SECOND))
         .set("is_dst", zone.isDaylight(now));
   }
 

@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
@@ -28,7 +29,6 @@ final class ProcedureRows {
   private static final String ROWS_OF_SETS = "1000";
 
   private static final int INTERNAL_LANGUAGE = 12;
-  private static final int PG_CATALOG = 11;
 
   /** What {@code pg_proc} tells the planner of PostgreSQL; the plainest when it is not listed. */
   private record Facts(String parallel, String cost, String rows) {}
@@ -131,7 +131,7 @@ final class ProcedureRows {
         continue;
       }
       String arguments = row[3].replace(',', ' ');
-      procedure(rows, oid, PG_CATALOG, row[1])
+      procedure(rows, oid, SystemSchemas.PG_CATALOG, row[1])
           .set("prokind", 'f')
           .set("proisstrict", true)
           .set("provolatile", row[4])

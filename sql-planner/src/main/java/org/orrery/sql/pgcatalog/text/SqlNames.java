@@ -74,13 +74,8 @@ public final class SqlNames {
     if (index != null) {
       return inSchema(catalog, path, index.schemaOid(), index.name());
     }
-    for (TypeEntry type : catalog.definedTypes()) {
-      if (type.definition() instanceof TypeEntry.Composite composite
-          && composite.relationOid() == oid) {
-        return inSchema(catalog, path, type.schemaOid(), type.name());
-      }
-    }
-    return null;
+    TypeEntry type = RowTypes.composite(catalog, oid);
+    return type == null ? null : inSchema(catalog, path, type.schemaOid(), type.name());
   }
 
   private static String inSchema(Catalog catalog, SearchPath path, int schemaOid, String name) {

@@ -17,7 +17,6 @@ import org.orrery.sql.session.SessionAccess;
  * @param printsStrictParameters whether errors of STRICT show the statement's parameters
  */
 record Options(Conflict conflict, boolean printsStrictParameters) {
-  static final Options DEFAULT = new Options(Conflict.ERROR, false);
 
   /** The values of {@code variable_conflict}. */
   enum Conflict {
