@@ -1,5 +1,7 @@
 package org.orrery.sql.plan;
 
+import org.orrery.sql.rule.CorrelatedRows;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -7,6 +9,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,9 @@ final class JoinLowering {
 
   /** How many rows pass through a band or a hash table in the time of one look-up by an index. */
   private static final double ROWS_A_LOOKUP = 300;
+
+  /** With so many left rows for each row of a LATERAL, its keys are worth finding them by. */
+  private static final double LEFT_ROWS_A_LATERAL_ROW = 4;
 
   private final PlanContext context;
   private final PlanLowering plans;
@@ -245,8 +251,43 @@ final class JoinLowering {
             read.set(outer.index());
           }
         });
-    PhysicalPlan left = plans.lower(correlate.getLeft(), read.build()).completeWithNulls(types);
+    Lowered left = plans.lower(correlate.getLeft(), read.build());
+    boolean hasFewRows =
+        (right instanceof PhysicalPlan.Project project ? project.input() : right)
+                instanceof PhysicalPlan.KeyedRows keyed
+            && keyed.rowsRead() * LEFT_ROWS_A_LATERAL_ROW <= context.estimates().rows(left.plan());
+    PlainLateral plain = hasFewRows ? PlainLateral.of(correlate) : null;
+    if (plain != null) {
+      return joined(left, plain, needed);
+    }
     return Lowered.same(
-        new PhysicalPlan.NestedLoop(kind(correlate.getJoinType()), left, right, correlation, null));
+        new PhysicalPlan.NestedLoop(
+            kind(correlate.getJoinType()),
+            left.completeWithNulls(types),
+            right,
+            correlation,
+            null));
+  }
+
+  private Lowered joined(Lowered left, PlainLateral lateral, ImmutableBitSet needed) {
+    int width = left.columns().length;
+    var columns = new int[width + lateral.outputs().size()];
+    Arrays.fill(columns, Lowered.ABSENT);
+    List<RexNode> outputs = new ArrayList<>();
+    for (int column : needed) {
+      columns[column] = outputs.size();
+      outputs.add(
+          column < width
+              ? new RexInputRef(
+                  column, context.types().of(left.plan().types().get(left.column(column))))
+              : lateral.outputs().get(column - width));
+    }
+    ImmutableBitSet used =
+        CorrelatedRows.read(outputs).union(CorrelatedRows.read(lateral.conditions()));
+    Lowered right = plans.lower(lateral.rows(), ofRight(used, width));
+    Lowered pairs = join(JoinKind.INNER, left, right, condition(left, right, lateral.conditions()));
+    return new Lowered(
+        new PhysicalPlan.Project(pairs.plan(), expressions.lowerAll(outputs, pairs::column)),
+        columns);
   }
 }

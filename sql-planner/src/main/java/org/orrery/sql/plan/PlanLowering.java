@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -48,6 +49,7 @@ import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.RecursiveUnionRel;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.algebra.ScanRel;
@@ -66,6 +68,7 @@ import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.LogicalOptimizer;
 import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.sql.exec.scan.Pipelines;
 
 /**
  * Lowers rewritten algebra to a physical plan. Goes top down with the columns that are needed, so
@@ -120,8 +123,14 @@ final class PlanLowering {
 
   /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */
   PhysicalPlan keyed(RelNode plan) {
+    if (plan instanceof LogicalProject project
+        && project.getProjects().stream().anyMatch(e -> OuterValues.isReadBy(e, OuterValues.OF_ANY))
+        && project.getProjects().stream().allMatch(Reevaluation::isRepeatable)
+        && OuterKeys.of(withoutLimit(project.getInput())) != null) {
+      return keyedBelow(project);
+    }
     PhysicalPlan each = lower(plan);
-    long rowsMax = severalFirstRows(each);
+    long rowsMax = limitOf(each);
     OuterKeys outer = OuterKeys.of(rowsMax == Long.MAX_VALUE ? plan : withoutLimit(plan));
     if (outer == null
         || !OuterValues.isRepeatable(plan)
@@ -142,18 +151,29 @@ final class PlanLowering {
         : each;
   }
 
+  /** A select list that reads the outer row is computed for that row, from rows found by keys. */
+  private PhysicalPlan keyedBelow(LogicalProject project) {
+    RelNode input = project.getInput();
+    ImmutableBitSet read = CorrelatedRows.read(project.getProjects());
+    List<RexInputRef> columns =
+        read.asList().stream().map(i -> context.rexBuilder().makeInputRef(input, i)).toList();
+    RelNode rows = LogicalProject.create(input, List.of(), columns, (List<String>) null, Set.of());
+    return new PhysicalPlan.Project(
+        keyed(rows), expressions.lowerAll(project.getProjects(), read::indexOf));
+  }
+
   /**
-   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 does not
-   * count: storage knows the first row of each key.
+   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 of a sort does
+   * not count: storage knows the first row of each key.
    */
-  private static long severalFirstRows(PhysicalPlan plan) {
+  private static long limitOf(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.Project project -> severalFirstRows(project.input());
+      case PhysicalPlan.Project project -> limitOf(project.input());
       case PhysicalPlan.Limit limit
           when limit.offset() == null
               && limit.tieKeys().isEmpty()
               && limit.fetch() instanceof Expr.Constant(Long count, var _)
-              && count > 1 ->
+              && (count > 1 || (count == 1 && Pipelines.scan(limit.input()) != null)) ->
           count;
       default -> Long.MAX_VALUE;
     };

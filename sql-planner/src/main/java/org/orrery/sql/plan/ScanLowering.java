@@ -198,9 +198,7 @@ final class ScanLowering {
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       derived.addBounds(conjunct, bounds);
       bounds.addAll(ImpliedBounds.ofNotNull(scan, conjunct));
-      for (Expr.Or or : ImpliedBounds.switched(conjunct)) {
-        derived.addOptional(or, optional);
-      }
+      derived.addOptional(conjunct, optional);
     }
     var terms = new ArrayList<TermBound>(scan.indexes().asked().terms());
     terms.addAll(

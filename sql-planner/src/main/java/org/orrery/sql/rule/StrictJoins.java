@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.Reevaluation;
@@ -31,6 +31,9 @@ final class StrictJoins {
   private static RelNode of(RelNode node, ImmutableBitSet compared) {
     if (node instanceof LogicalJoin join) {
       return of(join, compared);
+    }
+    if (node instanceof LogicalCorrelate lateral) {
+      return of(lateral, compared);
     }
     ImmutableBitSet below = ImmutableBitSet.of();
     if (node instanceof LogicalFilter filter) {
@@ -72,12 +75,29 @@ final class StrictJoins {
             join.getTraitSet(), join.getCondition(), left, right, type, join.isSemiJoinDone());
   }
 
-  /** The columns that must not be NULL for the equalities of a condition to hold. */
+  private static RelNode of(LogicalCorrelate lateral, ImmutableBitSet compared) {
+    int width = lateral.getLeft().getRowType().getFieldCount();
+    JoinRelType type = compared.length() > width ? JoinRelType.INNER : lateral.getJoinType();
+    RelNode left = of(lateral.getLeft());
+    RelNode right = of(lateral.getRight());
+    return type == lateral.getJoinType()
+            && left.equals(lateral.getLeft())
+            && right.equals(lateral.getRight())
+        ? lateral
+        : lateral.copy(
+            lateral.getTraitSet(),
+            left,
+            right,
+            lateral.getCorrelationId(),
+            lateral.getRequiredColumns(),
+            type);
+  }
+
+  /** The columns that must not be NULL for the strict calls among some conjuncts to hold. */
   private static ImmutableBitSet compared(RexNode condition) {
     ImmutableBitSet columns = ImmutableBitSet.of();
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
       if (conjunct instanceof RexCall call
-          && call.getKind() == SqlKind.EQUALS
           && call.getOperator() instanceof PgOperator operator
           && operator.function().isStrict()) {
         for (RexNode operand : call.getOperands()) {

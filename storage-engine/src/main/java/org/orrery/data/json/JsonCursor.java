@@ -2,6 +2,7 @@ package org.orrery.data.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 
 /**
@@ -13,6 +14,12 @@ import org.orrery.data.BytesVector;
  * part of an array or object, {@link #next} to the one after.
  */
 public final class JsonCursor {
+
+  /** A shorter value is read through as fast as its parts are looked up. */
+  private static final int LISTED_BYTES_MIN = 256;
+
+  /** Listing the parts costs as much as a few look-ups. */
+  private static final int REPEATS_BEFORE_LISTING = 3;
 
   private byte[] data = new byte[0];
   private int start;
@@ -29,6 +36,15 @@ public final class JsonCursor {
   private boolean hasEscape;
 
   private boolean hasKeyEscape;
+
+  /** The value of the last {@link #nextRow}, and how many rows before it had the same. */
+  private int rowStart = -1;
+
+  private int rowEnd;
+  private int repeats;
+
+  /** The parts of that value, once it has been repeated. */
+  private @Nullable JsonParts parts;
 
   /** Moves to the value of a row that is not NULL. */
   public void reset(BytesVector source, int row) {
@@ -52,6 +68,44 @@ public final class JsonCursor {
   public void resetCanonical(BytesVector source, int row) {
     int offset = source.offsets()[row];
     resetCanonical(source.data(), offset, offset + source.lengths()[row]);
+  }
+
+  /**
+   * Moves to a row's jsonb, for a cursor that sees nothing but the rows of one unchanged vector.
+   * Where rows share a large value, as a constant or after a join, it is read through only once.
+   */
+  public void nextRow(BytesVector source, int row) {
+    resetCanonical(source, row);
+    if (start != rowStart || end != rowEnd) {
+      rowStart = start;
+      rowEnd = end;
+      repeats = 0;
+      parts = null;
+    } else if (++repeats == REPEATS_BEFORE_LISTING
+        && end - start >= LISTED_BYTES_MIN
+        && (isObject() || isArray())) {
+      parts = listed();
+      resetCanonical(source, row);
+    }
+  }
+
+  /** The parts of the value; null when a key has an escape. */
+  private @Nullable JsonParts listed() {
+    var listed = new JsonParts(data);
+    for (boolean has = enter(); has; has = next()) {
+      if (isObject && hasKeyEscape) {
+        return null;
+      }
+      listed.add(this);
+    }
+    return listed;
+  }
+
+  private boolean moveTo(JsonParts listed, long part) {
+    boolean isThere = part >= 0 && part < listed.count();
+    start = isThere ? listed.start((int) part) : -1;
+    end = isThere ? listed.end((int) part) : -1;
+    return isThere;
   }
 
   /** Moves to the jsonb that is {@code bytes[from … to)}. */
@@ -171,10 +225,13 @@ public final class JsonCursor {
 
   /** The number of parts of an array or object; the cursor stays. */
   public int count() {
+    if (parts != null && start == rowStart) {
+      return parts.count();
+    }
     int count = 0;
-    var parts = new JsonCursor();
-    parts.reset(this);
-    for (boolean has = parts.enter(); has; has = parts.next()) {
+    var each = new JsonCursor();
+    each.reset(this);
+    for (boolean has = each.enter(); has; has = each.next()) {
       count++;
     }
     return count;
@@ -184,6 +241,9 @@ public final class JsonCursor {
   public boolean member(byte[] key, int from, int to) {
     if (!isObject()) {
       return false;
+    }
+    if (parts != null && start == rowStart) {
+      return moveTo(parts, parts.member(key, from, to));
     }
     int foundStart = -1;
     int foundEnd = -1;
@@ -209,6 +269,9 @@ public final class JsonCursor {
     if (!isArray()) {
       return false;
     }
+    if (parts != null && start == rowStart) {
+      return moveTo(parts, index < 0 ? index + parts.count() : index);
+    }
     long left = index < 0 ? index + count() : index;
     if (left < 0) {
       return false;
@@ -219,6 +282,40 @@ public final class JsonCursor {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether a text is a key of a jsonb object, an element of an array, or the value itself. Leaves
+   * the cursor at an unspecified place.
+   */
+  public boolean has(byte[] text, int from, int to) {
+    if (isObject()) {
+      return member(text, from, to);
+    }
+    boolean isPlain = true;
+    for (int at = from; at < to; at++) {
+      isPlain &= text[at] != '"' && text[at] != '\\' && (text[at] & 0xff) >= ' ';
+    }
+    if (!isArray()) {
+      return isText(text, from, to, isPlain);
+    }
+    if (parts != null && start == rowStart && isPlain) {
+      return parts.hasString(text, from, to);
+    }
+    for (boolean has = enter(); has; has = next()) {
+      if (isText(text, from, to, isPlain)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** {@code isPlain} says that jsonb writes the text without escapes. */
+  private boolean isText(byte[] text, int from, int to, boolean isPlain) {
+    return isString()
+        && (isPlain
+            ? Arrays.equals(data, start + 1, end - 1, text, from, to)
+            : text().equals(new String(text, from, to - from, StandardCharsets.UTF_8)));
   }
 
   private boolean isKey(byte[] key, int from, int to) {

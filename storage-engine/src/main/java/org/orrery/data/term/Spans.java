@@ -129,6 +129,27 @@ public final class Spans {
         sortable(in.getDouble(offset) + NEAR));
   }
 
+  /**
+   * Where a circle or a polygon begins and ends; false for other shapes, and where NaN hides it.
+   */
+  private static boolean outline(SqlType type, byte[] value, TermList target) {
+    ByteBuffer in = ByteBuffer.wrap(value);
+    double left = Double.POSITIVE_INFINITY;
+    double right = Double.NEGATIVE_INFINITY;
+    if (type == GeometricTypes.CIRCLE) {
+      double radius = in.getDouble(2 * Double.BYTES);
+      left = in.getDouble(0) - radius;
+      right = in.getDouble(0) + radius;
+    } else if (type == GeometricTypes.POLYGON) {
+      for (int at = Integer.BYTES; at < value.length; at += 2 * Double.BYTES) {
+        left = Math.min(left, in.getDouble(at));
+        right = Math.max(right, in.getDouble(at));
+      }
+    }
+    target.add(sortable(left - NEAR), sortable(right + NEAR));
+    return left <= right;
+  }
+
   /** What an operator asks with a value at its right. */
   static @Nullable TermQuery query(String operator, SqlType type, byte[] value) {
     var span = new TermList(TermKind.RANGE);
@@ -141,8 +162,10 @@ public final class Spans {
       network(value, 0, value.length, span);
     } else if (type == GeometricTypes.POINT) {
       point(value, 0, span);
-    } else {
+    } else if (type == GeometricTypes.BOX) {
       box(value, 0, span);
+    } else if (!outline(type, value, span)) {
+      return null;
     }
     long first = span.firsts()[0];
     long last = span.lasts()[0];

@@ -2,13 +2,17 @@ package org.orrery.storage.segment;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.BlockCodec;
+import org.orrery.storage.codec.BlockLimits;
 import org.orrery.storage.codec.ColumnDecoder;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.EncodeBuffer;
@@ -18,6 +22,9 @@ import org.orrery.storage.codec.EncodeBuffer;
  * i} is the page's block {@code i}. Immutable once read or written.
  */
 public final class ColumnStatistics {
+
+  /** Longer bounds of a key are not kept in memory either. */
+  private static final int KEY_BYTES_MAX = 1024;
 
   private final SegmentColumn column;
   private final LongVector offsets;
@@ -37,6 +44,9 @@ public final class ColumnStatistics {
 
   /** Whether {@link #isAscending} holds; null until the first question. */
   private @Nullable Boolean isAscending;
+
+  /** See {@link #ofKey}; threads may find the same out twice. */
+  private volatile @Nullable ColumnStatistics ofKey;
 
   ColumnStatistics(SegmentColumn column, int capacity) {
     this.column = column;
@@ -67,6 +77,39 @@ public final class ColumnStatistics {
       }
     }
     return grown;
+  }
+
+  /**
+   * These statistics with the bounds of strings that are too long for the file to keep, such as
+   * URLs. They are found once, by reading the blocks that lack them.
+   *
+   * @param blocks decodes the block of an entry; the vector has exactly its rows
+   */
+  ColumnStatistics ofKey(IntFunction<Vector> blocks) {
+    ColumnStatistics known = ofKey;
+    if (known != null) {
+      return known;
+    }
+    int count = minima.capacity();
+    boolean isComplete = IntStream.range(0, count).allMatch(this::hasBounds);
+    known = isComplete ? this : grown(count, count);
+    for (int entry = 0; entry < count; entry++) {
+      if (!hasBounds(entry) && length(entry) <= (long) KEY_BYTES_MAX * BlockLimits.BLOCK_ROWS_MAX) {
+        known.setBounds(entry, (BytesVector) blocks.apply(entry));
+      }
+    }
+    ofKey = known;
+    return known;
+  }
+
+  private void setBounds(int entry, BytesVector values) {
+    ExtremeRows rows = ExtremeRows.of(values, 0, values.capacity());
+    if (Math.max(values.lengths()[rows.least()], values.lengths()[rows.greatest()])
+        <= KEY_BYTES_MAX) {
+      minima.copyFrom(values, rows.least(), entry);
+      maxima.copyFrom(values, rows.greatest(), entry);
+      setFlags(entry, flags(entry) & ~SegmentFormat.FLAG_NO_MIN_MAX);
+    }
   }
 
   /** Byte in the file at which a block begins. */

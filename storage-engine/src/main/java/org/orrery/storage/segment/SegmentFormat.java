@@ -44,6 +44,9 @@ package org.orrery.storage.segment;
  */
 public final class SegmentFormat {
 
+  /** The column of ordinals that the file of an index has; no table has one of this number. */
+  public static final int ORDINAL_COLUMN_ID = 0;
+
   /** Bytes of the header. */
   public static final int HEADER_BYTES = 4096;
 

@@ -12,7 +12,9 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -34,6 +36,7 @@ public final class SegmentReader implements AutoCloseable {
   private final SegmentBytes source;
   private final SegmentContents contents;
   private final int[] columnIds;
+  private final boolean[] isStringKey;
   private final AtomicLongArray verifiedBlocks;
   private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
 
@@ -41,6 +44,15 @@ public final class SegmentReader implements AutoCloseable {
     this.source = source;
     this.contents = contents;
     this.columnIds = contents.columns().stream().mapToInt(SegmentColumn::columnId).toArray();
+    this.isStringKey = new boolean[columnIds.length];
+    // An index names no order, because it has several sorted runs.
+    boolean isIndex = columnIndex(SegmentFormat.ORDINAL_COLUMN_ID) >= 0;
+    for (int i = 0; i < columnIds.length; i++) {
+      int id = columnIds[i];
+      isStringKey[i] =
+          columns().get(i).kind() == PhysicalKind.BYTES
+              && (isIndex || meta().sortColumns().stream().anyMatch(each -> each.columnId() == id));
+    }
     long blocks = (long) contents.directory().blockCount() * contents.columns().size();
     verifiedBlocks = new AtomicLongArray(Math.toIntExact((blocks + 63) >> 6));
   }
@@ -175,7 +187,23 @@ public final class SegmentReader implements AutoCloseable {
    * @param candidates a bit for each block of the page
    */
   public void prune(int column, int page, BlockPruner pruner, long[] candidates) {
-    pruner.prune(statistics(column, page), candidates);
+    pruner.prune(boundsOf(column, page * SegmentFormat.PAGE_BLOCKS_MAX), candidates);
+  }
+
+  /**
+   * The statistics in which a block is entry {@code block % 1024}. Where rows are sorted by the
+   * column, they bound long strings too.
+   */
+  public ColumnStatistics boundsOf(int column, int block) {
+    ColumnStatistics page = pageOf(column, block);
+    int first = block - entryOf(block);
+    return isStringKey[column] ? page.ofKey(entry -> strings(column, first + entry)) : page;
+  }
+
+  private Vector strings(int column, int block) {
+    var values = new BytesVector(blockRows(block));
+    decode(column, block, values, new BlockDecoder());
+    return values;
   }
 
   /**
@@ -261,7 +289,7 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /** The statistics in which a block is entry {@code block % 1024}. */
-  public ColumnStatistics pageOf(int column, int block) {
+  ColumnStatistics pageOf(int column, int block) {
     return statistics(column, block / SegmentFormat.PAGE_BLOCKS_MAX);
   }
 

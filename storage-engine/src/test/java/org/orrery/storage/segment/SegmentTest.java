@@ -123,6 +123,24 @@ class SegmentTest {
     }
   }
 
+  @Test
+  void keysTooLongForTheStatisticsOfTheFileStillPruneBlocks() {
+    int count = 67_000;
+    Vector[] vectors = rows(count);
+    var keys = (BytesVector) vectors[0];
+    String stem = "/".repeat(SegmentFormat.STATISTIC_BYTES_MAX);
+    for (int row = 0; row < count; row++) {
+      keys.setString(row, stem + keys.getString(row));
+    }
+    write(vectors, count);
+    byte[] key = keys.getBytes(30_000);
+
+    try (SegmentReader reader = SegmentReader.open(files, PATH)) {
+      assertThat(kept(reader, vectors, new ColumnRange(0, key, key))).isBetween(1, 2);
+      new SegmentVerifier(reader).verify();
+    }
+  }
+
   /** Blocks that a range leaves; none of the others has a row in it. */
   private static int kept(SegmentReader reader, Vector[] vectors, ColumnRange range) {
     long[] candidates = {-1L, -1L >>> (128 - reader.blockCount())};

@@ -128,6 +128,10 @@ public final class RowsByKey implements Subplans.Keyed {
     if (!isReady(1 - counted)) {
       return factory.create(plan.each());
     }
+    return new Run(firstOfBoundRow());
+  }
+
+  private int firstOfBoundRow() {
     if (ofBoundRow == null) {
       ofBoundRow = factory.expressions().compileAll(plan.keys());
     }
@@ -135,7 +139,7 @@ public final class RowsByKey implements Subplans.Keyed {
     if (found[0] == keys.count()) {
       readNothing();
     }
-    return new Run(first(found[0]));
+    return first(found[0]);
   }
 
   /** Puts the number of each row's key into {@link #found}: one more than there are for none. */
@@ -300,6 +304,12 @@ public final class RowsByKey implements Subplans.Keyed {
           new Batch(rows.pageOf(before), Math.min(Batch.ROWS_MAX, rows.rowCount() - before));
       batch.select(selected, count);
       return batch;
+    }
+
+    @Override
+    public boolean rewind() {
+      next = firstOfBoundRow();
+      return true;
     }
 
     @Override

@@ -21,15 +21,22 @@ final class EarlyRows implements Operator {
   private static final int CURSOR_ROWS = 128;
 
   /** Beyond the needed rows: for ties, and for rows that others have locked. */
-  private static final int SPARE_ROWS = 16;
+  private static final int SPARE_ROWS = 4;
+
+  /** Each further round finds so many times the rows, as for one of many workers of a queue. */
+  private static final int GROWTH = 8;
 
   private final PhysicalPlan.Sort sort;
-  private final int rowCount;
   private final boolean isCursor;
   private final OperatorFactory factory;
 
+  /** The rows that this round finds, with those of the rounds before. */
+  private int rowCount;
+
+  private boolean isRoundOver;
+
   /** Null when the rows are the first ones of partitions. */
-  private final @Nullable TopByKeys byKeys;
+  private @Nullable TopByKeys byKeys;
 
   private int rowsGiven;
   private @Nullable Operator rest;
@@ -69,12 +76,20 @@ final class EarlyRows implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    if (rest == null) {
-      Batch first = rowsGiven == 0 ? first() : null;
-      if (first != null) {
-        rowsGiven = first.size();
-        return first;
+    while (rest == null && (!isRoundOver || beginRound())) {
+      isRoundOver = true;
+      RowStore rows = byKeys == null ? ofParts() : byKeys.byKeys();
+      if (rows == null) {
+        break;
       }
+      int end = endOfUntied(rows);
+      if (end > rowsGiven) {
+        Batch more = new Batch(rows.pageOf(0), end).range(rowsGiven, end);
+        rowsGiven = end;
+        return more;
+      }
+    }
+    if (rest == null) {
       if (isCursor) {
         factory.context().forgetNamings();
       }
@@ -83,11 +98,21 @@ final class EarlyRows implements Operator {
     return rest.next();
   }
 
-  /** The first rows, without those at their end that may have equals; null for none. */
-  private @Nullable Batch first() {
-    RowStore rows = byKeys == null ? ofParts() : byKeys.byKeys();
-    if (rows == null || rows.rowCount() == 0) {
-      return null;
+  /** Turns to more rows; false when all are to be sorted. */
+  private boolean beginRound() {
+    if (isCursor || byKeys == null || rowCount * GROWTH > Batch.ROWS_MAX) {
+      return false;
+    }
+    rowCount *= GROWTH;
+    byKeys.close();
+    byKeys = TopByKeys.ifLikely(sort, rowCount, factory);
+    return byKeys != null;
+  }
+
+  /** How many rows come before those at the end, which may have further equals. */
+  private int endOfUntied(RowStore rows) {
+    if (rows.rowCount() == 0) {
+      return 0;
     }
     Vector[] page = rows.pageOf(0);
     var order = new RowOrder(sort.keys(), sort.types());
@@ -95,7 +120,7 @@ final class EarlyRows implements Operator {
     while (end > 0 && order.compare(page, end - 1, page, end) == 0) {
       end--;
     }
-    return end == 0 ? null : new Batch(page, end);
+    return end;
   }
 
   private RowStore ofParts() {

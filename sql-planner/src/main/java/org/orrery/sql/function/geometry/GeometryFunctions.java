@@ -17,16 +17,18 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.form.Ascii;
 import org.orrery.data.type.Shape;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Binds the functions and operators of shapes to their rows of {@code pg_proc}. */
 public final class GeometryFunctions {
-  private static final Operand<Point> POINT = shape(Shape.Kind.POINT, shape -> Point.of(shape, 0));
+  private static final Operand<Point> POINT = new Operand<>("point", GeometryFunctions::point);
   private static final Operand<Line> LINE =
       shape(Shape.Kind.LINE, shape -> new Line(shape.at(0), shape.at(1), shape.at(2)));
   private static final Operand<LineSegment> LSEG =
@@ -70,6 +72,15 @@ public final class GeometryFunctions {
     return new Operand<>(
         kind.name().toLowerCase(Locale.ROOT),
         (values, row) -> reader.apply(Shape.read(kind, values, row)));
+  }
+
+  /** Points are read for whole tables, as in an order by distance, so without a {@link Shape}. */
+  private static Point point(Vector values, int row) {
+    byte[] data = ((BytesVector) values).data();
+    int at = ((BytesVector) values).offsets()[row];
+    return new Point(
+        Double.longBitsToDouble(Ascii.readLong(data, at)),
+        Double.longBitsToDouble(Ascii.readLong(data, at + Double.BYTES)));
   }
 
   /** Binds all of them. */

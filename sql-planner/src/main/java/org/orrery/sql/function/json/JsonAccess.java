@@ -23,6 +23,12 @@ final class JsonAccess {
     boolean move(JsonCursor cursor, Vector[] arguments, int row);
   }
 
+  /** Says something of the value of a row, which a cursor is at. */
+  @FunctionalInterface
+  private interface Measure {
+    long of(JsonCursor cursor, Vector[] arguments, int row);
+  }
+
   static void bind(Bindings to) {
     for (String type : List.of("json", "jsonb")) {
       boolean isJsonb = type.equals("jsonb");
@@ -44,12 +50,13 @@ final class JsonAccess {
       to.scalar(
           Kernels.toText((_, a, row) -> cursor(a, row).type()), type + "_typeof(" + type + ")");
       to.scalar(
-          Kernels.toLong((_, a, row) -> arrayLength(cursor(a, row))),
+          isJsonb
+              ? measure((cursor, _, _) -> arrayLength(cursor))
+              : Kernels.toLong((_, a, row) -> arrayLength(cursor(a, row))),
           type + "_array_length(" + type + ")");
     }
     to.scalar(
-        Kernels.test((_, a, row) -> exists(jsonb(a, row), Kernels.textAt(a, 1, row))),
-        "jsonb_exists(jsonb,text)");
+        measure((cursor, a, row) -> exists(cursor, a, row) ? 1 : 0), "jsonb_exists(jsonb,text)");
     to.scalar(
         Kernels.test(
             (_, a, row) ->
@@ -89,7 +96,7 @@ final class JsonAccess {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         if (isJsonb) {
-          cursor.resetCanonical(source, row);
+          cursor.nextRow(source, row);
         } else {
           cursor.reset(source, row);
         }
@@ -148,20 +155,26 @@ final class JsonAccess {
         "cannot get array length of a " + (cursor.isObject() ? "non-array" : "scalar"));
   }
 
-  /** Whether a string is a key of an object, or an element of an array, or the value itself. */
+  private static boolean exists(JsonCursor cursor, Vector[] arguments, int row) {
+    var key = (BytesVector) arguments[1];
+    int offset = key.offsets()[row];
+    return cursor.has(key.data(), offset, offset + key.lengths()[row]);
+  }
+
   private static boolean exists(JsonCursor cursor, String key) {
-    if (cursor.isObject()) {
-      byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
-      return cursor.member(bytes, 0, bytes.length);
-    }
-    if (!cursor.isArray()) {
-      return cursor.isString() && cursor.text().equals(key);
-    }
-    for (boolean has = cursor.enter(); has; has = cursor.next()) {
-      if (cursor.isString() && cursor.text().equals(key)) {
-        return true;
+    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+    return cursor.has(bytes, 0, bytes.length);
+  }
+
+  /** A number or a boolean of a jsonb. */
+  private static ScalarKernel measure(Measure measure) {
+    return (_, arguments, selection, count, result) -> {
+      var cursor = new JsonCursor();
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        cursor.nextRow((BytesVector) arguments[0], row);
+        ((LongVector) result).values()[row] = measure.of(cursor, arguments, row);
       }
-    }
-    return false;
+    };
   }
 }

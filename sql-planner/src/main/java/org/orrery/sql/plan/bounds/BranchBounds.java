@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
@@ -52,7 +53,10 @@ public record BranchBounds(PlanContext context) {
       }
       values.add(bound.get().value());
     }
-    if (values.stream().map(Expr::type).distinct().count() == 1) {
+    SqlType type = values.iterator().next().type();
+    // Storage finds equal values of these types, but in an order of its own.
+    boolean isOrdered = !type.isArray() && !TypeOrder.isUnsigned(type);
+    if (isOrdered && values.stream().allMatch(value -> value.type() == type)) {
       String symbol = open == Comparison.GREATER ? "<=" : ">=";
       bounds.add(new Bound(column, closed, outermost(List.copyOf(values), symbol)));
     }

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.function.time.ComparedTimes;
 import org.orrery.sql.rule.PlanContext;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
@@ -58,12 +59,44 @@ public final class ConditionBounds {
     return new ImpliedBounds(context.catalog().functions());
   }
 
+  /** Adds the bounds of a conjunct that only the start of an execution can tell. */
+  public void addOptional(Expr conjunct, List<ScanIndexes.OptionalBounds> optional) {
+    ImpliedBounds.switched(conjunct).forEach(or -> addSwitched(or, optional));
+    Prefix prefix = conjunct instanceof Expr.Call call ? Prefix.of(call.function()) : null;
+    if (prefix == null || !isFixed(conjunct)) {
+      return;
+    }
+    List<Expr> sides = Exprs.children(conjunct);
+    if (prefix == Prefix.JSONB_EQUALS) {
+      addEdges(prefix, sides, optional);
+      addEdges(prefix, sides.reversed(), optional);
+    } else if (!(sides.getLast() instanceof Expr.Constant)) {
+      addEdges(prefix, sides, optional);
+    }
+  }
+
+  private static boolean isFixed(Expr condition) {
+    return !Exprs.has(
+        condition, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
+  }
+
+  private void addEdges(
+      Prefix prefix, List<Expr> sides, List<ScanIndexes.OptionalBounds> optional) {
+    Expr least = prefix.edge(sides.getLast(), false);
+    Expr greatest = prefix.edge(sides.getLast(), true);
+    var bounds = new ArrayList<Bound>();
+    addBound(sides.getFirst(), Comparison.GREATER_OR_EQUAL, least, bounds);
+    addBound(sides.getFirst(), Comparison.LESS_OR_EQUAL, greatest, bounds);
+    if (!bounds.isEmpty()) {
+      optional.add(new ScanIndexes.OptionalBounds(new Expr.IsNull(least, false), bounds));
+    }
+  }
+
   /** Adds the bounds of an OR of which only one branch reads the row. */
-  public void addOptional(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
-    List<Expr> ofRow = or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
-    boolean isFixed =
-        !Exprs.has(or, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
-    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed) {
+  private void addSwitched(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
+    List<Expr> ofRow =
+        or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
+    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed(or)) {
       return;
     }
     var bounds = new ArrayList<Bound>();
@@ -165,7 +198,7 @@ public final class ConditionBounds {
     }
     String pattern = new String(bytes, StandardCharsets.UTF_8);
     if (function.name().equals("textregexeq") || function.name().equals("nameregexeq")) {
-      byte[] only = LikePrefix.onlyMatch(pattern);
+      byte[] only = Prefix.onlyMatch(pattern);
       if (only != null) {
         Expr value = new Expr.Constant(only, type);
         addBound(operands.getFirst(), Comparison.EQUAL, value, bounds);
@@ -179,13 +212,14 @@ public final class ConditionBounds {
       addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, operands.get(1), bounds);
       addBound(operands.getFirst(), Comparison.LESS, above, bounds);
     }
-    LikePrefix prefix = function.name().equals("textlike") ? LikePrefix.of(pattern) : null;
-    if (prefix != null) {
-      Expr low = new Expr.Constant(prefix.low(), type);
+    Prefix prefix = Prefix.of(function);
+    String start = prefix == null || prefix == Prefix.JSONB_EQUALS ? "" : prefix.in(pattern);
+    if (!start.isEmpty()) {
+      Expr low = new Expr.Constant(Prefix.utf8(start), type);
       addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, low, bounds);
-      byte[] high = prefix.high();
+      String high = Prefix.after(start);
       if (high != null) {
-        Expr above = new Expr.Constant(high, type);
+        Expr above = new Expr.Constant(Prefix.utf8(high), type);
         addBound(operands.getFirst(), Comparison.LESS, above, bounds);
       }
     }
@@ -287,10 +321,17 @@ public final class ConditionBounds {
     }
     boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
     boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isRanged(type);
+    isKnown |= comparison == Comparison.EQUAL && isPlainArray(type);
+    isKnown |= type == BuiltinTypes.JSONB && Prefix.isEdge(value);
     Expr comparable = isKnown ? comparable(type, comparison, value) : null;
     if (comparable != null) {
       bounds.add(new Bound(column, comparison, comparable));
     }
+  }
+
+  /** Whether a type is of arrays that are equal only with equal bytes. */
+  private static boolean isPlainArray(SqlType type) {
+    return type.isArray() && !type.isDefined() && !CanonicalValue.isNeeded(type);
   }
 
   /** The value as storage's statistics of a column of the type order it; null when they do not. */

@@ -76,9 +76,9 @@ final class SegmentRows implements SealedRows {
 
   private ColumnStatistics pageOf(int columnId, int block) {
     try {
-      return segment.pageOf(segment.columnIndex(columnId), block);
+      return segment.boundsOf(segment.columnIndex(columnId), block);
     } catch (OrreryException e) {
-      return afterRepair(e, () -> segment.pageOf(segment.columnIndex(columnId), block));
+      return afterRepair(e, () -> segment.boundsOf(segment.columnIndex(columnId), block));
     }
   }
 

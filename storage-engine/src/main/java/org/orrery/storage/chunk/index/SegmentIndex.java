@@ -21,6 +21,7 @@ import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DecoderPool;
+import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentReader;
 import org.orrery.storage.segment.StoredOrder;
@@ -33,8 +34,8 @@ import org.orrery.storage.segment.StoredOrder;
  */
 public final class SegmentIndex {
 
-  /** The column of ordinals; no table has a column of this number. */
-  public static final int ORDINAL = 0;
+  /** The column of ordinals. */
+  public static final int ORDINAL = SegmentFormat.ORDINAL_COLUMN_ID;
 
   private final SegmentHandle handle;
   private final DecoderPool decoders;
@@ -172,7 +173,12 @@ public final class SegmentIndex {
 
     /** Compares the least value of a block with one; 0 when it is not known. */
     public int compareFirst(int columnId, int block, Vector value) {
-      ColumnStatistics known = reader.pageOf(reader.columnIndex(columnId), block);
+      ColumnStatistics known;
+      try {
+        known = reader.boundsOf(reader.columnIndex(columnId), block);
+      } catch (OrreryException e) {
+        throw reported(e);
+      }
       int entry = block % PAGE_BLOCKS_MAX;
       return value.isNull(0) || !known.hasBounds(entry) || known.minima().isNull(entry)
           ? 0

@@ -1,20 +1,16 @@
 package org.orrery.sql.plan.bounds;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class LikePrefixTest {
+class PrefixTest {
 
   private static @Nullable String of(String pattern) {
-    LikePrefix prefix = LikePrefix.of(pattern);
-    if (prefix == null) {
-      return null;
-    }
-    byte[] high = prefix.high();
-    return new String(prefix.low(), UTF_8) + ".." + (high == null ? "" : new String(high, UTF_8));
+    String prefix = Prefix.LIKE.in(pattern);
+    String high = Prefix.after(prefix);
+    return prefix.isEmpty() ? null : prefix + ".." + (high == null ? "" : high);
   }
 
   @Test

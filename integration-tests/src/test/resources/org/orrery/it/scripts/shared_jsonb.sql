@@ -1,0 +1,18 @@
+-- Many rows look into one large jsonb.
+create table doc as select jsonb_object_agg(k, case when g % 3 = 0 then jsonb_build_object('in', array[g, -g]) when g % 7 > 0 then to_jsonb(g) end) as map, jsonb_agg(k order by g) || '[1, "a\"b", ["x"]]' as list
+from generate_series(1, 60) g, lateral (select (array['é', 'z', '', 'key'])[1 + g % 4] || g * g as k) k;
+--> 1 row
+create table asked as select g, (array['é', 'z', '', 'key'])[1 + g % 4] || g * g as k from generate_series(-5, 70) g union all values (71, 'a"b'), (72, null), (73, ''), (74, 'x'), (75, '1');
+--> 81 rows
+select count(map -> k), count(map ->> k), sum((map #>> array[k, 'in', '-1'])::int), count(*) filter (where map ? k), count(*) filter (where list ? k) from asked, doc;
+--> (count int8, count int8, sum int8, count int8, count int8)
+--> 61 | 55 | -630 | 61 | 62
+select string_agg(list ->> g, ',' order by g), count(list -> -g), sum(jsonb_array_length(list)), count(list -> k), count(map -> g) from asked, doc;
+--> (string_agg text, count int8, sum int8, count int8, count int8)
+--> key3481,é3600,1,a"b,["x"],z1,4,key9,é16,z25,36,key49,é64,z81,100,key121,é144,z169,196,key225,é256,z289,324,key361,é400,z441,484,key529,é576,z625,676,key729,é784,z841,900,key961,é1024,z1089,1156,key1225,é1296,z1369,1444,key1521,é1600,z1681,1764,key1849,é1936,z2025,2116,key2209,é2304,z2401,2500,key2601,é2704,z2809,2916,key3025,é3136,z3249,3364,key3481,é3600,1,a"b,["x"] | 69 | 5103 | 0 | 0
+select count(m -> k), count(*) filter (where m ? k) from asked, (select map || '{"a\"b": 1}' as m from doc) d;
+--> (count int8, count int8)
+--> 62 | 62
+select count((select map from doc) -> k) from asked;
+--> (count int8)
+--> 61
