@@ -1,6 +1,5 @@
 package org.orrery.sql.plan;
 
-import org.orrery.sql.rule.CorrelatedRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +23,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.set.DistinctElements;
+import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */

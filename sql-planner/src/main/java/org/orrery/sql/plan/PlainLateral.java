@@ -1,8 +1,5 @@
 package org.orrery.sql.plan;
 
-import org.orrery.sql.rule.OuterValues;
-import org.orrery.sql.rule.CorrelatedRows;
-import org.orrery.sql.algebra.ScanRel;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -19,7 +16,9 @@ import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.Reevaluation;
-
+import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.OuterValues;
 
 /**
  * A LATERAL that only reads tables and compares their rows with the left row, so that it can be a

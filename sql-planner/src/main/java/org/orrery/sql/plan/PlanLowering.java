@@ -63,12 +63,12 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.bounds.PartitionPruning;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.LogicalOptimizer;
 import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
-import org.orrery.sql.exec.scan.Pipelines;
 
 /**
  * Lowers rewritten algebra to a physical plan. Goes top down with the columns that are needed, so

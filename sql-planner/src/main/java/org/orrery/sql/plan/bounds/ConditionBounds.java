@@ -94,8 +94,7 @@ public final class ConditionBounds {
 
   /** Adds the bounds of an OR of which only one branch reads the row. */
   private void addSwitched(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
-    List<Expr> ofRow =
-        or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
+    List<Expr> ofRow = or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
     if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed(or)) {
       return;
     }
