@@ -213,6 +213,8 @@ final class PlacementFile {
       try (StoredFile file = shared.open(path, FileStore.Mode.WRITE)) {
         file.write(at, record(present, changed));
         file.sync();
+        // A sync returns before the file here is changed, and closing hides the end of the term.
+        long _ = file.length();
       }
     } else {
       Map<Long, KeeperSet> all = new HashMap<>(assignments);

@@ -1,6 +1,7 @@
 package org.orrery.cluster.keepers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.cluster.replica.SimReplicas;
 
 /** The placement as a follower reads it, against a map. */
 class PlacementFileTest {
@@ -59,6 +61,15 @@ class PlacementFileTest {
     next.write(disk, Map.of(3L, set(3)), rng);
 
     assertThat(read(new PlacementFile(disk, PATH))).containsOnlyKeys(1L, 3L);
+  }
+
+  @Test
+  void aWriteFailsWhenTheTermEndsBeforeTheLeaderCanReadIt() throws IOException {
+    leader.write(disk, Map.of(1L, set(1)), rng);
+
+    assertThatIOException()
+        .isThrownBy(
+            () -> leader.write(SimReplicas.deposedAfterASync(disk), Map.of(1L, set(2)), rng));
   }
 
   @Test

@@ -54,6 +54,25 @@ public final class SimReplicas {
     return files;
   }
 
+  /** A leader's files whose term ends once a write is agreed on, before it is made in them. */
+  public static FileStore deposedAfterASync(FileStore local) {
+    var made = new CompletableFuture<Boolean>();
+    return new ReplicatedFiles(
+        local,
+        new UndisputedAgreement() {
+          @Override
+          public CompletableFuture<?> propose(Change change) {
+            return made;
+          }
+
+          @Override
+          public CompletableFuture<?> whenDurable() {
+            made.completeExceptionally(ClusterMember.deposed());
+            return CompletableFuture.completedFuture(true);
+          }
+        });
+  }
+
   private static Replica open(FileStore store, long repeatedEnd) {
     try {
       ReplicaMark mark = ReplicaMark.find(store);
