@@ -144,6 +144,7 @@ final class Outages {
     }
     Clients.execute(leader, "CHECKPOINT");
     var _ = SteadyCosts.atRest(nodes::processorTime);
+    Path plain = follower.data().resolveSibling("plain");
     long bytes;
     try (var writer = SteadyWriter.start(List.of(leader), ledger)) {
       Thread.sleep(AWAY);
@@ -176,28 +177,38 @@ final class Outages {
           "%.1f s for %,d MB of files",
           seconds,
           bytes / 1_000_000);
-      putCopy(follower, seconds);
+      putCopy("beside the writer", follower, seconds);
       putPause("follower comes back, killed and wiped", writer.pause());
+      putWrite("beside the writer", plain, bytes);
     }
-    double plain = secondsToWrite(follower.data().resolveSibling("plain"), bytes);
-    table.put(
-        Setup.THREE,
-        "the disk: writing and syncing as many bytes",
-        "%.1f s, %.0f MB/s",
-        plain,
-        bytes / 1e6 / plain);
+    var _ = SteadyCosts.atRest(nodes::processorTime);
+    follower.wipe();
+    putCopy("without a writer", follower, secondsToReturn(name, leader));
+    var _ = SteadyCosts.atRest(nodes::processorTime);
+    putWrite("without a writer", plain, bytes);
     Clients.execute(leader, "DROP TABLE ballast");
   }
 
+  /** A writer takes more than one of two processors, from a plain write as from a copy. */
+  private void putWrite(String when, Path file, long bytes) throws IOException {
+    double seconds = secondsToWrite(file, bytes);
+    table.put(
+        Setup.THREE,
+        "the disk " + when + ": writing and syncing as many bytes",
+        "%.1f s, %.0f MB/s",
+        seconds,
+        bytes / 1e6 / seconds);
+  }
+
   /** Splits the time that a wiped node has taken, by what its log says of the copy. */
-  private void putCopy(OrreryServer node, double allSeconds) throws IOException {
+  private void putCopy(String when, OrreryServer node, double allSeconds) throws IOException {
     MatchResult copied = COPIED.matcher(Files.readString(node.log())).results().toList().getLast();
     double megabytes = Long.parseLong(copied.group(1)) / 1e6;
     double copy = Long.parseLong(copied.group(2)) / 1e6;
     double start = node.lastStart().toNanos() / 1e9;
     table.put(
         Setup.THREE,
-        "wiped node: its start; its copy; joining, catching up and its vote",
+        "wiped node " + when + ": its start; its copy; joining, catching up and its vote",
         "%.1f s; %.1f s, %.0f MB/s; %.1f s",
         start,
         copy,

@@ -69,6 +69,13 @@ final class KeptHandle implements StoredFile {
   }
 
   @Override
+  public void passCache() {
+    if (source instanceof OnDisk(StoredFile file)) {
+      file.passCache();
+    }
+  }
+
+  @Override
   public long length() throws IOException {
     while (true) {
       Source used = source;

@@ -212,13 +212,16 @@ final class FileCopy implements AutoCloseable {
   private void writeAll(Target target, Piece first, TrailingSyncs syncs) throws IOException {
     Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
     long askedEnd = PIECE_BYTES;
+    if (first.length() >= PIECE_BYTES) {
+      target.file().passCache();
+    }
     for (long offset = 0; offset < first.length(); offset += PIECE_BYTES) {
       for (; asked.size() < PIECES_AHEAD && askedEnd < first.length(); askedEnd += PIECE_BYTES) {
         asked.add(ask(target, askedEnd));
       }
       Piece piece = offset == 0 ? first : take(asked.removeFirst());
       if (piece.bytes().hasRemaining()) {
-        target.file().writeUncached(offset, piece.bytes());
+        target.file().write(offset, piece.bytes());
       }
       if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
         syncs.sync(target.file());

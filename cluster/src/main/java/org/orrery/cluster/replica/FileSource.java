@@ -72,7 +72,12 @@ final class FileSource {
       lock.lock();
       try {
         if (remaining.contains(path) && !kept.containsKey(path)) {
-          kept.put(path, openIfThere(path));
+          StoredFile file = openIfThere(path);
+          kept.put(path, file);
+          // Here, because no file loses its name before it is kept.
+          if (file != null && file.length() >= CopyMessages.PIECE_BYTES) {
+            file.passCache();
+          }
         }
         return kept.get(path);
       } finally {

@@ -18,12 +18,11 @@ public interface StoredFile extends AutoCloseable {
   void write(long offset, ByteBuffer source) throws IOException;
 
   /**
-   * As {@link #write}, for long pieces that nobody will read soon. They may go past the operating
-   * system's cache. The file must keep its name meanwhile, and still needs a {@link #sync}.
+   * Says that nobody will soon want the long pieces that are read or written from now on. They may
+   * then go past the operating system's cache; writes still need a {@link #sync}. The file must
+   * have had its name from its opening until this returns.
    */
-  default void writeUncached(long offset, ByteBuffer source) throws IOException {
-    write(offset, source);
-  }
+  default void passCache() {}
 
   /** Makes content and length durable (fdatasync). After an error the file must not be used. */
   void sync() throws IOException;

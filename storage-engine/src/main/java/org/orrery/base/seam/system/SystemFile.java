@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A file behind a {@link FileChannel} that survives interrupts. The JDK closes a channel for
@@ -31,18 +29,14 @@ final class SystemFile implements StoredFile {
    */
   private static final int ZERO_BYTES = 32 << 10;
 
-  private static final Logger LOG = LoggerFactory.getLogger(SystemFile.class);
-
   private final Path path;
   private final boolean isWritable;
   private final ReentrantLock reopening = new ReentrantLock();
   private volatile FileChannel channel;
   private volatile boolean isClosed;
 
-  /** False once a write past the cache has failed. The writer's. */
-  private boolean mayPassCache = true;
-
-  private volatile @Nullable UncachedWriter uncached;
+  /** Null until {@link #passCache}. */
+  private volatile @Nullable UncachedChannel uncached;
 
   private SystemFile(Path path, boolean isWritable, FileChannel channel) {
     this.path = path;
@@ -113,6 +107,10 @@ final class SystemFile implements StoredFile {
   @Override
   public int read(long offset, ByteBuffer target) throws IOException {
     int start = target.position();
+    UncachedChannel past = uncached;
+    if (past != null) {
+      past.read(offset, target);
+    }
     while (target.hasRemaining()) {
       int before = target.position();
       int count = perform(ch -> ch.read(target, offset + before - start));
@@ -126,6 +124,10 @@ final class SystemFile implements StoredFile {
   @Override
   public void write(long offset, ByteBuffer source) throws IOException {
     int start = source.position();
+    UncachedChannel past = uncached;
+    if (past != null) {
+      past.write(offset, source);
+    }
     while (source.hasRemaining()) {
       int before = source.position();
       try {
@@ -137,24 +139,15 @@ final class SystemFile implements StoredFile {
   }
 
   @Override
-  public void writeUncached(long offset, ByteBuffer source) throws IOException {
-    int start = source.position();
-    if (mayPassCache
-        && isWritable
-        && !isClosed
-        && UncachedWriter.fits(offset, source.remaining())) {
-      try {
-        if (uncached == null) {
-          uncached = new UncachedWriter(path);
-        }
-        uncached.write(offset, source);
-      } catch (IOException e) {
-        // Some file systems refuse. Any other error comes again with the ordinary write or sync.
-        LOG.debug("file.cache_not_passed", e);
-        mayPassCache = false;
+  public void passCache() {
+    reopening.lock();
+    try {
+      if (uncached == null && !isClosed) {
+        uncached = UncachedChannel.open(path, isWritable);
       }
+    } finally {
+      reopening.unlock();
     }
-    write(offset + source.position() - start, source);
   }
 
   /** A full disk is told by its message, which the C library may have translated. */

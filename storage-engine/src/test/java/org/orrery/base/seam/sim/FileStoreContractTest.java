@@ -61,15 +61,37 @@ class FileStoreContractTest {
     new SplittableRandom(1).nextBytes(content);
     try (StoredFile file = store.open(Path.of("file"), Mode.CREATE)) {
       file.preallocate(piece + 9);
-      file.writeUncached(piece, ByteBuffer.wrap(content, piece, piece).asReadOnlyBuffer());
-      file.writeUncached(2L * piece, ByteBuffer.wrap(content, 2 * piece, 5));
+      file.passCache();
+      file.write(piece, ByteBuffer.wrap(content, piece, piece).asReadOnlyBuffer());
+      file.write(2L * piece, ByteBuffer.wrap(content, 2 * piece, 5));
       Thread.currentThread().interrupt();
-      file.writeUncached(0, ByteBuffer.wrap(content, 0, piece));
+      file.write(0, ByteBuffer.wrap(content, 0, piece));
       assertThat(Thread.interrupted()).isTrue();
 
       var read = new byte[content.length];
       assertThat(file.read(0, ByteBuffer.wrap(read))).isEqualTo(content.length);
       assertThat(read).isEqualTo(content);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("stores")
+  void readsPastTheCacheSeeUnsyncedWritesAndKeepToTheirFile(FileStore store) throws IOException {
+    int piece = 1 << 16;
+    var content = new byte[piece + 5];
+    new SplittableRandom(1).nextBytes(content);
+    Path path = Path.of("file");
+    try (StoredFile written = store.open(path, Mode.CREATE);
+        StoredFile file = store.open(path, Mode.READ)) {
+      file.passCache();
+      written.write(0, ByteBuffer.wrap(content));
+      store.delete(path);
+      store.open(path, Mode.CREATE).close();
+
+      ByteBuffer read = ByteBuffer.allocate(3 + 2 * piece).position(3);
+      assertThat(file.read(0, read)).isEqualTo(content.length);
+      assertThat(read.flip().position(3)).isEqualTo(ByteBuffer.wrap(content));
+      assertThat(file.read(2L * piece, ByteBuffer.allocate(piece))).isEqualTo(-1);
     }
   }
 
