@@ -126,6 +126,44 @@ class BulkWritesTest {
     assertSame(found, written);
   }
 
+  @Test
+  void rowsThatLeftTheHeapAndAreTooFewForASegmentTakeTheLog() {
+    List<Row> written = wideRows(3_000);
+
+    List<Row> found =
+        afterCrash(
+            SERIES,
+            NodeOptions.DEFAULT,
+            () -> Fault.NONE,
+            lab -> {
+              commit(lab, written);
+              assertThat(lab.loggedBytes()).isGreaterThan(2 << 20);
+            });
+
+    assertSame(found, written);
+  }
+
+  /** Rows of 1 kB that hardly compress. */
+  private static List<Row> wideRows(int count) {
+    var random = new SplittableRandom(SEED);
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      var noise = new byte[750];
+      random.nextBytes(noise);
+      rows.add(row(i % BATCH_ROWS, Base64.getEncoder().encodeToString(noise), i));
+    }
+    return rows;
+  }
+
+  private static void commit(Lab lab, List<Row> rows) {
+    try (Transaction open = lab.begin()) {
+      for (int from = 0; from < rows.size(); from += 100) {
+        open.append(SERIES, TestTables.batch(rows.subList(from, from + 100)));
+      }
+      open.commit();
+    }
+  }
+
   /** The first segment takes nearly all memory for held rows, and the second is a small one. */
   @Test
   void wideRowsThatHardlyCompressSkipTheLog() {
@@ -142,14 +180,7 @@ class BulkWritesTest {
             base.restNanos(),
             base.volumeBytes(),
             base.keyFormatter());
-    int rowCount = 38_000;
-    var random = new SplittableRandom(SEED);
-    List<Row> written = new ArrayList<>();
-    for (int i = 0; i < rowCount; i++) {
-      var noise = new byte[750];
-      random.nextBytes(noise);
-      written.add(row(i % BATCH_ROWS, Base64.getEncoder().encodeToString(noise), i));
-    }
+    List<Row> written = wideRows(38_000);
 
     List<Row> found =
         afterCrash(
@@ -158,13 +189,8 @@ class BulkWritesTest {
             () -> Fault.NONE,
             lab -> {
               lab.followers().relieveLeader();
-              try (Transaction open = lab.begin()) {
-                for (int from = 0; from < rowCount; from += 100) {
-                  open.append(SERIES, TestTables.batch(written.subList(from, from + 100)));
-                }
-                open.commit();
-              }
-              assertThat(lab.loggedBytes()).isLessThan(rowCount);
+              commit(lab, written);
+              assertThat(lab.loggedBytes()).isLessThan(written.size());
             });
 
     assertSame(found, written);

@@ -23,6 +23,11 @@ public record OwnerWrite(
 
   /** A write of no rows to the same chunk. */
   public OwnerWrite withoutRows() {
-    return new OwnerWrite(place, schema, areSuccessors, BatchEntryCodec.empty(), 0, 0);
+    return with(BatchEntryCodec.empty(), 0, 0);
+  }
+
+  /** A write of other rows to the same chunk. */
+  public OwnerWrite with(byte[] otherRows, int count, long bytesDecoded) {
+    return new OwnerWrite(place, schema, areSuccessors, otherRows, count, bytesDecoded);
   }
 }

@@ -1,7 +1,6 @@
 package org.orrery.cluster.txn;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.owner.OwnerWrite;
 import org.orrery.cluster.shard.BulkSealer;
 import org.orrery.storage.api.lock.SessionLocks;
-import org.orrery.storage.hot.HotRows;
 
 /**
  * Keeps a large statement's rows out of the log of a cluster, where every byte goes to every node.
@@ -43,14 +41,11 @@ final class BulkWrites {
   /** The held rows of one chunk. */
   private static final class Load {
 
-    private final List<OwnerWrite> writes = new ArrayList<>();
-    private int rowCount;
-    private long decodedBytes;
-    private long bytes;
+    private final HeldRows rows = new HeldRows();
     private long lastWrite;
   }
 
-  private record Running(long chunkId, BulkSealer.Job job, long bytes) {}
+  private record Running(long chunkId, BulkSealer.Job job, HeldRows rows) {}
 
   private final BulkContext context;
   private final Owner owner;
@@ -95,10 +90,7 @@ final class BulkWrites {
     }
     Load load = Objects.requireNonNullElseGet(loads.remove(chunkId), Load::new);
     loads.put(chunkId, load);
-    load.writes.add(write);
-    load.rowCount += write.rowCount();
-    load.decodedBytes += write.decodedBytes();
-    load.bytes += write.rows().length;
+    load.rows.add(write);
     load.lastWrite = ++writeCount;
     context.memory().add(write.rows().length);
     // Segments in the making free their memory first. If the few rows that are held went to the log
@@ -108,7 +100,7 @@ final class BulkWrites {
     }
     if (context.memory().isFull()) {
       finish();
-    } else if (context.limits().areReachedBy(load.rowCount, load.decodedBytes)) {
+    } else if (context.limits().areReachedBy(load.rows.rowCount(), load.rows.decodedBytes())) {
       release(chunkId);
     }
   }
@@ -126,36 +118,42 @@ final class BulkWrites {
     if (load == null) {
       return;
     }
+    HeldRows rows = load.rows;
     BulkSealer.Job job =
-        context.isWorthASegment(load.decodedBytes, load.bytes) ? begin(load) : null;
-    loads.remove(chunkId);
+        context.isWorthASegment(rows.decodedBytes(), rows.bytes()) ? begin(rows) : null;
     if (job != null) {
-      running.addLast(new Running(chunkId, job, load.bytes));
+      loads.remove(chunkId);
+      running.addLast(new Running(chunkId, job, rows));
     } else {
-      context.memory().add(-load.bytes);
-      stage(load.writes);
+      List<OwnerWrite> writes = rows.writes();
+      loads.remove(chunkId);
+      free(rows);
+      stage(writes);
     }
   }
 
-  private BulkSealer.@Nullable Job begin(Load load) {
+  private void free(HeldRows rows) {
+    context.memory().add(-rows.bytes());
+    rows.close();
+  }
+
+  private BulkSealer.@Nullable Job begin(HeldRows rows) {
     while (running.size() >= JOBS_MAX) {
       publishOldest();
     }
-    OwnerWrite first = load.writes.getFirst();
+    OwnerWrite first = rows.head();
     int shard = first.place().shard();
     // A step without rows makes the chunk, gives it the schema, and has it await the outcome.
-    owner.stage().accept(shard, List.of(first.withoutRows()));
+    owner.stage().accept(shard, List.of(first));
     owner.window().awaitAll();
-    List<HotRows.Body> bodies = new ArrayList<>();
-    int rowCount = 0;
-    for (OwnerWrite write : load.writes) {
-      bodies.add(new HotRows.Body(rowCount, write.rowCount(), write.rows()));
-      rowCount += write.rowCount();
-    }
     return context
         .sealers()
         .get(shard - 1)
-        .begin(first.place().info().chunkId(), owner.id().getAsLong(), bodies, load.decodedBytes);
+        .begin(
+            first.place().info().chunkId(),
+            owner.id().getAsLong(),
+            rows.bodies(),
+            rows.decodedBytes());
   }
 
   /** In a chunk, staged rows come after all pending segments. */
@@ -172,7 +170,7 @@ final class BulkWrites {
     try {
       oldest.job().publish(owner.sub().getAsInt(), owner.session()::checkCancelled);
     } finally {
-      context.memory().add(-oldest.bytes());
+      free(oldest.rows());
     }
   }
 
@@ -186,11 +184,11 @@ final class BulkWrites {
 
   /** Drops the rows that no chunk has yet. */
   void clear() {
-    loads.values().forEach(load -> context.memory().add(-load.bytes));
+    loads.values().forEach(load -> free(load.rows));
     loads.clear();
     for (Running each : running) {
       each.job().abandon();
-      context.memory().add(-each.bytes());
+      free(each.rows());
     }
     running.clear();
   }

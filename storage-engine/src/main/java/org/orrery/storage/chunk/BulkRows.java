@@ -61,7 +61,8 @@ public record BulkRows(
     var slabs = new HotRows(schema);
     var reader = new BatchEntryCodec.Reader();
     for (HotRows.Body body : bodies) {
-      reader.open(body.bytes(), 0, body.bytes().length, schema);
+      byte[] bytes = body.array();
+      reader.open(bytes, 0, bytes.length, schema);
       for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
         slabs.append(batch);
       }

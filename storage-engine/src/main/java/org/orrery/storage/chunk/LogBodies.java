@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk;
 
+import java.lang.foreign.MemorySegment;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.hot.HotRows;
 import org.orrery.storage.mvcc.StagedRows;
@@ -26,7 +27,7 @@ public final class LogBodies {
       StagedRows.Part[] parts = version.begunBy(transactionId).parts();
       rows = parts[parts.length - 1].rows();
     }
-    rows.keep(new HotRows.Body(rows.rowCount() - rowCount, rowCount, body));
+    rows.keep(new HotRows.Body(rows.rowCount() - rowCount, rowCount, MemorySegment.ofArray(body)));
   }
 
   /** Keeps the bodies of parts whose rows were all appended to a table from {@code firstRow} on. */

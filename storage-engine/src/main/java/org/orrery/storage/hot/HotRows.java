@@ -1,5 +1,7 @@
 package org.orrery.storage.hot;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -31,8 +33,17 @@ public final class HotRows {
 
   private long bodyBytes;
 
-  /** Some of the rows as the log had them. Another node gets them without a second encoding. */
-  public record Body(int firstRow, int rowCount, byte[] bytes) {}
+  /**
+   * Some of the rows as the log had them. Another node gets them without a second encoding.
+   *
+   * @param bytes a whole array, or memory outside the heap
+   */
+  public record Body(int firstRow, int rowCount, MemorySegment bytes) {
+    /** The bytes in the heap; not to be changed. */
+    public byte[] array() {
+      return (byte[]) bytes.heapBase().orElseGet(() -> bytes.toArray(ValueLayout.JAVA_BYTE));
+    }
+  }
 
   public HotRows(TableSchema schema) {
     this.schema = schema;
@@ -148,7 +159,7 @@ public final class HotRows {
       bodies = new ArrayList<>();
     }
     bodies.add(body);
-    bodyBytes += body.bytes().length;
+    bodyBytes += body.bytes().byteSize();
   }
 
   /** The bodies that were kept. Any thread. */

@@ -133,7 +133,8 @@ final class SegmentOrder implements Supplier<byte @Nullable []> {
     while (nextRow < rowCount && piece.length() < PIECE_BYTES) {
       HotRows.Body kept = bodies.peekFirst();
       if (kept != null && kept.firstRow() == nextRow) {
-        writeBytes(bodies.removeFirst().bytes(), kept.bytes().length, piece);
+        byte[] body = bodies.removeFirst().array();
+        writeBytes(body, body.length, piece);
         nextRow += kept.rowCount();
       } else {
         encode(kept == null ? rowCount : kept.firstRow(), piece);
