@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +37,7 @@ import org.postgresql.util.PSQLException;
 class IngestIT {
   private static final String COPY = "COPY readings FROM STDIN";
   private static final String COUNT = "SELECT count(*) FROM readings";
-  private static final String PACKED = "orrery_cluster_parsed_rows_total";
+  static final String PACKED = "orrery_cluster_parsed_rows_total";
   private static final String WRITTEN = "orrery_cluster_written_segments_total";
 
   private static final Pattern LATE = Pattern.compile("work.failed .*(too slow|no answer)");
@@ -70,6 +71,7 @@ class IngestIT {
       interruptedCopiesLeaveNothing(cluster, follower);
       triggersAndSettingsCount(cluster, follower);
       longInsertsArePacked(cluster, follower);
+      aCancelledLongInsertLeavesNothing(cluster, follower);
       encryptedCopiesArePackedWhereTlsIsTheLeaders(cluster, leader, follower);
       followersSealAndMerge(cluster, leader, follower);
       aKilledNodeEndsOnlyTheOpenCopy(cluster, leader, follower);
@@ -83,7 +85,7 @@ class IngestIT {
         IntStream.range(0, 1_500)
             .mapToObj("('2024-01-02', %d)"::formatted)
             .collect(Collectors.joining(",", "INSERT INTO readings (time, n) VALUES ", ""));
-    double before = metric(cluster, follower, PACKED);
+    double before = cluster.metric(follower, PACKED);
     try (Connection session = cluster.connect(follower);
         Statement statement = session.createStatement()) {
       assertThat(statement.executeUpdate(insert)).isEqualTo(1_500);
@@ -93,9 +95,28 @@ class IngestIT {
       assertThat(statement.executeUpdate(insert)).isEqualTo(1_500);
       session.rollback();
     }
-    assertThat(metric(cluster, follower, PACKED)).isEqualTo(before + 3_000);
+    assertThat(cluster.metric(follower, PACKED)).isEqualTo(before + 3_000);
     assertThat(cluster.ask(follower, "SELECT sum(n) FROM readings")).containsExactly("2248500");
     var _ = cluster.ask(follower, "TRUNCATE readings");
+  }
+
+  /** The INSERT has written all other rows when it waits for the key of its last one. */
+  private static void aCancelledLongInsertLeavesNothing(OrreryCluster cluster, String follower)
+      throws SQLException {
+    try (var inserts = new LongInserts(cluster, follower);
+        Connection holder = cluster.connect(follower);
+        Statement statement = holder.createStatement()) {
+      statement.execute("BEGIN; INSERT INTO keyed VALUES (" + inserts.lastKey() + ")");
+      var state = CompletableFuture.supplyAsync(inserts::outcome, Thread.ofPlatform()::start);
+      String waiting = "SELECT 1 FROM pg_locks WHERE NOT granted";
+      OrreryCluster.eventually("a wait", () -> !cluster.ask(follower, waiting).isEmpty());
+      inserts.cancel();
+
+      assertThat(state.join()).isEqualTo("57014 packed");
+      statement.execute("ROLLBACK");
+      assertThat(inserts.outcome()).isEqualTo("00000 packed");
+      inserts.verify();
+    }
   }
 
   /** The options with which all nodes show clients the same certificate. */
@@ -111,17 +132,17 @@ class IngestIT {
   private static void encryptedCopiesArePackedWhereTlsIsTheLeaders(
       OrreryCluster cluster, String leader, String follower) throws SQLException {
     var _ = cluster.ask(leader, "CREATE ROLE loader SUPERUSER LOGIN PASSWORD 'secret'");
-    double before = metric(cluster, follower, PACKED);
+    double before = cluster.metric(follower, PACKED);
 
     String older = "ALTER SYSTEM SET ssl_max_protocol_version = 'TLSv1.2'";
     assertThat(copyEncrypted(cluster, follower, older, "SELECT pg_reload_conf()"))
         .isEqualTo("TLSv1.3");
-    assertThat(metric(cluster, follower, PACKED)).isEqualTo(before + 5_000);
+    assertThat(cluster.metric(follower, PACKED)).isEqualTo(before + 5_000);
 
     // The follower's options differ from the leader's now, and the leader's count.
     assertThat(copyEncrypted(cluster, follower, "ALTER ROLE loader PASSWORD NULL"))
         .isEqualTo("TLSv1.2");
-    assertThat(metric(cluster, follower, PACKED)).isEqualTo(before + 5_000);
+    assertThat(cluster.metric(follower, PACKED)).isEqualTo(before + 5_000);
   }
 
   /** Copies rows, runs statements and reads more than a socket holds; the version of TLS. */
@@ -166,16 +187,6 @@ class IngestIT {
     return copy;
   }
 
-  private static double metric(OrreryCluster cluster, String node, String name) {
-    return cluster
-        .get(node, "/metrics")
-        .body()
-        .lines()
-        .filter(line -> line.startsWith(name + " "))
-        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-        .sum();
-  }
-
   private static void errorsAreTheLeaders(OrreryCluster cluster, String leader, String follower)
       throws SQLException {
     try (Connection direct = cluster.connect(leader);
@@ -192,7 +203,7 @@ class IngestIT {
         assertThat(shown(met)).isEqualTo(shown(wanted)).contains("line 2501");
       }
     }
-    assertThat(metric(cluster, follower, PACKED)).isGreaterThanOrEqualTo(5 * 2_048);
+    assertThat(cluster.metric(follower, PACKED)).isGreaterThanOrEqualTo(5 * 2_048);
     assertThat(cluster.ask(follower, COUNT)).containsExactly("0");
   }
 
@@ -245,7 +256,7 @@ class IngestIT {
     DoubleSupplier written =
         () ->
             cluster.others(leader).stream()
-                .mapToDouble(node -> metric(cluster, node, WRITTEN))
+                .mapToDouble(node -> cluster.metric(node, WRITTEN))
                 .sum();
     double before = written.getAsDouble();
     OrreryCluster.eventually(

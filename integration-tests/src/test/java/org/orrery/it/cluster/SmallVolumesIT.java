@@ -48,18 +48,23 @@ class SmallVolumesIT {
         String second =
             cluster.others(first).stream().filter(name -> !name.equals(leader)).toList().getFirst();
 
-        volumes.get(NAMES.indexOf(second)).fill(8);
+        try (var inserts = new LongInserts(cluster, second)) {
+          volumes.get(NAMES.indexOf(second)).fill(8);
+          OrreryCluster.eventually("refused rows", () -> refusesRows(cluster, leader));
+          OrreryCluster.eventually(
+              "refused packed rows", () -> inserts.outcome().equals("53100 packed"));
+          assertThat(cluster.answer(first, "SELECT sum(balance) FROM accounts"))
+              .containsExactly("1100");
+          var _ = cluster.ask(leader, "DROP TABLE ballast");
 
-        OrreryCluster.eventually("refused rows", () -> refusesRows(cluster, leader));
-        assertThat(cluster.answer(first, "SELECT sum(balance) FROM accounts"))
-            .containsExactly("1100");
-        var _ = cluster.ask(leader, "DROP TABLE ballast");
-
-        for (SmallVolume volume : volumes) {
-          volume.free();
+          for (SmallVolume volume : volumes) {
+            volume.free();
+          }
+          clients.awaitProgress();
+          cluster.awaitWhole();
+          OrreryCluster.eventually("packed rows", () -> inserts.outcome().equals("00000 packed"));
+          inserts.verify();
         }
-        clients.awaitProgress();
-        cluster.awaitWhole();
         copyToFullVolume(cluster, first, volumes.get(NAMES.indexOf(first)), clients);
         clients.verify(first);
         assertThat(cluster.ask(first, "SELECT to_regclass('ballast')")).containsExactly("null");

@@ -224,6 +224,16 @@ public final class OrreryCluster implements AutoCloseable {
     }
   }
 
+  /** The value of a node's metric that has no labels. */
+  public double metric(String name, String metric) {
+    return get(name, "/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(metric + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(metric.length())))
+        .sum();
+  }
+
   /** What a node has logged. */
   public String log(String name) {
     try {
