@@ -15,7 +15,10 @@ import org.orrery.bench.process.OrreryServer;
 import org.orrery.bench.process.PostgresServer;
 import org.orrery.bench.process.ProcessFacts;
 
-/** Measures the setups one after the other, so that only one runs at a time, and prints a table. */
+/**
+ * Measures the setups and prints a table. Only one setup runs at a time, except for {@link
+ * Spreading}.
+ */
 public final class Survival {
 
   private static final List<String> POSTGRES_SETTINGS =
@@ -186,21 +189,24 @@ public final class Survival {
   private void spread() throws IOException, InterruptedException {
     try (var metrics = new HostMetrics(plan.hosts())) {
       var spreading = new Spreading(metrics, table, plan);
-      if (plan.setups().contains(Setup.ONE)) {
-        withNodes(
-            nodes -> {
-              nodes.startAlone("a");
-              spreading.measure(Setup.ONE, nodes, List.of("a"));
-            });
-      }
-      if (plan.setups().contains(Setup.THREE)) {
-        withNodes(
-            nodes -> {
-              NodeProcesses.NAMES.forEach(nodes::startMember);
-              spreading.measure(Setup.THREE, nodes, Outages.awaitWhole(nodes));
-            });
-      }
+      withNodes(one -> withNodes(three -> spread(spreading, one, three)));
     }
+  }
+
+  private void spread(Spreading spreading, NodeProcesses one, NodeProcesses three)
+      throws SQLException, IOException, InterruptedException {
+    if (plan.setups().contains(Setup.ONE)) {
+      one.startAlone("a");
+      spreading.add(Setup.ONE, one, List.of("a"));
+    }
+    if (plan.setups().contains(Setup.THREE)) {
+      // Else the lone node's turn at loading would make the followers shrink and regrow their
+      // heaps.
+      three.keepHeaps();
+      NodeProcesses.NAMES.forEach(three::startMember);
+      spreading.add(Setup.THREE, three, Outages.awaitWhole(three));
+    }
+    spreading.measure();
   }
 
   private void grow(NodeProcesses nodes, Readings readings)

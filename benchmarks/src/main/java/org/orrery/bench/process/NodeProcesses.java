@@ -15,6 +15,7 @@ public final class NodeProcesses implements AutoCloseable {
 
   private final Options options;
   private final Map<String, OrreryServer> nodes = new LinkedHashMap<>();
+  private boolean keepsHeaps;
 
   /**
    * How nodes are started.
@@ -28,6 +29,11 @@ public final class NodeProcesses implements AutoCloseable {
   /** No node runs yet. */
   public NodeProcesses(Options options) {
     this.options = options;
+  }
+
+  /** Nodes that are started from now on do not give their heaps back while they idle. */
+  public void keepHeaps() {
+    keepsHeaps = true;
   }
 
   /** Starts a node on an empty directory. It listens when this returns, and may not serve yet. */
@@ -51,11 +57,15 @@ public final class NodeProcesses implements AutoCloseable {
   }
 
   private void start(String name, String... arguments) {
-    nodes.put(
-        name,
-        options.usesLauncher()
-            ? OrreryServer.launch(options.heap(), arguments)
-            : OrreryServer.start(options.heap(), arguments));
+    OrreryServer node;
+    if (!options.usesLauncher()) {
+      node = OrreryServer.start(options.heap(), arguments);
+    } else if (keepsHeaps) {
+      node = OrreryServer.launchKeepingHeap(options.heap(), arguments);
+    } else {
+      node = OrreryServer.launch(options.heap(), arguments);
+    }
+    nodes.put(name, node);
   }
 
   /** A node as {@code name=host:port}. */

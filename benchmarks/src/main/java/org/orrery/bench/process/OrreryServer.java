@@ -38,6 +38,9 @@ public final class OrreryServer implements AutoCloseable {
 
   private static final Pattern HEAP_USED = Pattern.compile("used (\\d+)K");
 
+  /** The variable from which the launcher takes flags for the JVM. */
+  private static final String JAVA_OPTIONS = "ORRERY_JAVA_OPTS";
+
   private static final Duration BUILD_MAX = Duration.ofMinutes(15);
   private static final Duration START_MAX = Duration.ofMinutes(3);
   private static final Duration STOP_MAX = Duration.ofMinutes(3);
@@ -128,11 +131,27 @@ public final class OrreryServer implements AutoCloseable {
 
   /** As {@link #launch}, by the launcher of any version. */
   public static OrreryServer launchBy(Path launcher, String heap, String... options) {
+    return launchBy(launcher, Map.of(), heap, options);
+  }
+
+  /** As {@link #launch}, but a follower does not give its heap back when it idles. */
+  static OrreryServer launchKeepingHeap(String heap, String... options) {
+    Map<String, String> flags = Map.of(JAVA_OPTIONS, heapFlag(heap) + " -Dorrery.trim=false");
+    return launchBy(Checkout.launcher(), flags, heap, options);
+  }
+
+  private static OrreryServer launchBy(
+      Path launcher, Map<String, String> environment, String heap, String... options) {
     Commands.run(List.of(launcher.toString(), "--version"), BUILD_MAX);
     OrreryServer server = create(heap, List.of(options));
     server.launcher = launcher;
+    server.environment.putAll(environment);
     server.start();
     return server;
+  }
+
+  private static String heapFlag(String heap) {
+    return heap.equals(DEFAULT_HEAP) ? "" : "-Xmx" + heap;
   }
 
   private static OrreryServer create(String heap, List<String> options) {
@@ -196,7 +215,7 @@ public final class OrreryServer implements AutoCloseable {
       line.addAll(List.of("-D", data.toString(), "-p", "0", "-c", "unix_socket_directories="));
       line.addAll(options);
       var builder = new ProcessBuilder(line);
-      builder.environment().put("ORRERY_JAVA_OPTS", heap.equals(DEFAULT_HEAP) ? "" : "-Xmx" + heap);
+      builder.environment().put(JAVA_OPTIONS, heapFlag(heap));
       builder.environment().putAll(environment);
       Process started =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
