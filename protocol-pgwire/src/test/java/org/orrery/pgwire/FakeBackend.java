@@ -1,6 +1,7 @@
 package org.orrery.pgwire;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +22,10 @@ public final class FakeBackend implements SessionBackend {
 
   private final ScramVerifier verifier;
   final Map<String, String> lastParameters = new ConcurrentHashMap<>();
+
+  /** Sessions end only once this is complete. */
+  volatile CompletableFuture<Void> mayClose = CompletableFuture.completedFuture(null);
+
   final AtomicInteger openSessions = new AtomicInteger();
   final AtomicInteger cancels = new AtomicInteger();
 

@@ -308,6 +308,7 @@ final class FakeBackendSession implements BackendSession {
 
   @Override
   public void close() {
+    backend.mayClose.join();
     if (!isClosed) {
       isClosed = true;
       backend.openSessions.decrementAndGet();

@@ -1,14 +1,18 @@
 package org.orrery.pgwire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.orrery.pgwire.RawClient.Reply;
 import org.orrery.pgwire.codec.WireLimits;
 
@@ -115,6 +119,30 @@ class RawProtocolTest {
           .containsEntry("jit", "off")
           .containsEntry("client_encoding", "UTF8")
           .doesNotContainKey("options");
+    }
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aSessionThatOutlastsItsServerReleasesAClientThatStillWrites() throws IOException {
+    try (var hasty =
+            new TestServer(new PgServerConfig(1, 1, Duration.ofSeconds(30), Duration.ofMillis(1)));
+        RawClient client = hasty.raw()) {
+      hasty.backend.mayClose = new CompletableFuture<>();
+      client.login();
+      client.send(RawClient.query("set"));
+      client.untilReady();
+
+      hasty.server().close();
+      hasty.backend.mayClose.complete(null);
+
+      assertThatThrownBy(
+              () -> {
+                while (true) {
+                  client.send(new byte[1 << 16]);
+                }
+              })
+          .isInstanceOf(IOException.class);
     }
   }
 

@@ -301,11 +301,12 @@ public final class ClientConnection implements Runnable {
         bare, arrival, tls == null ? null : tls.engine(), inbound.giveBack(), unread, note);
   }
 
+  /** The system keeps even a closed channel's connection until this has been done. */
   private void leaveSocket() {
     if (socket != null) {
-      inbound.discard();
       outbound.writeAlone(null);
       socket.close();
+      inbound.discard();
     }
   }
 

@@ -167,7 +167,7 @@ final class InboundBytes implements ByteSource {
       }
       if (isBusy && wasBusy) {
         isLoopReading = true;
-        channel.config().setAutoRead(true);
+        letLoopRead();
       }
       wasBusy = isBusy;
     } finally {
@@ -332,7 +332,7 @@ final class InboundBytes implements ByteSource {
       resumeIfRoom();
       if (!isLoopReading) {
         isLoopReading = true;
-        channel.config().setAutoRead(true);
+        letLoopRead();
       }
     } finally {
       lock.unlock();
@@ -393,6 +393,13 @@ final class InboundBytes implements ByteSource {
   private void resumeIfRoom() {
     if (isPaused && heldBytes <= limitBytes / 2) {
       isPaused = false;
+      letLoopRead();
+    }
+  }
+
+  /** A session may outlast its server, whose event loops have ended after closing all channels. */
+  private void letLoopRead() {
+    if (channel.isOpen()) {
       channel.config().setAutoRead(true);
     }
   }
