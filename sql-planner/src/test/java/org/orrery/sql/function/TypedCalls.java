@@ -52,6 +52,15 @@ public final class TypedCalls {
 
   /** The result of a scalar function that is not in the registry. */
   public static Operand call(FunctionDef function, Operand... arguments) {
+    return call(CONTEXT, function, arguments);
+  }
+
+  /** The result of a scalar function in a session with another time zone than UTC. */
+  public static Operand callIn(String zone, FunctionDef function, Operand... arguments) {
+    return call(new FakeContext(zone), function, arguments);
+  }
+
+  private static Operand call(FakeContext context, FunctionDef function, Operand... arguments) {
     List<SqlType> types = types(arguments);
     SqlType type = actual(function.returnType(), types);
     if (function.isStrict() && Stream.of(arguments).anyMatch(Operand::isNull)) {
@@ -61,7 +70,7 @@ public final class TypedCalls {
     ((Implementation.Scalar) function.implementation())
         .kernel()
         .forTypes(types, type)
-        .evaluate(CONTEXT, vectors(arguments), new int[] {ROW}, 1, result);
+        .evaluate(context, vectors(arguments), new int[] {ROW}, 1, result);
     return new Operand(type, result.get(ROW));
   }
 

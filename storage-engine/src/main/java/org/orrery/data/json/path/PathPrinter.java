@@ -40,6 +40,9 @@ final class PathPrinter {
         quoted(name);
       }
       case PathItem.Start start -> text.append(start);
+      case PathItem.Not _, PathItem.IsUnknown _, PathItem.Exists _ when hasAccessors ->
+          // PostgreSQL leaves these out, but paths are stored as this text and parsed again.
+          inParentheses(PathExpression.of(item));
       case PathItem.Not(var argument) -> {
         text.append('!');
         inParentheses(argument);
