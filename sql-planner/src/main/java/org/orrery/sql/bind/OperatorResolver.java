@@ -72,7 +72,7 @@ final class OperatorResolver {
   private List<OperatorDef> named(OperatorName name, int position) {
     String symbol = name.symbol();
     if (name.schema().isEmpty()) {
-      List<OperatorDef> users = analysis.functions.usersOperators(symbol);
+      List<OperatorDef> users = defined(symbol);
       List<OperatorDef> builtin = builtIn(symbol);
       return users.isEmpty() || analysis.searchPath().isOfCatalog()
           ? builtin
@@ -87,7 +87,7 @@ final class OperatorResolver {
       return builtIn(symbol);
     }
     List<OperatorDef> named =
-        Stream.concat(builtIn(symbol).stream(), analysis.functions.usersOperators(symbol).stream())
+        Stream.concat(builtIn(symbol).stream(), defined(symbol).stream())
             .filter(each -> isIn(each, schema))
             .toList();
     if (named.isEmpty()) {
@@ -96,6 +96,13 @@ final class OperatorResolver {
       TypeResolver.requireSchemaOf(qualified, analysis.catalog, position);
     }
     return named;
+  }
+
+  /** Users' operators without the shells. */
+  private List<OperatorDef> defined(String symbol) {
+    return analysis.functions.usersOperators(symbol).stream()
+        .filter(each -> !each.isShell())
+        .toList();
   }
 
   private List<OperatorDef> builtIn(String symbol) {
@@ -197,6 +204,14 @@ final class OperatorResolver {
 
   private OrreryException undefined(
       OperatorName name, @Nullable SqlType left, SqlType right, int position) {
+    if (analysis.functions.usersOperators(name.symbol()).stream()
+        .anyMatch(each -> each.isShell() && each.left() == left && each.right() == right)) {
+      return OrreryException.of(
+              SqlState.UNDEFINED_FUNCTION,
+              "operator is only a shell: %s",
+              signature(name, left, right))
+          .at(position);
+    }
     return OrreryException.of(
             SqlState.UNDEFINED_FUNCTION,
             "operator does not exist: %s",
@@ -229,7 +244,7 @@ final class OperatorResolver {
     SqlType leftDomain = left == null ? null : left.declared();
     boolean isOwn =
         ((leftDomain != null && leftDomain.isConstrained()) || right.declared().isConstrained())
-            && analysis.functions.usersOperators(name.symbol()).stream()
+            && defined(name.symbol()).stream()
                 .anyMatch(each -> each.left() == leftDomain && each.right() == right.declared());
     if (isOwn) {
       return resolve(name, leftDomain, right.declared(), position);

@@ -90,8 +90,18 @@ public interface Catalog {
   /** An index by OID, or null. */
   @Nullable IndexEntry index(int oid);
 
-  /** A table's indexes, by OID. */
+  /** A table's indexes but the invalid ones, by OID. */
   List<IndexEntry> indexes(int tableOid);
+
+  /** A table's invalid indexes, by OID. Only commands and system catalogs know of them. */
+  default List<IndexEntry> invalidIndexes(int tableOid) {
+    return List.of();
+  }
+
+  /** A table's indexes, and then its invalid ones. */
+  default List<IndexEntry> allIndexes(int tableOid) {
+    return Stream.concat(indexes(tableOid).stream(), invalidIndexes(tableOid).stream()).toList();
+  }
 
   /** All indexes but the indexes of chunks, by OID. */
   default Collection<IndexEntry> indexes() {

@@ -33,6 +33,7 @@ abstract class CatalogMaps {
   PersistentMap<Name, Relation> relationsByName = PersistentMap.empty(Name.ORDER);
   PersistentMap<Long, TableEntry> hypertables = PersistentMap.empty(Long::compare);
   PersistentMap<Integer, List<IndexEntry>> indexesByTable = PersistentMap.byOid();
+  PersistentMap<Integer, List<IndexEntry>> invalidByTable = PersistentMap.byOid();
   PersistentMap<Integer, List<SequenceEntry>> sequencesByTable = PersistentMap.byOid();
   PersistentMap<Integer, List<ForeignKeyEntry>> foreignKeysByTable = PersistentMap.byOid();
   PersistentMap<Integer, List<ForeignKeyEntry>> foreignKeysByReferenced = PersistentMap.byOid();
@@ -61,6 +62,7 @@ abstract class CatalogMaps {
     this.relationsByName = other.relationsByName;
     this.hypertables = other.hypertables;
     this.indexesByTable = other.indexesByTable;
+    this.invalidByTable = other.invalidByTable;
     this.sequencesByTable = other.sequencesByTable;
     this.foreignKeysByTable = other.foreignKeysByTable;
     this.foreignKeysByReferenced = other.foreignKeysByReferenced;
@@ -94,6 +96,8 @@ abstract class CatalogMaps {
           sequencesByTable = with(sequencesByTable, sequence.tableOid(), sequence, BY_OID);
         }
       }
+      case IndexEntry index when index.isInvalid() ->
+          invalidByTable = with(invalidByTable, index.tableOid(), index, BY_OID);
       case IndexEntry index ->
           indexesByTable = with(indexesByTable, index.tableOid(), index, BY_OID);
       case ForeignKeyEntry key -> {
@@ -119,6 +123,11 @@ abstract class CatalogMaps {
         // The index of entries has all that these are looked up by.
       }
     }
+  }
+
+  /** See {@link Catalog#invalidIndexes}. */
+  public List<IndexEntry> invalidIndexes(int tableOid) {
+    return invalidByTable.getOrDefault(tableOid, List.of());
   }
 
   private static boolean isIndexed(CatalogEntry entry) {
@@ -151,6 +160,8 @@ abstract class CatalogMaps {
         removeRelation(sequence);
         sequencesByTable = without(sequencesByTable, sequence.tableOid(), sequence);
       }
+      case IndexEntry index when index.isInvalid() ->
+          invalidByTable = without(invalidByTable, index.tableOid(), index);
       case IndexEntry index -> indexesByTable = without(indexesByTable, index.tableOid(), index);
       case ForeignKeyEntry key -> {
         foreignKeysByTable = without(foreignKeysByTable, key.tableOid(), key);

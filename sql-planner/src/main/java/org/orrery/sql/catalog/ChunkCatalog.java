@@ -158,6 +158,11 @@ public final class ChunkCatalog implements Catalog {
   }
 
   @Override
+  public List<IndexEntry> invalidIndexes(int tableOid) {
+    return catalog.invalidIndexes(tableOid);
+  }
+
+  @Override
   public List<ForeignKeyEntry> foreignKeys(int tableOid) {
     return chunks.containsKey(tableOid)
         ? foreignKeys.stream().filter(each -> each.tableOid() == tableOid).toList()

@@ -23,6 +23,9 @@ import org.orrery.data.type.SqlType;
  *     none
  * @param exclusion how that is checked when storage does not enforce it; null when it does
  * @param parameters {@code name=value}, as {@code pg_class.reloptions} shows them
+ * @param columnNames of its own columns, once they differ from what the keys suggest; else empty
+ * @param isInvalid whether its concurrent creation failed: it holds and refuses no rows until
+ *     REINDEX
  */
 public record IndexEntry(
     int oid,
@@ -38,7 +41,9 @@ public record IndexEntry(
     boolean isPrimary,
     int constraintOid,
     @Nullable RowExclusion exclusion,
-    List<String> parameters)
+    List<String> parameters,
+    List<String> columnNames,
+    boolean isInvalid)
     implements CatalogEntry {
 
   /** The access method when none is asked for. */
@@ -48,6 +53,42 @@ public record IndexEntry(
     keys = List.copyOf(keys);
     included = List.copyOf(included);
     parameters = List.copyOf(parameters);
+    columnNames = List.copyOf(columnNames);
+  }
+
+  /** A valid index whose columns are named after its keys. */
+  public IndexEntry(
+      int oid,
+      int schemaOid,
+      String name,
+      int tableOid,
+      String method,
+      List<Key> keys,
+      List<Integer> included,
+      @Nullable String predicateSql,
+      boolean isUnique,
+      boolean nullsNotDistinct,
+      boolean isPrimary,
+      int constraintOid,
+      @Nullable RowExclusion exclusion,
+      List<String> parameters) {
+    this(
+        oid,
+        schemaOid,
+        name,
+        tableOid,
+        method,
+        keys,
+        included,
+        predicateSql,
+        isUnique,
+        nullsNotDistinct,
+        isPrimary,
+        constraintOid,
+        exclusion,
+        parameters,
+        List.of(),
+        false);
   }
 
   /** A B-tree index over all rows. */
@@ -151,6 +192,20 @@ public record IndexEntry(
   public IndexEntry withParameters(List<String> newParameters) {
     var copy = new Copy();
     copy.parameters = newParameters;
+    return copy.build();
+  }
+
+  /** A copy with other names of its own columns. */
+  public IndexEntry withColumnNames(List<String> names) {
+    var copy = new Copy();
+    copy.columnNames = names;
+    return copy.build();
+  }
+
+  /** A copy that is invalid, or valid. */
+  public IndexEntry asInvalid(boolean isSo) {
+    var copy = new Copy();
+    copy.isInvalid = isSo;
     return copy.build();
   }
 
@@ -347,6 +402,8 @@ public record IndexEntry(
     int constraintOid = IndexEntry.this.constraintOid;
     @Nullable RowExclusion exclusion = IndexEntry.this.exclusion;
     List<String> parameters = IndexEntry.this.parameters;
+    List<String> columnNames = IndexEntry.this.columnNames;
+    boolean isInvalid = IndexEntry.this.isInvalid;
 
     IndexEntry build() {
       return new IndexEntry(
@@ -363,7 +420,9 @@ public record IndexEntry(
           isPrimary,
           constraintOid,
           exclusion,
-          parameters);
+          parameters,
+          columnNames,
+          isInvalid);
     }
   }
 }

@@ -5,7 +5,8 @@ package org.orrery.sql.catalog;
  *
  * @param left OID of the left operand's type; 0 for a prefix operator
  * @param right OID of the right operand's type
- * @param function OID of the function that computes it
+ * @param function OID of the function that computes it; 0 for a shell, which only keeps a name that
+ *     another operator has given as its commutator or negator
  * @param commutator symbol of the operator that gives the same with its operands turned round;
  *     empty for none. The operator need not exist.
  * @param negator symbol of the operator that gives the opposite, likewise

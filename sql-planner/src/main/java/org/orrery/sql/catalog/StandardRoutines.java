@@ -10,14 +10,14 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 /** Functions that PostgreSQL has in every database, written in its languages. */
 final class StandardRoutines {
 
-  /** Leaves updates out that change nothing. */
+  /** Leaves updates out that change no byte: equal values may still differ in their form. */
   private static final RoutineEntry SUPPRESS_REDUNDANT_UPDATES =
       trigger(
           1291,
           "suppress_redundant_updates_trigger",
           """
           BEGIN
-            IF NEW IS NOT DISTINCT FROM OLD THEN
+            IF NEW OPERATOR(pg_catalog.*=) OLD THEN
               RETURN NULL;
             END IF;
             RETURN NEW;

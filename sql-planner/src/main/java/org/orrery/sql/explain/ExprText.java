@@ -36,7 +36,9 @@ final class ExprText {
   ExprText(FunctionRegistry functions, FormatSettings format) {
     this.format = format;
     for (OperatorDef operator : functions.allOperators()) {
-      operators.putIfAbsent(operator.function().oid(), operator.name());
+      if (!operator.isShell()) {
+        operators.putIfAbsent(operator.function().oid(), operator.name());
+      }
     }
     for (CastDef cast : functions.allCasts()) {
       FunctionDef function = cast.function();

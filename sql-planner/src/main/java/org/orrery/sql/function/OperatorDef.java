@@ -1,5 +1,6 @@
 package org.orrery.sql.function;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -36,6 +37,28 @@ public record OperatorDef(
    * @param join OID of a function that estimates the rows of joins, or 0
    */
   public record Made(int owner, int restriction, int join, boolean canMerge, boolean canHash) {}
+
+  /** Stands for the missing function of a shell. */
+  public static final FunctionDef NO_FUNCTION =
+      new FunctionDef(
+          0,
+          "pg_catalog",
+          "-",
+          List.of(),
+          List.of(),
+          List.of(),
+          false,
+          BuiltinTypes.VOID,
+          List.of(),
+          false,
+          FunctionDef.Volatility.VOLATILE,
+          false,
+          new FunctionDef.Implementation.Planned("operator is only a shell"));
+
+  /** Whether it is only a name that another operator has given as its commutator or negator. */
+  public boolean isShell() {
+    return function.equals(NO_FUNCTION);
+  }
 
   /** Whether a user made it. */
   public boolean isUsers() {

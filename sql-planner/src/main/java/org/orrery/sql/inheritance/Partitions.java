@@ -94,7 +94,7 @@ public final class Partitions {
 
   private static List<String> in(Part column, List<String> values) {
     List<String> known = values.stream().filter(value -> !value.equals("NULL")).toList();
-    String isNull = "(" + column.sql() + " IS NULL)";
+    String isNull = nullTest(column, true);
     if (known.isEmpty()) {
       return List.of(isNull);
     }
@@ -105,12 +105,19 @@ public final class Partitions {
                 .map(value -> typed(column, value))
                 .collect(Collectors.joining(", ", "(" + operand(column) + " = ANY (ARRAY[", "]))"));
     return known.size() == values.size()
-        ? List.of("(" + column.sql() + " IS NOT NULL)", isKnown)
+        ? List.of(nullTest(column, false), isKnown)
         : List.of(any(List.of(isNull, isKnown)));
   }
 
   private static Stream<String> notNull(List<Part> columns) {
-    return columns.stream().map(column -> "(" + column.sql() + " IS NOT NULL)");
+    return columns.stream().map(column -> nullTest(column, false));
+  }
+
+  /** IS NULL would look into the fields of a composite key. */
+  private static String nullTest(Part column, boolean isNull) {
+    String test =
+        column.type().isRow() ? (isNull ? "NOT " : "") + "DISTINCT FROM " : isNull ? "" : "NOT ";
+    return "(" + column.sql() + " IS " + test + "NULL)";
   }
 
   /** The conditions of a range for a key without NULLs. */

@@ -125,7 +125,7 @@ public final class RowWriter {
       return catalog.indexes();
     }
     var indexes = new ArrayList<IndexEntry>();
-    found(oids, catalog::indexes).forEach(indexes::addAll);
+    found(oids, catalog::allIndexes).forEach(indexes::addAll);
     return indexes;
   }
 

@@ -30,6 +30,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.ReadableColumns;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -206,22 +207,36 @@ final class ExcludingRows {
       return;
     }
     var pairs = new ArrayList<Pair>();
-    if (complete.size() == 1) {
-      if (!isAlone(constraint, columns, written, complete.row(0))) {
-        pairs.addAll(ofOne(constraint, columns, written, complete.row(0)));
-      }
-    } else if (!complete.isEmpty()) {
-      String among =
-          "("
-              + list(columns.size(), ", ", i -> "a.w" + i)
-              + ") IN (SELECT * FROM ROWS FROM ("
-              + list(columns.size(), ", ", i -> "pg_catalog.unnest($" + (i + 1) + ")")
-              + ") AS k)";
-      List<SqlType> types = complete.types().stream().map(KeySet::arrayOf).toList();
-      pairs.addAll(lasting(constraint, among, types, complete.arrays(written)));
+    for (KeySet part : complete.isEmpty() ? List.<KeySet>of() : complete.parts()) {
+      pairs.addAll(ofComplete(constraint, columns, part));
     }
     others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
     refuse(constraint, pairs);
+  }
+
+  /** The rows in the way of written rows that have no NULL in the constraint's columns. */
+  private List<Pair> ofComplete(Constraint constraint, List<Integer> columns, KeySet keys) {
+    RowStore written = keys.store();
+    if (keys.size() == 1) {
+      return isAlone(constraint, columns, written, keys.row(0))
+          ? List.of()
+          : ofOne(constraint, columns, written, keys.row(0));
+    }
+    int count = columns.size();
+    String among =
+        "(%s) IN (SELECT %s FROM %s(%s))"
+            .formatted(
+                list(count, ", ", i -> comparable("a.w" + i, keys.types().get(i))),
+                list(count, ", ", i -> comparable("k.w" + i, keys.types().get(i))),
+                ReferenceSql.rows(count),
+                list(count, ", ", i -> "w" + i));
+    List<SqlType> types = keys.types().stream().map(KeySet::arrayOf).toList();
+    return lasting(constraint, among, types, keys.arrays(written));
+  }
+
+  /** A value by which a written row is found again: its text, where its type has no equality. */
+  private static String comparable(String value, SqlType type) {
+    return TypeEquality.exists(type) ? value : value + "::pg_catalog.text";
   }
 
   /**
@@ -324,7 +339,11 @@ final class ExcludingRows {
     var conditions = new ArrayList<String>();
     for (int i = 0; i < columns.size(); i++) {
       boolean isNull = written.columnOf(row, i).isNull(RowStore.positionOf(row));
-      conditions.add("a.w" + i + (isNull ? " IS NULL" : " = $" + (i + 1)));
+      SqlType type = written.types().get(i);
+      conditions.add(
+          isNull
+              ? "a.w" + i + " IS NOT DISTINCT FROM NULL"
+              : comparable("a.w" + i, type) + " = " + comparable("$" + (i + 1), type));
     }
     for (int key = 0; key < constraint.index.keys().size(); key++) {
       int column = columns.indexOf(constraint.index.keys().get(key).column());

@@ -57,9 +57,12 @@ final class KeySet {
     return new KeySet(keys, Arrays.copyOf(kept, count));
   }
 
-  /** The sets that can each be one statement's parameters: there are no arrays of arrays. */
+  /**
+   * The sets that can each be one statement's parameters. There are no arrays of arrays, and unnest
+   * would take composite values apart.
+   */
   List<KeySet> parts() {
-    return types().stream().anyMatch(SqlType::isArray)
+    return types().stream().anyMatch(type -> type.base().isArray() || type.isRow())
         ? Arrays.stream(rows).mapToObj(row -> new KeySet(keys, new int[] {row})).toList()
         : List.of(this);
   }

@@ -73,7 +73,7 @@ final class ReferenceSql {
   }
 
   /** The elements of the first parameters, as rows. */
-  private static String rows(int count) {
+  static String rows(int count) {
     return "ROWS FROM (" + list(count, ", ", i -> "pg_catalog.unnest($" + (i + 1) + ")") + ") AS k";
   }
 

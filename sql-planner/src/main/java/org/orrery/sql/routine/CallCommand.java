@@ -91,18 +91,12 @@ public final class CallCommand {
         arguments.add(isInput ? ExpressionCompiler.evaluateOnce(compiler.compile(argument)) : null);
       }
     }
-    Object result =
-        Routines.of(session)
-            .value(
-                new RoutineCall(
-                    session,
-                    procedure,
-                    given.stream().map(Expr::type).toList(),
-                    0,
-                    RoutineCall.Result.of(procedure, given.stream().map(Expr::type).toList()),
-                    arguments.toArray(),
-                    null,
-                    isAtomic));
-    return result instanceof byte[] record ? Row.ofRecord(record) : null;
+    List<SqlType> types = given.stream().map(Expr::type).toList();
+    RoutineCall.Result outputs = RoutineCall.Result.of(procedure, types);
+    var call =
+        new RoutineCall(session, procedure, types, 0, outputs, arguments.toArray(), null, isAtomic);
+    return Routines.of(session).value(call) instanceof byte[] record
+        ? Row.ofRecord(record, outputs.names(), outputs.types())
+        : null;
   }
 }

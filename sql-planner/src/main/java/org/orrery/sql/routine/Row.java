@@ -99,9 +99,17 @@ public record Row(
     return values;
   }
 
-  /** A value of type {@code record} taken apart. */
-  static Row ofRecord(byte[] record) {
-    return ofRecord(record, BuiltinTypes.RECORD);
+  /** An anonymous record taken apart into fields of known types; it holds enums as texts. */
+  static Row ofRecord(byte[] record, List<String> names, List<SqlType> types) {
+    var source = new BytesVector(1);
+    source.set(0, record);
+    RecordValue value = RecordValue.read(source, 0);
+    List<SqlType> bases = types.stream().map(SqlType::base).toList();
+    var values = new @Nullable Object[bases.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = value.field(i, bases.get(i)).get(0);
+    }
+    return new Row(names, bases, values);
   }
 
   /** A value of a composite type, or of {@code record}, taken apart. */

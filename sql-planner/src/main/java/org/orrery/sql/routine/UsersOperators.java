@@ -45,7 +45,8 @@ final class UsersOperators {
       SchemaEntry schema = schemas.get(entry.schemaOid());
       SqlType left = types.apply(entry.left());
       SqlType right = types.apply(entry.right());
-      FunctionDef function = functions.function(entry.function());
+      FunctionDef function =
+          entry.function() == 0 ? OperatorDef.NO_FUNCTION : functions.function(entry.function());
       boolean isWhole = entry.left() == 0 || left != null;
       if (schema != null && right != null && function != null && isWhole) {
         all.add(
@@ -78,7 +79,7 @@ final class UsersOperators {
         return other.oid();
       }
     }
-    return 0;
+    return builtIn(entry.commutator(), entry.right(), entry.left());
   }
 
   private int negator(OperatorEntry entry) {
@@ -86,6 +87,16 @@ final class UsersOperators {
       boolean isNamed =
           other.name().equals(entry.negator()) || other.negator().equals(entry.name());
       if (isNamed && other.left() == entry.left() && other.right() == entry.right()) {
+        return other.oid();
+      }
+    }
+    return builtIn(entry.negator(), entry.left(), entry.right());
+  }
+
+  private int builtIn(String symbol, int leftOid, int rightOid) {
+    for (OperatorDef other : functions.operators(symbol)) {
+      SqlType left = other.left();
+      if ((left == null ? 0 : left.oid()) == leftOid && other.right().oid() == rightOid) {
         return other.oid();
       }
     }

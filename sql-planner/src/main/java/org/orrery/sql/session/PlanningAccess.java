@@ -99,7 +99,10 @@ public interface PlanningAccess extends SessionInfo {
    */
   PlannedStatement planOwn(String sql, List<SqlType> parameterTypes);
 
-  /** Plans the query of a new view: with the session's names, and without policies. */
+  /**
+   * Plans a query that will not run now, as a new view's: with the session's names, and without
+   * policies.
+   */
   PlannedStatement planView(SelectStatement query);
 
   /** Plans a query that the catalog keeps. */

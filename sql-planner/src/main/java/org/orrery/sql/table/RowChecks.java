@@ -41,6 +41,8 @@ import org.orrery.sql.session.SessionAccess;
 /**
  * Looks for rows that a new constraint of a table forbids, once the constraint is in the session's
  * catalog: the statement fails, and its changes with it.
+ *
+ * <p>The queries find NULL by IS DISTINCT FROM: IS NULL would look into a composite value's fields.
  */
 public final class RowChecks {
 
@@ -62,7 +64,7 @@ public final class RowChecks {
                 + own(table)
                 + " WHERE "
                 + name
-                + " IS NULL LIMIT 1");
+                + " IS NOT DISTINCT FROM NULL LIMIT 1");
     if (row != null) {
       throw nulls(holder(table, row), column);
     }
@@ -152,7 +154,7 @@ public final class RowChecks {
     }
     var conditions = new ArrayList<String>();
     for (String name : index.nullsNotDistinct() ? List.<String>of() : names) {
-      conditions.add(name + " IS NOT NULL");
+      conditions.add(name + " IS DISTINCT FROM NULL");
     }
     if (index.predicateSql() != null) {
       conditions.add(index.predicateSql());
@@ -230,7 +232,7 @@ public final class RowChecks {
     for (int i = 0; i < key.columns().size(); i++) {
       String column = "f." + Deparser.identifier(table.column(key.columns().get(i)).name());
       String partner = referenced.column(key.referencedColumns().get(i)).name();
-      given.add(column + " IS NOT NULL");
+      given.add(column + " IS DISTINCT FROM NULL");
       equal.add("p." + Deparser.identifier(partner) + " = " + column);
     }
     return firstRow(

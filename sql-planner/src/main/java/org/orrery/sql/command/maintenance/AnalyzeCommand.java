@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableAnalysis;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -129,7 +130,7 @@ final class AnalyzeCommand {
   private TableAnalysis.@Nullable Column column(
       String source, ColumnEntry column, String sample, long rows) {
     String from = " FROM " + source + sample;
-    boolean isComparable = isComparable(column.type());
+    boolean isComparable = TypeEquality.exists(column.type());
     ValueSpread spread =
         isComparable && isOrdered(column.type()) ? new ValueSpread(column.type()) : null;
     SampleCounts counts = spread == null ? null : readSorted(column, from, spread);
@@ -158,7 +159,8 @@ final class AnalyzeCommand {
             : "SELECT " + value + " AS v, 1 AS n" + from;
     List<Object> found =
         numbers(
-            "SELECT coalesce(sum(n), 0)::int8, coalesce(sum(n) FILTER (WHERE v IS NULL), 0)::int8,"
+            "SELECT coalesce(sum(n), 0)::int8, "
+                + " coalesce(sum(n) FILTER (WHERE v IS NOT DISTINCT FROM NULL), 0)::int8,"
                 + " count(v), count(v) FILTER (WHERE n = 1),"
                 + " coalesce(avg(pg_column_size(v)), 0)::int8 FROM ("
                 + groups
@@ -227,18 +229,6 @@ final class AnalyzeCommand {
     }
     double estimate = (double) seen * different / (seen - once + (double) once * seen / rows);
     return Math.clamp(Math.rint(estimate), (double) different, (double) rows);
-  }
-
-  private boolean isComparable(SqlType type) {
-    SqlType element = type.isArray() ? type.element() : null;
-    if (element != null) {
-      return isComparable(element);
-    }
-    SqlType base = type.isConstrained() ? type.base() : type;
-    return base.isDefined()
-        || session.catalog().functions().operators("=").stream()
-            .anyMatch(each -> base.equals(each.left()) && base.equals(each.right()))
-        || base.category() == 'S';
   }
 
   /** The one row that a query of ours gives. */

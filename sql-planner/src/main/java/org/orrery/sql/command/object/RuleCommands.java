@@ -322,7 +322,7 @@ public final class RuleCommands {
         || !catalog.foreignKeys(oid).isEmpty()
         || !catalog.referencing(oid).isEmpty()) {
       return "has triggers";
-    } else if (!catalog.indexes(oid).isEmpty()) {
+    } else if (!catalog.allIndexes(oid).isEmpty()) {
       return "has indexes";
     } else if (!catalog.children(oid).isEmpty()) {
       return "has child tables";

@@ -91,12 +91,16 @@ public final class OperatorCommands {
     if (symbol.equals(symbol(items.get("negator")))) {
       throw invalid("operator cannot be its own negator or sort operator");
     }
-    if (find(schema.name(), symbol, left, right) != null) {
+    OperatorDef shell = find(schema.name(), symbol, left, right);
+    if (shell != null && !shell.isShell()) {
       throw OrreryException.of(SqlState.DUPLICATE_FUNCTION, "operator %s already exists", symbol);
+    }
+    if (shell != null) {
+      session.permissions().requireOwner(SecuredObject.of(entry(session.catalog(), shell)));
     }
     var operator =
         new OperatorEntry(
-            (int) session.tables().catalog().allocateOids(1),
+            shell != null ? shell.oid() : (int) session.tables().catalog().allocateOids(1),
             schema.oid(),
             symbol,
             session.currentRole().oid(),
@@ -110,7 +114,41 @@ public final class OperatorCommands {
             isSet(items.get("merges")),
             isSet(items.get("hashes")));
     session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(operator));
+    if (left != null) {
+      reserve(items.get("commutator"), right, left);
+    }
+    reserve(items.get("negator"), left, right);
     return "CREATE OPERATOR";
+  }
+
+  /** Makes a shell for a commutator or negator that does not exist yet. */
+  private void reserve(@Nullable DefinitionItem item, @Nullable SqlType left, SqlType right) {
+    OperatorName name = item == null ? null : item.operator();
+    if (item == null || name == null) {
+      return;
+    }
+    var parts = new ArrayList<>(name.schema());
+    parts.add(name.symbol());
+    var qualified = new QualifiedName(parts, item.position());
+    if (find(qualified.schema(), name.symbol(), left, right) == null) {
+      SchemaEntry schema = Names.creationSchema(session, qualified);
+      var shell =
+          new OperatorEntry(
+              (int) session.tables().catalog().allocateOids(1),
+              schema.oid(),
+              name.symbol(),
+              session.currentRole().oid(),
+              left == null ? 0 : left.oid(),
+              right.oid(),
+              0,
+              "",
+              "",
+              0,
+              0,
+              false,
+              false);
+      session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(shell));
+    }
   }
 
   private Map<String, DefinitionItem> items(CreateOperator create) {

@@ -209,7 +209,7 @@ final class ColumnTypeChange {
     }
     ColumnCommands.requireRowTypeUnused(session.catalog(), table);
     List<IndexEntry> indexes = new ArrayList<>();
-    for (IndexEntry index : session.catalog().indexes(table.oid())) {
+    for (IndexEntry index : session.catalog().allIndexes(table.oid())) {
       indexes.add(retyped(changed, index));
     }
     TableEntry after =

@@ -67,7 +67,7 @@ public final class CreateTableAsCommand {
     if (Names.isThere(session, schema.oid(), name, create.ifNotExists())) {
       return "CREATE TABLE AS";
     }
-    PlannedStatement plan = session.plan(query, List.of());
+    PlannedStatement plan = plan(session, create, query);
     TableCommands.requireTemporary(create.onCommit(), create.persistence(), create.name());
     if (create.withData()) {
       session.authorize(plan);
@@ -85,6 +85,11 @@ public final class CreateTableAsCommand {
     return create.withData()
         ? "SELECT " + filling.applyAsLong(table, plan.plan())
         : "CREATE TABLE AS";
+  }
+
+  /** A query WITH NO DATA may name relations that cannot be read yet, as a dump's views do. */
+  static PlannedStatement plan(SessionAccess session, CreateTableAs create, SelectStatement query) {
+    return create.withData() ? session.plan(query, List.of()) : session.planView(query);
   }
 
   /** A table with the columns of a query. */

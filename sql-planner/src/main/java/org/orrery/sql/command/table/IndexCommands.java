@@ -13,6 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -148,8 +149,7 @@ public final class IndexCommands {
     var inherited = new InheritedKeys(session);
     Set<Integer> former = inherited.of(table);
     int oid = (int) session.tables().catalog().allocateOids(1);
-    build(
-        table,
+    var index =
         new IndexEntry(
             oid,
             table.schemaOid(),
@@ -165,7 +165,12 @@ public final class IndexCommands {
             0,
             null,
             StorageParameters.set(
-                List.of(), create.options(), StorageParameters.ofIndex(definition.method()))));
+                List.of(), create.options(), StorageParameters.ofIndex(definition.method())));
+    if (create.concurrently() && chunk == null) {
+      buildOrLeaveInvalid(table, index, mode);
+    } else {
+      build(table, index);
+    }
     placement.move(oid, tablespace);
     if (!create.only()) {
       inherited.passOn(table, former);
@@ -202,6 +207,41 @@ public final class IndexCommands {
   public static OrreryException noBlock(String command) {
     return OrreryException.of(
         SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot run inside a transaction block", command);
+  }
+
+  /** Builds an index concurrently: if a row does not fit, the index stays behind as invalid. */
+  @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
+  private void buildOrLeaveInvalid(TableEntry table, IndexEntry index, LockMode mode) {
+    CatalogValue before = session.catalog();
+    try {
+      build(table, index);
+    } catch (OrreryException e) {
+      boolean isOfRows =
+          e.state() == SqlState.UNIQUE_VIOLATION || e.state().code().startsWith("22");
+      if (isOfRows && session.mayCommit()) {
+        session.runner().nextTransaction(false);
+        session.lock(table, mode);
+        // Else something that the definition names may be gone.
+        if (session.catalog() == before) {
+          session.put(index.asInvalid(true));
+          session.nextTransaction();
+        }
+      }
+      throw e;
+    }
+  }
+
+  /** Builds an invalid index, unless it has gone while its table was locked. */
+  void repair(TableEntry table, int indexOid) {
+    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+    IndexEntry index = session.catalog().index(indexOid);
+    if (index != null && index.isInvalid()) {
+      TableEntry locked = TableTree.table(session.catalog(), table.oid());
+      if (index.isUnique()) {
+        HypertableKeys.check(locked, index.keys());
+      }
+      build(locked, index.asInvalid(false));
+    }
   }
 
   /** Makes an index of a table with rows, in the name of the table's owner. */
@@ -251,6 +291,9 @@ public final class IndexCommands {
    * plain table up by them.
    */
   IndexEntry stored(TableEntry table, IndexEntry index) {
+    if (index.isInvalid()) {
+      return index;
+    }
     var keys = new ArrayList<IndexEntry.Key>(index.keys());
     boolean isPartial = index.predicateSql() != null;
     int conditional = index.isUnique() && isPartial ? conditional(table, keys) : -1;
@@ -533,6 +576,10 @@ public final class IndexCommands {
           "index \"%s\" does not belong to table \"%s\"",
           index.name(),
           table.name());
+    }
+    if (index.isInvalid()) {
+      throw OrreryException.of(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "index \"%s\" is not valid", index.name());
     }
     String flaw = null;
     if (!index.isUnique()) {

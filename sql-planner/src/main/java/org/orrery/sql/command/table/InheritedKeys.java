@@ -210,14 +210,11 @@ final class InheritedKeys {
     CatalogValue catalog = session.catalog();
     List<Integer> numbers = columns(index.columns(), parent, partition);
     var keys = new ArrayList<IndexEntry.Key>();
-    var names = new ArrayList<String>();
     for (int i = 0; i < numbers.size(); i++) {
       IndexEntry.Key key = index.keys().get(i);
       keys.add(key.withColumn(numbers.get(i)).withStoredAs(0));
     }
-    for (int i = 0; i < IndexColumns.count(index); i++) {
-      names.add(IndexColumns.name(catalog, index, i));
-    }
+    List<String> names = IndexColumns.names(catalog, index);
     String name =
         Names.choose(
             partition.name(),
@@ -239,7 +236,9 @@ final class InheritedKeys {
         index.isPrimary(),
         index.constraintOid() == 0 ? 0 : (int) (oids + 1),
         index.exclusion(),
-        index.parameters());
+        index.parameters(),
+        index.columnNames(),
+        false);
   }
 
   private static boolean isSame(IndexEntry index, IndexEntry wanted) {
@@ -308,6 +307,9 @@ final class InheritedKeys {
     if (there != null) {
       throw refused.withDetail(
           "Another index is already attached for partition \"" + partition.name() + "\".");
+    }
+    if (index.isInvalid()) {
+      throw refused.withDetail("Index \"" + name + "\" is not valid.");
     }
     IndexEntry wanted = wanted(table, parent, partition);
     if (!isSame(index, wanted.withConstraint(wanted.name(), false, 0))) {

@@ -82,7 +82,7 @@ public final class MaterializedViewCommands {
       SelectStatement query,
       SchemaEntry schema,
       ToLongBiFunction<TableEntry, PhysicalPlan> filling) {
-    PlannedStatement plan = session.plan(query, List.of());
+    PlannedStatement plan = CreateTableAsCommand.plan(session, create, query);
     TemporaryTables.refuse(session, plan);
     if (create.withData()) {
       session.authorize(plan);

@@ -30,6 +30,7 @@ import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
+import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -85,7 +86,7 @@ public final class MemberRenaming {
       case ChunkRelation chunk -> throw ChunkCommands.noRenaming(chunk, rename);
       case ViewEntry view when !rename.constraint() ->
           renameColumn(view, rename.memberName(), rename.newName());
-      case null -> throw rename.unsupported("renaming the columns of an index");
+      case null -> renameColumn(Objects.requireNonNull(target.index()), rename);
       default ->
           throw rename.constraint()
               ? missing(target.name(), rename.memberName())
@@ -112,6 +113,22 @@ public final class MemberRenaming {
     }
     requireRenamable(view, name, newName);
     renameColumn((Relation) view, name, newName);
+  }
+
+  private void renameColumn(IndexEntry index, AlterStatement.RenameMember rename) {
+    if (rename.constraint()) {
+      throw missing(index.name(), rename.memberName());
+    } else if (ChunkIndexes.isOid(index.oid())) {
+      throw rename.unsupported("renaming the columns of a chunk's index");
+    }
+    var names = new ArrayList<>(IndexColumns.names(session.catalog(), index));
+    if (!names.contains(rename.memberName())) {
+      throw ColumnErrors.undefined(rename.memberName());
+    } else if (names.contains(rename.newName())) {
+      throw ColumnErrors.exists(rename.newName(), index.name());
+    }
+    names.set(names.indexOf(rename.memberName()), rename.newName());
+    session.put(index.withColumnNames(names));
   }
 
   private static void requireRenamable(Relation relation, String name, String newName) {
@@ -242,6 +259,13 @@ public final class MemberRenaming {
         relation instanceof TableEntry table
             ? table.with(columns, table.lastColumnNumber(), table.checks()).nextVersion()
             : ((ViewEntry) relation).with(columns, ((ViewEntry) relation).sql());
+    // The columns of indexes keep their names.
+    for (IndexEntry index : session.catalog().allIndexes(relation.oid())) {
+      List<String> names = IndexColumns.names(session.catalog(), index);
+      if (index.columnNames().isEmpty() && names.stream().anyMatch(each -> each.startsWith(name))) {
+        session.put(index.withColumnNames(names));
+      }
+    }
     TypeChange.renameField(
         session, renamed, ObjectAddress.column(relation.oid(), column.number()), newName);
     for (IndexEntry index : ChunkIndexes.ownOfChunks(session.catalog(), relation.oid())) {

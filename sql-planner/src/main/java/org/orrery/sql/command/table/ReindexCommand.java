@@ -51,6 +51,8 @@ public final class ReindexCommand {
   /** Where the indexes go; null to leave them. */
   private @Nullable TablespaceEntry tablespace;
 
+  private boolean isConcurrent;
+
   public ReindexCommand(SessionAccess session) {
     this.session = session;
   }
@@ -63,7 +65,7 @@ public final class ReindexCommand {
       }
     }
     String kind = reindex.kind().toUpperCase(Locale.ROOT);
-    boolean isConcurrent =
+    isConcurrent =
         reindex.concurrently()
             || reindex.options().stream()
                 .anyMatch(
@@ -139,6 +141,9 @@ public final class ReindexCommand {
     if (named != null && named.relation() instanceof SystemRelation system && !system.isView()) {
       // Its rows are computed; it has no index to build.
       session.permissions().requireOwner(system);
+      if (isConcurrent) {
+        throw OrreryException.notSupported("cannot reindex system catalogs concurrently");
+      }
       return;
     }
     boolean isAggregate =
@@ -159,7 +164,7 @@ public final class ReindexCommand {
     }
     TableEntry table = Names.withRows(session, name, LockMode.SHARE);
     session.permissions().requireOwner(table);
-    if (session.catalog().indexes(table.oid()).isEmpty()
+    if (session.catalog().allIndexes(table.oid()).isEmpty()
         && !TableTree.isPartitioned(session.catalog(), table)) {
       session.notice(Notice.notice("table \"" + table.name() + "\" has no indexes to reindex"));
     }
@@ -225,8 +230,29 @@ public final class ReindexCommand {
                         || each instanceof SearchDictionaryEntry);
   }
 
+  /** Builds the invalid indexes that {@link #rebuild} is asked for. */
+  private void repairInvalid(int tableOid, int indexOid) {
+    for (IndexEntry index : session.catalog().invalidIndexes(tableOid)) {
+      if (indexOid != 0 && index.oid() != indexOid) {
+        continue;
+      }
+      if (isConcurrent && indexOid == 0) {
+        session.notice(
+            Notice.warning(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "cannot reindex invalid index \"%s.%s\" concurrently, skipping"
+                    .formatted(
+                        SqlNames.schema(session.catalog(), index.schemaOid()), index.name())));
+      } else {
+        new IndexCommands(session)
+            .repair(TableTree.table(session.catalog(), tableOid), index.oid());
+      }
+    }
+  }
+
   /** Rebuilds one index of a table or, for 0, all, unless the table has gone meanwhile. */
   private void rebuild(int tableOid, int indexOid) {
+    repairInvalid(tableOid, indexOid);
     if (!(session.catalog().relation(tableOid) instanceof TableEntry table)) {
       return;
     }

@@ -101,7 +101,7 @@ public final class RelationRenaming {
           }
         };
     var texts = new StoredTexts(catalog, _ -> names);
-    var entries = new ArrayList<CatalogEntry>(catalog.indexes(table.oid()));
+    var entries = new ArrayList<CatalogEntry>(catalog.allIndexes(table.oid()));
     entries.add(renamed);
     Stream.ofNullable(catalog.storageSettings(table.oid())).forEach(entries::add);
     for (CatalogEntry entry : entries) {
@@ -163,7 +163,7 @@ public final class RelationRenaming {
             relation.name(),
             schema.name());
       }
-      for (IndexEntry index : catalog.indexes(relation.oid())) {
+      for (IndexEntry index : catalog.allIndexes(relation.oid())) {
         IndexEntry moved = index.withPlace(schema.oid(), free(schema, index.name()));
         // A chunk's parts of its hypertable's indexes are no entries: they are where the chunk is.
         if (!ChunkIndexes.isOid(index.oid())) {

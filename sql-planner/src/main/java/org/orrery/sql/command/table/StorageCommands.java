@@ -200,8 +200,9 @@ public final class StorageCommands {
     if (!CLUSTERABLE.contains(index.method())) {
       throw OrreryException.notSupported(
           "cannot cluster on index \"%s\" because access method does not support clustering", name);
-    } else if (index.predicateSql() != null) {
-      throw OrreryException.notSupported("cannot cluster on partial index \"%s\"", name);
+    } else if (index.predicateSql() != null || index.isInvalid()) {
+      throw OrreryException.notSupported(
+          "cannot cluster on %s index \"%s\"", index.isInvalid() ? "invalid" : "partial", name);
     }
     return index;
   }
@@ -276,7 +277,7 @@ public final class StorageCommands {
             ? "non-immediate"
             : index.columns().contains(0)
                 ? "expression"
-                : index.predicateSql() != null ? "partial" : null;
+                : index.predicateSql() != null ? "partial" : index.isInvalid() ? "invalid" : null;
     if (unfit != null) {
       throw OrreryException.notSupported(
           "cannot use %s index \"%s\" as replica identity", unfit, index.name());

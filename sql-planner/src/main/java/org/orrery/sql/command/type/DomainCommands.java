@@ -210,7 +210,7 @@ public final class DomainCommands {
               withDefault(type.name(), domain, change.expression());
           case AlterTableCommand.ColumnNotNull change -> {
             if (change.notNull() && !domain.isNotNull()) {
-              checkRows(type, "value IS NOT NULL", false);
+              checkRows(type, "value IS DISTINCT FROM NULL", false);
             }
             yield domain.withNotNull(change.notNull());
           }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -184,9 +185,13 @@ final class KeyWatch implements AutoCloseable {
         return longs.getLong(rowA) == others.getLong(rowB);
       }
       if (a instanceof DoubleVector doubles && b instanceof DoubleVector others) {
-        return doubles.getDouble(rowA) == others.getDouble(rowB);
+        return Double.compare(doubles.getDouble(rowA), others.getDouble(rowB)) == 0;
       }
-      return Objects.deepEquals(a.get(rowA), b.get(rowB));
+      Object value = a.get(rowA);
+      Object other = b.get(rowB);
+      // A new form of an equal value is a change too, which ON UPDATE CASCADE passes on.
+      return Objects.deepEquals(value, other)
+          && (!(value instanceof Numeric) || value.toString().equals(String.valueOf(other)));
     }
 
     /** Deletions come first, since an update may take a deleted row's key. */

@@ -109,15 +109,23 @@ final class ColumnViews {
   }
 
   private static void type(RowWriter row, String database, Catalog catalog, ColumnEntry column) {
-    SqlType type = column.type();
     TypeEntry domain = column.domainOid() == 0 ? null : catalog.definedType(column.domainOid());
+    int shownOid = column.domainOid();
     if (domain != null && domain.oid() == column.domainOid()) {
+      if (domain.definition() instanceof TypeEntry.Domain own) {
+        shownOid = own.overOid();
+      }
       row.set("domain_catalog", database)
           .set("domain_schema", SqlNames.schema(catalog, domain.schemaOid()))
           .set("domain_name", domain.name());
     }
+    // One domain is looked through; a domain below it, or an array of one, is shown by its name.
+    SqlType shown = shownOid == 0 ? null : catalog.type(shownOid);
+    SqlType type = shown != null && shown.isConstrained() ? shown : column.type();
     int typmod = column.typmod();
-    row.set("data_type", TypeColumns.name(type))
+    row.set(
+            "data_type",
+            type.variety() == SqlType.Variety.DOMAIN ? "USER-DEFINED" : TypeColumns.name(type))
         .set("character_maximum_length", TypeColumns.characters(type, typmod))
         .set("character_octet_length", TypeColumns.octets(type, typmod))
         .set("numeric_precision", TypeColumns.precision(type, typmod))

@@ -85,7 +85,7 @@ final class ClassRows {
           .set("relpages", kind == 'S' ? 1 : analysis(catalog, relation.oid()).pages())
           .set("reltuples", kind == 'S' ? 1f : (float) analysis(catalog, relation.oid()).rows())
           .set("relhastriggers", hasTriggers(catalog, relation))
-          .set("relhasindex", !catalog.indexes(relation.oid()).isEmpty())
+          .set("relhasindex", !catalog.allIndexes(relation.oid()).isEmpty())
           .set(
               "relhasrules",
               kind == 'v' || kind == 'm' || !catalog.all(RuleEntry.class, relation.oid()).isEmpty())

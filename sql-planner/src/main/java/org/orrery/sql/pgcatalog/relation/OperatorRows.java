@@ -52,7 +52,7 @@ final class OperatorRows {
           .set("oprcanhash", made != null ? flag(made.canHash()) : fact == null ? "f" : fact[2])
           .set("oprleft", left == null ? 0 : left.oid())
           .set("oprright", operator.right().oid())
-          .set("oprresult", operator.function().returnType().oid())
+          .set("oprresult", operator.isShell() ? 0 : operator.function().returnType().oid())
           .set("oprcom", existing(catalog, operator.commutator()))
           .set("oprnegate", existing(catalog, operator.negator()))
           .set("oprcode", operator.function().oid())

@@ -59,7 +59,7 @@ final class ViewRows {
             .set("tablename", relation.name())
             .set("tableowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
-            .set("hasindexes", !catalog.indexes(relation.oid()).isEmpty())
+            .set("hasindexes", !catalog.allIndexes(relation.oid()).isEmpty())
             .set("hasrules", !catalog.all(RuleEntry.class, relation.oid()).isEmpty())
             .set("hastriggers", ClassRows.hasTriggers(catalog, relation))
             .set("rowsecurity", ClassRows.hasRowSecurity(catalog, relation));
@@ -90,7 +90,7 @@ final class ViewRows {
             .set("matviewname", relation.name())
             .set("matviewowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
-            .set("hasindexes", !catalog.indexes(relation.oid()).isEmpty())
+            .set("hasindexes", !catalog.allIndexes(relation.oid()).isEmpty())
             .set("ispopulated", view.isPopulated())
             .set("definition", ViewText.definition(context, relation.oid()));
       }

@@ -1,8 +1,7 @@
 package org.orrery.sql.pgcatalog.text;
 
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
@@ -47,18 +46,29 @@ public final class IndexColumns {
     return type == null ? BuiltinTypes.TEXT : type;
   }
 
-  /** The name of an index's column: the table's, a function's, or {@code expr}; made unique. */
+  /** The name of an index's column. */
   public static String name(Catalog catalog, IndexEntry index, int key) {
-    Set<String> used = new HashSet<>();
-    String name = "";
-    for (int i = 0; i <= key; i++) {
+    return names(catalog, index).get(key);
+  }
+
+  /**
+   * The names of an index's columns. Unless the index keeps them, each is the name of the table's
+   * column, of a function, or {@code expr}; made unique.
+   */
+  public static List<String> names(Catalog catalog, IndexEntry index) {
+    if (!index.columnNames().isEmpty()) {
+      return index.columnNames();
+    }
+    var names = new ArrayList<String>();
+    for (int i = 0; i < count(index); i++) {
       String wanted = wantedName(catalog, index, i);
-      name = wanted;
-      for (int n = 1; !used.add(name); n++) {
+      String name = wanted;
+      for (int n = 1; names.contains(name); n++) {
         name = wanted + n;
       }
+      names.add(name);
     }
-    return name;
+    return names;
   }
 
   private static String wantedName(Catalog catalog, IndexEntry index, int key) {

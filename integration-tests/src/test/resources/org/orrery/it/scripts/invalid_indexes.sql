@@ -1,0 +1,108 @@
+-- A concurrent creation that fails leaves an invalid index, which neither finds nor refuses rows.
+CREATE TABLE t (a int NOT NULL, b text);
+INSERT INTO t VALUES (1, 'x'), (1, 'X'), (0, 'y');
+--> 3 rows
+CREATE UNIQUE INDEX CONCURRENTLY by_a ON t (a);
+--> ERROR | 23505 | could not create unique index "by_a"
+--> detail: Key (a)=(1) is duplicated.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_a
+CREATE UNIQUE INDEX CONCURRENTLY by_b ON t (lower(b));
+--> ERROR | 23505 | could not create unique index "by_b"
+--> detail: Key (lower(b))=(x) is duplicated.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_b
+CREATE INDEX CONCURRENTLY by_part ON t ((6 / a));
+--> ERROR | 22012 | division by zero
+CREATE UNIQUE INDEX CONCURRENTLY IF NOT EXISTS by_a ON t (a);
+--> NOTICE | 42P07 | relation "by_a" already exists, skipping
+SELECT indexrelid::regclass::text, indisvalid, indisready FROM pg_index WHERE indrelid = 't'::regclass ORDER BY 1;
+--> (indexrelid text, indisvalid bool, indisready bool)
+--> by_a | f | f
+--> by_b | f | f
+--> by_part | f | f
+INSERT INTO t VALUES (1, 'x');
+--> 1 row
+INSERT INTO t VALUES (1, 'x') ON CONFLICT (a) DO NOTHING;
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+SELECT count(*) FROM t WHERE lower(b) = 'x';
+--> (count int8)
+--> 3
+CREATE TABLE referring (a int REFERENCES t (a));
+--> ERROR | 42830 | there is no unique constraint matching given keys for referenced table "t"
+ALTER TABLE t ADD UNIQUE USING INDEX by_a;
+--> ERROR | 55000 | index "by_a" is not valid
+--> position: 19
+CLUSTER t USING by_a;
+--> ERROR | 0A000 | cannot cluster on invalid index "by_a"
+REINDEX INDEX by_a;
+--> ERROR | 23505 | could not create unique index "by_a"
+--> detail: Key (a)=(1) is duplicated.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_a
+REINDEX TABLE CONCURRENTLY t;
+--> WARNING | 0A000 | cannot reindex invalid index "invalid_indexes.by_a" concurrently, skipping
+--> WARNING | 0A000 | cannot reindex invalid index "invalid_indexes.by_b" concurrently, skipping
+--> WARNING | 0A000 | cannot reindex invalid index "invalid_indexes.by_part" concurrently, skipping
+
+-- It follows its table, and REINDEX makes it valid.
+ALTER TABLE t RENAME b TO c;
+SELECT indexdef FROM pg_indexes WHERE tablename = 't' ORDER BY 1;
+--> (indexdef text)
+--> CREATE INDEX by_part ON invalid_indexes.t USING btree (((6 / a)))
+--> CREATE UNIQUE INDEX by_a ON invalid_indexes.t USING btree (a)
+--> CREATE UNIQUE INDEX by_b ON invalid_indexes.t USING btree (lower(c))
+DROP INDEX CONCURRENTLY by_part;
+DELETE FROM t WHERE c = 'x';
+--> 2 rows
+REINDEX TABLE t;
+SELECT indexrelid::regclass::text, indisvalid, indisready FROM pg_index WHERE indrelid = 't'::regclass ORDER BY 1;
+--> (indexrelid text, indisvalid bool, indisready bool)
+--> by_a | t | t
+--> by_b | t | t
+INSERT INTO t VALUES (1, 'z');
+--> ERROR | 23505 | duplicate key value violates unique constraint "by_a"
+--> detail: Key (a)=(1) already exists.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_a
+INSERT INTO t VALUES (2, 'Y');
+--> ERROR | 23505 | duplicate key value violates unique constraint "by_b"
+--> detail: Key (lower(c))=(y) already exists.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_b
+SELECT a FROM t WHERE lower(c) = 'x';
+--> (a int4)
+--> 1
+ALTER TABLE t ADD d int DEFAULT 1;
+CREATE UNIQUE INDEX CONCURRENTLY by_d ON t (d);
+--> ERROR | 23505 | could not create unique index "by_d"
+--> detail: Key (d)=(1) is duplicated.
+--> schema: invalid_indexes
+--> table: t
+--> constraint: by_d
+ALTER TABLE t DROP d;
+SELECT to_regclass('by_d');
+--> (to_regclass regclass)
+--> NULL
+
+-- The columns of an index keep their names, and can be renamed.
+SELECT attname FROM pg_attribute WHERE attrelid = 'by_b'::regclass;
+--> (attname name)
+--> lower
+ALTER TABLE t RENAME a TO e;
+SELECT attname, pg_get_indexdef(attrelid) FROM pg_attribute WHERE attrelid = 'by_a'::regclass;
+--> (attname name, pg_get_indexdef text)
+--> a | CREATE UNIQUE INDEX by_a ON invalid_indexes.t USING btree (e)
+ALTER TABLE by_a RENAME COLUMN a TO f;
+ALTER TABLE by_a RENAME COLUMN a TO g;
+--> ERROR | 42703 | column "a" does not exist
+ALTER TABLE by_a RENAME COLUMN f TO f;
+--> ERROR | 42701 | column "f" of relation "by_a" already exists
+SELECT attname FROM pg_attribute WHERE attrelid = 'by_a'::regclass;
+--> (attname name)
+--> f
