@@ -55,6 +55,7 @@ SELECT pg_is_wal_replay_paused(), pg_get_wal_replay_pause_state() WHERE pg_is_in
 SELECT pg_xact_commit_timestamp('3'), pg_xact_commit_timestamp_origin('3'), pg_last_committed_xact() WHERE false;
 SELECT pg_database_collation_actual_version(1);
 SELECT pg_current_wal_lsn(), pg_current_wal_insert_lsn(), pg_current_wal_flush_lsn();
+SELECT pg_control_system(), pg_control_checkpoint(), pg_control_recovery(), pg_control_init();
 SELECT pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn(), pg_last_xact_replay_timestamp();
 SELECT each('a=>1'::hstore);
 SELECT pg_partition_tree('own.parted'), pg_partition_ancestors('own.parted');

@@ -218,9 +218,9 @@ final class AggregateBinder {
         rex = argument(resolved, rex);
       }
       SqlType type = PgRelType.typeOf(rex.getType());
-      SortDirections.Direction direction =
-          SortDirections.of(binder.operators, item, type, item.expression().position());
-      RexNode sorted = SortDirections.isBytewise(item) ? analysis.collations.plain(rex) : rex;
+      SortDirections.Direction direction = SortDirections.of(analysis, item, type);
+      RexNode key = direction.key(analysis, rex);
+      RexNode sorted = SortDirections.isBytewise(item) ? analysis.collations.plain(key) : key;
       order.add(new AggregateCalls.Order(sorted, direction.isDescending(), direction.nullsFirst()));
       if (call.distinct() && !resolved.arguments().contains(rex)) {
         throw OrreryException.of(

@@ -83,6 +83,9 @@ final class Analysis {
   /** Outer references made, by identity: their names and places, for errors. */
   final IdentityHashMap<RexNode, OuterReference> outerReferences = new IdentityHashMap<>();
 
+  /** For the test of each field that IS NULL of a row has become: the test of the whole row. */
+  final IdentityHashMap<RexNode, RexCall> rowTests = new IdentityHashMap<>(1);
+
   /** For columns of a written view that have subqueries: what these call the table's row. */
   final IdentityHashMap<RexNode, Set<CorrelationId>> rowVariables = new IdentityHashMap<>();
 
@@ -106,6 +109,12 @@ final class Analysis {
 
   /** Views that many places read. */
   final SharedViews sharedViews = new SharedViews(this);
+
+  /**
+   * Whether the text being bound comes from the catalog. There two entries of FROM may have one
+   * name, which then means the first: earlier versions stored such texts.
+   */
+  boolean isOfStoredText;
 
   /** The policies that are being bound. */
   final NestedPolicies policies = new NestedPolicies();

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
@@ -356,6 +357,11 @@ final class Collations {
         : value;
   }
 
+  /** Whether values of a type may compare by keys although they have no collation. */
+  boolean mayHaveKeys(SqlType type) {
+    return RecordKeys.holdsRows(type) || UsersOrder.of(analysis, type, SqlKind.EQUALS) != null;
+  }
+
   /** What rows are sorted by in the place of a value. */
   RexNode ordered(RexNode value) {
     return keyOfRows(value, value, of(value), SqlKind.LESS_THAN);
@@ -368,6 +374,10 @@ final class Collations {
 
   private RexNode keyOfRows(
       RexNode value, RexNode written, @Nullable DerivedCollation derived, SqlKind comparison) {
+    UsersOrder users = UsersOrder.of(analysis, typeOf(value), comparison);
+    if (users != null) {
+      return users.key(analysis, value);
+    }
     if (derived == null) {
       return RecordKeys.of(analysis, value, written, comparison);
     }
@@ -384,10 +394,21 @@ final class Collations {
 
   /** Adds the keys that some columns need for a comparison; the rows begin with the targets. */
   Keyed keyed(RelNode rel, List<Target> targets, List<Integer> columns, SqlKind comparison) {
-    if (columns.stream()
-        .map(targets::get)
-        .allMatch(
-            target -> target.collation() == null && !RecordKeys.holdsRows(target.value().type()))) {
+    return keyed(rel, targets, columns, comparison, Map.of());
+  }
+
+  /** As above; {@code usings} has the orders that replace the types' own, by places in columns. */
+  Keyed keyed(
+      RelNode rel,
+      List<Target> targets,
+      List<Integer> columns,
+      SqlKind comparison,
+      Map<Integer, UsersOrder> usings) {
+    if (usings.isEmpty()
+        && columns.stream()
+            .map(targets::get)
+            .allMatch(
+                target -> target.collation() == null && !mayHaveKeys(target.value().type()))) {
       return new Keyed(rel, columns);
     }
     var values = new ArrayList<RexNode>(analysis.rex.identityProjects(rel.getRowType()));
@@ -400,7 +421,11 @@ final class Collations {
       if (Composites.shape(written, this).isEmpty() && !target.fields().isEmpty()) {
         written = RecordKeys.ofShape(analysis, target.fields());
       }
-      RexNode key = keyOfRows(values.get(column), written, target.collation(), comparison);
+      UsersOrder using = usings.get(places.size());
+      RexNode key =
+          using == null
+              ? keyOfRows(values.get(column), written, target.collation(), comparison)
+              : using.key(analysis, values.get(column));
       if (!values.contains(key)) {
         names.add("$key" + values.size());
         values.add(key);

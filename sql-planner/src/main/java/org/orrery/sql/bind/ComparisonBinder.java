@@ -66,6 +66,8 @@ final class ComparisonBinder {
         && call.getOperator() instanceof PgForm form
         && form.form() instanceof PgForm.RowOf) {
       call.getOperands().forEach(field -> tests.add(isNull(operator, field)));
+      RexNode ofWhole = Composites.nullTest(analysis, rex, test.negated());
+      tests.forEach(each -> analysis.rowTests.put(each, (RexCall) ofWhole));
     } else if (type == BuiltinTypes.RECORD || type.variety() == SqlType.Variety.COMPOSITE) {
       tests.add(Composites.nullTest(analysis, rex, test.negated()));
     } else {

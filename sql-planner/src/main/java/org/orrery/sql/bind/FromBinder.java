@@ -1,8 +1,8 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
@@ -222,27 +222,24 @@ final class FromBinder {
     return renamed;
   }
 
-  /** Refuses two items of one name. */
-  static void checkNames(List<Item> left, List<Item> right) {
-    var names = new HashSet<String>();
-    for (Item item : left) {
-      if (item.isNameVisible() && item.name() != null) {
-        names.add(key(item));
-      }
-    }
+  /** Refuses two items of one name. Tables of two schemas may stand side by side. */
+  static void checkNames(Analysis analysis, List<Item> left, List<Item> right) {
     for (Item item : right) {
-      if (item.isNameVisible() && item.name() != null && !names.add(key(item))) {
-        throw OrreryException.of(
-            SqlState.DUPLICATE_ALIAS,
-            "table name \"%s\" specified more than once",
-            String.valueOf(item.name()));
+      String name = item.name();
+      if (name == null || !item.isNameVisible()) {
+        continue;
+      }
+      for (Item other : left) {
+        boolean areBothTables = item.schema() != null && other.schema() != null;
+        if (other.isNameVisible()
+            && name.equals(other.name())
+            && (Objects.equals(item.schema(), other.schema())
+                || !(areBothTables || analysis.isOfStoredText))) {
+          throw OrreryException.of(
+              SqlState.DUPLICATE_ALIAS, "table name \"%s\" specified more than once", name);
+        }
       }
     }
-  }
-
-  /** Tables of one name in two schemas may stand side by side. */
-  private static String key(Item item) {
-    return item.schema() == null ? String.valueOf(item.name()) : item.schema() + "." + item.name();
   }
 
   /** The type of rows of both sides. */

@@ -87,7 +87,14 @@ final class GroupRewriter extends RexShuttle {
   @Override
   public RexNode visitCall(RexCall call) {
     RexNode key = key(call);
-    return key == null ? super.visitCall(call) : key;
+    if (key != null) {
+      return key;
+    }
+    RexCall ofRow = analysis.rowTests.get(call);
+    if (ofRow != null && key(ofRow.getOperands().getFirst()) != null) {
+      return determined == null ? super.visitCall(ofRow) : call;
+    }
+    return super.visitCall(call);
   }
 
   @Override

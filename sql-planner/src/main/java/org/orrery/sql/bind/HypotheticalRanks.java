@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -104,7 +105,16 @@ final class HypotheticalRanks {
       RexNode key = UnionTypes.convert(analysis.coercion, pair.getFirst(), type, CONSTRUCT);
       RexNode value = UnionTypes.convert(analysis.coercion, pair.getLast(), type, CONSTRUCT);
       SortItem item = call.orderBy().get(i);
-      directions.add(SortDirections.of(binder.operators, item, type, item.expression().position()));
+      SortDirections.Direction direction = SortDirections.of(analysis, item, type);
+      directions.add(direction);
+      UsersOrder order =
+          direction.using() == null
+              ? UsersOrder.of(analysis, type, SqlKind.LESS_THAN)
+              : direction.using();
+      if (order != null) {
+        key = order.key(analysis, key);
+        value = order.key(analysis, value);
+      }
       boolean isBytewise = SortDirections.isBytewise(item);
       keys.add(isBytewise ? analysis.collations.plain(key) : key);
       supposed.add(isBytewise ? analysis.collations.plain(value) : value);

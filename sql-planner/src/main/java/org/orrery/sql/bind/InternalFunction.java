@@ -16,6 +16,7 @@ enum InternalFunction {
   /** Stands for a system column that cannot be read where it is; fails only if it is computed. */
   UNAVAILABLE(3),
   ROWS_NEEDED(4),
+  ORDER_LABEL(5),
   XMLCONCAT(20),
   XMLELEMENT(21),
   XMLFOREST(22),
@@ -35,6 +36,10 @@ enum InternalFunction {
     this.number = number;
   }
 
+  int oid() {
+    return FIRST_OID + number;
+  }
+
   /** An immutable function that is called for NULL too. */
   FunctionDef of(List<SqlType> arguments, SqlType result, ScalarKernel kernel) {
     return of(arguments, result, new FunctionDef.Implementation.Scalar(kernel));
@@ -44,7 +49,7 @@ enum InternalFunction {
   FunctionDef of(
       List<SqlType> arguments, SqlType result, FunctionDef.Implementation implementation) {
     return new FunctionDef(
-        FIRST_OID + number,
+        oid(),
         "pg_catalog",
         name().toLowerCase(Locale.ROOT),
         arguments,

@@ -47,7 +47,7 @@ final class JoinBinder {
   /** The next item of a FROM list; {@code refusal} is about the items before it. */
   Source cross(Source left, TableRef item, Scope outer, Scope.Refusal refusal) {
     Right right = right(left, item, outer, refusal);
-    FromBinder.checkNames(left.items(), right.source().items());
+    FromBinder.checkNames(analysis, left.items(), right.source().items());
     List<Item> items = both(left, right.source());
     RelNode rel = join(left.rel(), right, JoinRelType.INNER, analysis.bool(true), Set.of());
     return new Source(rel, items);
@@ -156,7 +156,7 @@ final class JoinBinder {
                     Recursion.Enclosure.OUTER_JOIN, () -> from.bind(join.left(), outer)))
             : from.bind(join.left(), outer);
     Right right = right(left, join, type, outer);
-    FromBinder.checkNames(left.items(), right.source().items());
+    FromBinder.checkNames(analysis, left.items(), right.source().items());
     RowLocking locking = outer.locking();
     if (locking != null && join.alias() != null) {
       locking.refuseNamed(join.alias().name(), "a join");
@@ -366,7 +366,7 @@ final class JoinBinder {
   private record Merged(List<Column> merged, List<Column> columns) {}
 
   /** The names of a join: an alias hides its parts, USING their columns. */
-  private static List<Item> aliased(TableRef.Join join, List<Item> items, @Nullable Merged merged) {
+  private List<Item> aliased(TableRef.Join join, List<Item> items, @Nullable Merged merged) {
     TableRef.Alias alias = join.alias();
     String usingAlias = join.usingAlias();
     if (alias == null && merged == null) {
@@ -397,7 +397,7 @@ final class JoinBinder {
     result.add(new Item(null, null, null, columns, false, true));
     if (usingAlias != null && merged != null) {
       result.add(new Item(usingAlias, null, null, merged.merged(), true, false));
-      FromBinder.checkNames(items, result);
+      FromBinder.checkNames(analysis, items, result);
     }
     items.forEach(item -> result.add(item.withoutColumns()));
     return result;

@@ -134,12 +134,7 @@ final class QueryBinder {
         throw notAnOutputColumn(item.expression());
       }
       draft.sortBy(
-          column,
-          SortDirections.of(
-              new OperatorResolver(analysis),
-              item,
-              draft.columns().get(column).value().type(),
-              item.expression().position()));
+          column, SortDirections.of(analysis, item, draft.columns().get(column).value().type()));
     }
     return draft;
   }
@@ -292,7 +287,7 @@ final class QueryBinder {
   /** Whether equal values of a column may have different texts, under a collation. */
   private boolean isEqualByKeys(Target column) {
     DerivedCollation collation = column.collation();
-    if (collation != null || !RecordKeys.holdsRows(column.value().type())) {
+    if (collation != null || !analysis.collations.mayHaveKeys(column.value().type())) {
       return collation != null && !collation.entry().isDeterministic();
     }
     RexNode any =

@@ -1,7 +1,9 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollations;
@@ -53,6 +55,10 @@ final class QueryDraft {
   private final List<Target> targets;
   private final int visible;
   private final List<RelFieldCollation> sort = new ArrayList<>();
+
+  /** By their places in {@link #sort}: the orders that USING names. */
+  private final Map<Integer, UsersOrder> usings = new HashMap<>();
+
   private List<Integer> distinctOn = List.of();
   private boolean isDistinct;
   private @Nullable RexNode offset;
@@ -139,6 +145,9 @@ final class QueryDraft {
   }
 
   void sortBy(int column, SortDirections.Direction direction) {
+    if (direction.using() != null) {
+      usings.put(sort.size(), direction.using());
+    }
     sort.add(
         new RelFieldCollation(
             column,
@@ -242,7 +251,8 @@ final class QueryDraft {
       return rows;
     }
     List<Integer> columns = sort.stream().map(RelFieldCollation::getFieldIndex).toList();
-    Collations.Keyed keyed = analysis.collations.keyed(rows, targets, columns, SqlKind.LESS_THAN);
+    Collations.Keyed keyed =
+        analysis.collations.keyed(rows, targets, columns, SqlKind.LESS_THAN, usings);
     var order = new ArrayList<RelFieldCollation>();
     for (int i = 0; i < columns.size(); i++) {
       order.add(sort.get(i).withFieldIndex(keyed.columns().get(i)));

@@ -415,7 +415,7 @@ final class Scope {
         return system;
       }
     }
-    Found row = itemOrNull(List.of(name));
+    Found row = onlyItem(List.of(name), position);
     if (row != null) {
       return wholeRow(row, position);
     }
@@ -513,7 +513,7 @@ final class Scope {
 
   /** The item that {@code table} or {@code schema.table} names, or its error. */
   Found item(List<String> names, int position) {
-    Found found = itemOrNull(names);
+    Found found = onlyItem(names, position);
     if (found != null) {
       return found;
     }
@@ -547,6 +547,23 @@ final class Scope {
     throw OrreryException.of(
             SqlState.UNDEFINED_TABLE, "missing FROM-clause entry for table \"%s\"", name)
         .at(position);
+  }
+
+  /** As {@link #itemOrNull}, but refuses a name that means two items of one query. */
+  private @Nullable Found onlyItem(List<String> names, int position) {
+    Found found = itemOrNull(names);
+    if (found != null
+        && names.size() == 1
+        && !analysis.isOfStoredText
+        && found.owner().items.stream()
+                .filter(item -> item.isNameVisible() && names.getLast().equals(item.name()))
+                .count()
+            > 1) {
+      throw OrreryException.of(
+              SqlState.AMBIGUOUS_ALIAS, "table reference \"%s\" is ambiguous", names.getLast())
+          .at(position);
+    }
+    return found;
   }
 
   @Nullable Found itemOrNull(List<String> names) {

@@ -217,9 +217,7 @@ final class SelectBinder {
     for (SortItem item : orderBy) {
       int column = binder.find(item);
       SqlType type = targets.get(column).value().type();
-      SortDirections.Direction direction =
-          SortDirections.of(
-              new OperatorResolver(analysis), item, type, item.expression().position());
+      SortDirections.Direction direction = SortDirections.of(analysis, item, type);
       if (sorted.stream().noneMatch(known -> known.column() == column)) {
         sorted.add(new Sorted(column, direction));
       }
@@ -268,7 +266,7 @@ final class SelectBinder {
       if (sorted.stream().noneMatch(known -> known.column() == key)) {
         Bound value = targets.get(key).value();
         operators.requireOrdering(value.type(), value.position());
-        sorted.add(new Sorted(key, new SortDirections.Direction(false, false)));
+        sorted.add(new Sorted(key, SortDirections.Direction.ASCENDING));
       }
     }
     return keys;

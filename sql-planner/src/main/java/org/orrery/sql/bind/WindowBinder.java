@@ -95,14 +95,12 @@ final class WindowBinder {
     var order = new ArrayList<WindowCalls.Order>();
     for (SortItem item : definition.orderBy()) {
       Bound.Value value = key(item.expression());
-      SortDirections.Direction direction =
-          SortDirections.of(
-              new OperatorResolver(analysis), item, value.type(), item.expression().position());
-      RexNode sorted =
-          SortDirections.isBytewise(item) ? value.rex() : analysis.collations.ordered(value.rex());
-      var key = new WindowCalls.Order(calls.key(sorted), direction);
-      if (!order.contains(key)) {
-        order.add(key);
+      SortDirections.Direction direction = SortDirections.of(analysis, item, value.type());
+      RexNode key = direction.key(analysis, value.rex());
+      RexNode sorted = SortDirections.isBytewise(item) ? key : analysis.collations.ordered(key);
+      var by = new WindowCalls.Order(calls.key(sorted), direction);
+      if (!order.contains(by)) {
+        order.add(by);
       }
     }
     var spec =

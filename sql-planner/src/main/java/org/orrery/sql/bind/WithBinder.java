@@ -172,7 +172,8 @@ final class WithBinder {
 
   /** The number of the shared result; -1 when it must be computed per outer row or is inlined. */
   private int spool(CommonTableExpression expression, RelNode rel) {
-    boolean isInlined = Boolean.FALSE.equals(expression.materialized());
+    boolean isInlined =
+        Boolean.FALSE.equals(expression.materialized()) && !Volatility.isVolatile(rel);
     if (isInlined || !RelOptUtil.getVariablesUsed(rel).isEmpty() || OuterAggregate.isIn(rel)) {
       return -1;
     }

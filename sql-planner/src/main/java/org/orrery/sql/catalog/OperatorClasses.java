@@ -220,6 +220,28 @@ public final class OperatorClasses {
     return groups;
   }
 
+  /** The default class that a user has made for a type; null when there is none. */
+  public static OperatorGroupEntry.@Nullable OperatorClass madeDefault(
+      Catalog catalog, String method, SqlType type) {
+    for (var each : catalog.all(OperatorGroupEntry.OperatorClass.class)) {
+      if (each.isDefault() && each.typeOid() == type.oid() && each.method().equals(method)) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  /** The member that takes a place in a family, of users' members; null when there is none. */
+  public static OperatorGroupEntry.@Nullable Member member(
+      Catalog catalog, int familyOid, OperatorGroupEntry.Member place) {
+    return made(catalog).stream()
+        .filter(group -> group.familyOid() == familyOid)
+        .flatMap(group -> group.members().stream())
+        .filter(place::hasPlaceOf)
+        .findAny()
+        .orElse(null);
+  }
+
   /** A built-in class or family in words; null when there is none. */
   public @Nullable String describe(ObjectAddress object) {
     boolean isFamily = object.classOid() == SystemClasses.PG_OPFAMILY;

@@ -3,7 +3,7 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import org.orrery.sql.catalog.Dependency.Kind;
 
-/** An operator class or family that a user has made. It is kept and shown; no index uses it. */
+/** An operator class or family that a user has made. Sorts and groups may use it; no index does. */
 public sealed interface OperatorGroupEntry extends NamedEntry {
 
   /**

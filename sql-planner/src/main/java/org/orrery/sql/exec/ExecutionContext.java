@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
@@ -49,6 +50,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Map<String, Long> numbers = new ConcurrentHashMap<>();
   private final Map<Long, Object> namings = new ConcurrentHashMap<>();
   private final List<Runnable> closings = new ArrayList<>();
+  private @Nullable Map<Object, Object> kept;
   private @Nullable PlanMeasures measures;
 
   /**
@@ -344,5 +346,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Registers an action for the end of the execution. */
   public void whenClosed(Runnable action) {
     closings.add(action);
+  }
+
+  /** What all calls of a function share during this execution, made by the first of them. */
+  public <T> T kept(Object key, Class<T> type, Supplier<T> made) {
+    kept = kept == null ? new HashMap<>() : kept;
+    return type.cast(kept.computeIfAbsent(key, _ -> made.get()));
   }
 }

@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.form.NamedType;
 import org.orrery.data.form.ObjectNames;
+import org.orrery.data.form.QuotedNames;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.TypeResolver;
@@ -46,11 +48,14 @@ final class CatalogNames implements ObjectNames {
   private final Supplier<? extends Catalog> catalogs;
   private final Supplier<SearchPath> paths;
   private final Supplier<Permissions> permissions;
+  private final BooleanSupplier quotesAll;
 
   CatalogNames(
       Supplier<? extends Catalog> catalogs,
       Supplier<SearchPath> paths,
-      Supplier<Permissions> permissions) {
+      Supplier<Permissions> permissions,
+      BooleanSupplier quotesAll) {
+    this.quotesAll = quotesAll;
     this.catalogs = catalogs;
     this.paths = paths;
     this.permissions = permissions;
@@ -69,7 +74,16 @@ final class CatalogNames implements ObjectNames {
   }
 
   @Override
+  public boolean quotesAll() {
+    return quotesAll.getAsBoolean();
+  }
+
+  @Override
   public @Nullable String nameOf(NamedType regType, long oid) {
+    return QuotedNames.shown(this, () -> name(regType, oid));
+  }
+
+  private @Nullable String name(NamedType regType, long oid) {
     Catalog catalog = catalogs.get();
     int number = (int) oid;
     return switch (regType.name()) {
@@ -182,6 +196,10 @@ final class CatalogNames implements ObjectNames {
       return operatorOid(catalog, name);
     }
     List<String> parts = split(name);
+    if (parts.size() > 1
+        && (regType == BuiltinTypes.REGROLE || regType == BuiltinTypes.REGNAMESPACE)) {
+      throw invalidName();
+    }
     requireSchemaOf(catalog, parts);
     return switch (regType.name()) {
       case "regclass" -> Integer.toUnsignedLong(relationOid(catalog, parts));
@@ -204,10 +222,19 @@ final class CatalogNames implements ObjectNames {
 
   private static List<String> split(String name) {
     List<String> parts = IdentifierList.splitQualified(name);
-    if (parts == null || parts.isEmpty() || parts.size() > 3) {
-      throw OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
+    if (parts == null || parts.isEmpty()) {
+      throw invalidName();
+    } else if (parts.size() > 3) {
+      throw OrreryException.of(
+          SqlState.SYNTAX_ERROR,
+          "improper qualified name (too many dotted names): %s",
+          String.join(".", parts));
     }
     return parts;
+  }
+
+  private static OrreryException invalidName() {
+    return OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
   }
 
   private int relationOid(Catalog catalog, List<String> parts) {
@@ -359,7 +386,14 @@ final class CatalogNames implements ObjectNames {
   private long typeOid(Catalog catalog, String written) {
     TypeName name = parsed(written);
     requireSchemaOf(catalog, name.names());
-    SqlType type = new TypeResolver(catalog, paths.get()).find(name.names());
+    if (name.setOf()) {
+      throw OrreryException.of(SqlState.SYNTAX_ERROR, "invalid type name \"%s\"", written);
+    }
+    var resolver = new TypeResolver(catalog, paths.get());
+    SqlType type = resolver.find(name.names());
+    if (type != null && !name.modifiers().isEmpty()) {
+      var _ = OrreryException.withoutPosition(() -> resolver.resolve(name));
+    }
     SqlType wanted = type == null || name.arrayBounds().isEmpty() ? type : type.array();
     return wanted == null ? 0 : Integer.toUnsignedLong(wanted.oid());
   }

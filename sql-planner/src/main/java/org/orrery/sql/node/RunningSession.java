@@ -127,7 +127,11 @@ final class RunningSession implements SessionAccess {
     this.formats =
         new SessionFormats(
             session.settings(),
-            new CatalogNames(this::catalog, this::searchPath, this::permissions));
+            new CatalogNames(
+                this::catalog,
+                this::searchPath,
+                this::permissions,
+                () -> settings().isOn("quote_all_identifiers")));
     this.randomNumbers = new RandomNumbers(session.node().rng());
     this.files = session.node().memory().files().part();
     session.settings().guardIdentity((name, value) -> RoleSwitch.check(this, name, value));
@@ -238,7 +242,9 @@ final class RunningSession implements SessionAccess {
   /** How the session's statements are read. */
   Dialect dialect() {
     return new Dialect(
-        !settings().isOn("standard_conforming_strings"), settings().isOn("transform_null_equals"));
+        !settings().isOn("standard_conforming_strings"),
+        settings().isOn("transform_null_equals"),
+        settings().text("backslash_quote").equals("off"));
   }
 
   /**

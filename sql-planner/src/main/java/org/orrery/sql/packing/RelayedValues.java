@@ -62,7 +62,11 @@ public final class RelayedValues extends AbstractList<List<Expression>> implemen
     byte[] bytes = node.take();
     PackedValues sent = bytes == null ? null : PackedValues.decode(bytes);
     PackedValues packed =
-        sent != null && sent.hasBackslashes() == dialect.hasBackslashes() ? sent : null;
+        sent != null
+                && sent.hasBackslashes() == dialect.hasBackslashes()
+                && !dialect.refusesEscapedQuotes()
+            ? sent
+            : null;
     List<ParsedStatement> all =
         PgParser.parse(packed == null ? sql : packed.withFirstRow(sql), dialect);
     QueryBody.Values values = valuesOf(all);

@@ -6,8 +6,13 @@ package org.orrery.sql.parser;
  * @param hasBackslashes whether plain strings have escapes: {@code standard_conforming_strings} is
  *     off
  * @param hasNullTests whether {@code a = NULL} asks if a is null: {@code transform_null_equals}
+ * @param refusesEscapedQuotes whether {@code \'} in a string is an error: {@code backslash_quote}
  */
-public record Dialect(boolean hasBackslashes, boolean hasNullTests) {
+public record Dialect(boolean hasBackslashes, boolean hasNullTests, boolean refusesEscapedQuotes) {
+  /** A dialect that takes escaped quotes. */
+  public Dialect(boolean hasBackslashes, boolean hasNullTests) {
+    this(hasBackslashes, hasNullTests, false);
+  }
 
   /** SQL as the standard has it; also what the catalog keeps. */
   public static final Dialect STANDARD = new Dialect(false, false);

@@ -232,6 +232,9 @@ final class ExpressionParser {
         default -> NO_LEVEL;
       };
     }
+    if (cursor.isBareColLabel() && isEndOfTargetAhead()) {
+      return NO_LEVEL;
+    }
     return switch (keyword) {
       case OR -> OR_LEVEL;
       case AND -> AND_LEVEL;
@@ -254,6 +257,11 @@ final class ExpressionParser {
         || cursor.isAhead(1, SIMILAR)
         || cursor.isAhead(1, BETWEEN)
         || cursor.isAhead(1, IN);
+  }
+
+  /** Whether no operand follows the current word, which then names a column of a select list. */
+  private boolean isEndOfTargetAhead() {
+    return cursor.isAhead(1, ',') || cursor.isAhead(1, PgKeyword.FROM);
   }
 
   private Expression infix(Expression left, int level, boolean restricted) {

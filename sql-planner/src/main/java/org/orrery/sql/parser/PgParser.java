@@ -108,7 +108,12 @@ public final class PgParser {
 
   /** Parses a user's text, to which the session's settings may give another meaning. */
   public static List<ParsedStatement> parse(String sql, Dialect dialect) {
-    var tokens = PgLexer.tokenize(sql, PgLexer.IDENTIFIER_BYTES_MAX, dialect.hasBackslashes());
+    var tokens =
+        PgLexer.tokenize(
+            sql,
+            PgLexer.IDENTIFIER_BYTES_MAX,
+            dialect.hasBackslashes(),
+            dialect.refusesEscapedQuotes());
     return new PgParser(tokens, dialect).statements();
   }
 

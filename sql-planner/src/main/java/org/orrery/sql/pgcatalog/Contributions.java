@@ -12,6 +12,7 @@ import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.kernel.Kernels;
+import org.orrery.sql.function.text.Quoting;
 
 /**
  * Collects implementations of {@code pg_proc} rows. Each implementation computes one row's value,
@@ -47,7 +48,7 @@ public final class Contributions {
 
   /** A function that gives text or a name. */
   public void text(String signature, Kernels.RowToString function) {
-    scalar(signature, Kernels.toText(function));
+    scalar(signature, Quoting.withNames(function));
   }
 
   /** A function of PostgreSQL that has nothing to tell here. */

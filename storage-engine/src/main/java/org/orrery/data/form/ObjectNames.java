@@ -32,4 +32,9 @@ public interface ObjectNames {
    * reader shall report that.
    */
   long oidOf(NamedType regType, String name);
+
+  /** Whether {@code quote_all_identifiers} is on. */
+  default boolean quotesAll() {
+    return false;
+  }
 }

@@ -1,6 +1,8 @@
 package org.orrery.data.form;
 
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Writes identifiers so that SQL reads them back. Any thread. */
 public final class QuotedNames {
@@ -30,11 +32,18 @@ public final class QuotedNames {
               .strip()
               .split("\\s+"));
 
+  private static final ScopedValue<Boolean> QUOTES_ALL = ScopedValue.newInstance();
+
   private QuotedNames() {}
+
+  /** Makes a text for a session, in which {@link #of} quotes as the session has asked. */
+  public static <T extends @Nullable Object> T shown(ObjectNames session, Supplier<T> text) {
+    return session.quotesAll() ? ScopedValue.where(QUOTES_ALL, true).call(text::get) : text.get();
+  }
 
   /** An identifier, in double quotes when it would not be read back as itself. */
   public static String of(String name) {
-    boolean isPlain = !name.isEmpty() && !Ascii.isDigit(name.charAt(0));
+    boolean isPlain = !QUOTES_ALL.isBound() && !name.isEmpty() && !Ascii.isDigit(name.charAt(0));
     for (int i = 0; isPlain && i < name.length(); i++) {
       char c = name.charAt(i);
       isPlain = (c >= 'a' && c <= 'z') || c == '_' || Ascii.isDigit(c);

@@ -25,13 +25,22 @@ public final class TidCodec implements TypeCodec {
     if (!word.startsWith("(") || !word.endsWith(")") || comma < 0) {
       throw TypeErrors.invalidSyntax("tid", text, offset, length);
     }
-    long block = number(word.substring(1, comma), 0xffff_ffffL);
+    long block = block(word.substring(1, comma));
     long item = number(word.substring(comma + 1, word.length() - 1), 0xffff);
     if (block < 0 || item < 0) {
       throw TypeErrors.invalidSyntax("tid", text, offset, length);
     }
     target.setNotNull(row);
     ((LongVector) target).setLong(row, block << 16 | item);
+  }
+
+  /** A negative number stands for the unsigned one with the same 32 bits. */
+  private static long block(String digits) {
+    if (!digits.startsWith("-")) {
+      return number(digits, 0xffff_ffffL);
+    }
+    long size = number(digits.substring(1), 1L << 31);
+    return size < 0 ? -1 : -size & 0xffff_ffffL;
   }
 
   private static long number(String digits, long max) {

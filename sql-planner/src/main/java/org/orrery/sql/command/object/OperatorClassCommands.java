@@ -202,16 +202,8 @@ final class OperatorClassCommands {
   }
 
   private void checkDefault(String name, String method, SqlType type, String typeName) {
-    String other =
-        session.catalog().all(OperatorClass.class).stream()
-            .filter(
-                each ->
-                    each.isDefault()
-                        && each.typeOid() == type.oid()
-                        && each.method().equals(method))
-            .map(OperatorClass::name)
-            .findAny()
-            .orElse(BUILT_IN.defaultOf(method, type.oid()));
+    OperatorClass made = OperatorClasses.madeDefault(session.catalog(), method, type);
+    String other = made == null ? BUILT_IN.defaultOf(method, type.oid()) : made.name();
     if (other != null) {
       throw OrreryException.of(
               SqlState.DUPLICATE_OBJECT,
@@ -220,10 +212,14 @@ final class OperatorClassCommands {
               typeName)
           .withDetail("Operator class \"" + other + "\" already is the default.");
     }
-    // It would decide how ORDER BY, GROUP BY and DISTINCT compare the type's values.
-    if (hasFixedStrategies(method)) {
+    // Keys, arrays and rows would go on comparing the type's values as before.
+    if (hasFixedStrategies(method)
+        && (BUILT_IN.find("btree", null, type) != 0
+            || BUILT_IN.find("hash", null, type) != 0
+            || type.variety() != SqlType.Variety.BASE)) {
       throw OrreryException.notSupported(
-          "default operator classes for access method \"%s\" are not supported", method);
+          "default operator classes for access method \"%s\" are not supported for type %s",
+          method, typeName);
     }
   }
 
@@ -258,7 +254,7 @@ final class OperatorClassCommands {
             types.getLast().oid(),
             0,
             0);
-    Member member = inFamily(family.oid(), place);
+    Member member = OperatorClasses.member(session.catalog(), family.oid(), place);
     if (member == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT,
@@ -269,18 +265,9 @@ final class OperatorClassCommands {
     new Drops(session).drop(List.of(member.address()), false);
   }
 
-  private @Nullable Member inFamily(int familyOid, Member place) {
-    return OperatorClasses.made(session.catalog()).stream()
-        .filter(group -> group.familyOid() == familyOid)
-        .flatMap(group -> group.members().stream())
-        .filter(place::hasPlaceOf)
-        .findAny()
-        .orElse(null);
-  }
-
   private void requireNew(List<Member> members, int familyOid, String familyName) {
     for (Member member : members) {
-      if (inFamily(familyOid, member) != null) {
+      if (OperatorClasses.member(session.catalog(), familyOid, member) != null) {
         throw OrreryException.of(
             SqlState.DUPLICATE_OBJECT,
             "%s already exists in operator family \"%s\"",

@@ -139,7 +139,7 @@ final class IndexDefinition {
       type = column.type();
     }
     QualifiedName named = element.operatorClass();
-    int classOid = named == null ? 0 : usersClass(named, type);
+    int classOid = usersClass(named, type);
     String operatorClass = classOid == 0 ? operatorClass(named, type) : null;
 
     List<String> options =
@@ -234,8 +234,11 @@ final class IndexDefinition {
    * The OID of a user's class; 0 for other names. No lookup uses it, so it cannot decide what is
    * unique.
    */
-  private int usersClass(QualifiedName name, SqlType type) {
-    var made = OperatorClasses.made(session.catalog(), session.searchPath(), method, name);
+  private int usersClass(@Nullable QualifiedName name, SqlType type) {
+    var made =
+        name == null
+            ? OperatorClasses.madeDefault(session.catalog(), method, type)
+            : OperatorClasses.made(session.catalog(), session.searchPath(), method, name);
     if (made == null) {
       return 0;
     }

@@ -41,6 +41,7 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
                   : append.inputs().getFirst(),
               Exprs::changesState);
       case PhysicalPlan.Sort sort -> indexedScan(sort) != null;
+      case PhysicalPlan.Spool spool -> matter(spool.input());
       default -> false;
     };
   }
@@ -120,6 +121,8 @@ record NeededRows(OperatorFactory factory, LongSupplier needed) {
               factory.expressions());
       case PhysicalPlan.TableScan scan -> of(filterApart(scan), above);
       case PhysicalPlan.Sort sort -> inOrder(sort, above);
+      case PhysicalPlan.Spool spool when !Exprs.any(above, Exprs::mayWrite) ->
+          new SliceOperator(factory.spool(spool, needed), needed);
       case PhysicalPlan.NestedLoop join when !Exprs.any(above, Exprs::mayWrite) ->
           new SliceOperator(
               new NestedLoopOperator(join, factory, of(join.left(), List.of())), needed);

@@ -5,6 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -31,7 +32,7 @@ import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.spool.KeptInputOperator;
 import org.orrery.sql.exec.spool.RecursiveUnionOperator;
-import org.orrery.sql.exec.spool.SharedRecursion;
+import org.orrery.sql.exec.spool.SharedRows;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.exec.spool.WithWritesOperator;
 import org.orrery.sql.exec.spool.WorkTableOperator;
@@ -70,8 +71,13 @@ public final class OperatorFactory implements Operators {
   /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
 
-  /** Recursive queries that several places read, by the numbers of their spools. */
-  private final Map<Integer, SharedRecursion> recursions = new HashMap<>();
+  /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
+  private final Map<Integer, SharedRows> shared = new HashMap<>();
+
+  /** The whole plan; null when only parts or expressions are run. */
+  private @Nullable PhysicalPlan whole;
+
+  private @Nullable Boolean mayWrite;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
 
@@ -112,11 +118,13 @@ public final class OperatorFactory implements Operators {
 
   /** Starts a whole plan; closing its operator ends the execution. */
   public Operator start(PhysicalPlan plan) {
+    whole = plan;
     return whole(create(plan));
   }
 
   /** Starts the whole plan of a cursor, whose first rows should come soon. */
   public Operator startCursor(PhysicalPlan plan) {
+    whole = plan;
     if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
       return whole(new NeededRows(this, () -> 1).of(plan));
     }
@@ -191,7 +199,7 @@ public final class OperatorFactory implements Operators {
       case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this, create(join.left()));
       case PhysicalPlan.Append append -> new AppendOperator(append, this, List.of());
       case PhysicalPlan.SetOperation operation -> new SetOperationOperator(operation, this);
-      case PhysicalPlan.Spool spool -> spool(spool);
+      case PhysicalPlan.Spool spool -> spool(spool, () -> Long.MAX_VALUE);
       case PhysicalPlan.KeyedRows rows -> keyed(rows).start();
       case PhysicalPlan.RecursiveUnion union -> new RecursiveUnionOperator(union, this);
       case PhysicalPlan.WorkTable table -> new WorkTableOperator(table, context);
@@ -225,16 +233,33 @@ public final class OperatorFactory implements Operators {
     return TableScanOperator.chunks(scan, this);
   }
 
-  private Operator spool(PhysicalPlan.Spool spool) {
-    SharedRecursion shared = recursions.get(spool.number());
-    if (shared == null
-        && context.stored(spool.number()) == null
-        && Plans.isClosedRecursion(spool.input())) {
-      shared = new SharedRecursion(spool.input(), this);
-      context.whenClosed(shared::close);
-      recursions.put(spool.number(), shared);
+  /** Reads a shared query; {@code needed} says how many more rows the reader needs. */
+  Operator spool(PhysicalPlan.Spool spool, LongSupplier needed) {
+    SharedRows rows = shared.get(spool.number());
+    PhysicalPlan query = spool.input();
+    if (rows == null && context.stored(spool.number()) == null && mayPause(query)) {
+      rows =
+          new SharedRows(
+              query.types(),
+              context,
+              wanted ->
+                  wanted.getAsLong() < Long.MAX_VALUE
+                      ? new NeededRows(this, wanted).of(query)
+                      : create(query));
+      context.whenClosed(rows::close);
+      shared.put(spool.number(), rows);
     }
-    return shared == null ? new SpoolOperator(spool, this) : shared.reader();
+    return rows == null ? new SpoolOperator(spool, this) : rows.reader(needed);
+  }
+
+  /** Whether a shared query may stay unfinished while the rest of the plan runs. */
+  private boolean mayPause(PhysicalPlan query) {
+    if (whole == null || Plans.readsAround(query)) {
+      return Plans.isClosedRecursion(query);
+    }
+    mayWrite = mayWrite == null ? Plans.mayWrite(whole) : mayWrite;
+    // A scan that stays open would meet the rows that the statement writes.
+    return !mayWrite || !Plans.scansStorage(query);
   }
 
   private Operator distinctOn(PhysicalPlan.DistinctOn distinct) {

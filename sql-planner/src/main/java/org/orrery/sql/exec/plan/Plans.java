@@ -295,6 +295,12 @@ public final class Plans {
     return has(plan, node -> node instanceof PhysicalPlan.TableScan);
   }
 
+  /** Whether a plan writes rows, or calls a function that may. */
+  public static boolean mayWrite(PhysicalPlan plan) {
+    return has(plan, node -> node instanceof PhysicalPlan.Modify)
+        || hasExpression(plan, node -> node instanceof Expr.Call && Exprs.mayWrite(node));
+  }
+
   /** The one expression that a plan without input computes for its one row, or null. */
   public static @Nullable Expr onlyExpression(PhysicalPlan plan) {
     if (plan instanceof PhysicalPlan.Values values

@@ -55,7 +55,7 @@ final class FunctionRows {
               && function.implementation()
                   instanceof FunctionDef.Implementation.SetReturning(var set)
               && set.givesRecords()
-              && types.getFirst() != function.returnType();
+              && !isWhole();
     } else {
       this.arguments = null;
       this.hasRecords = false;
@@ -78,7 +78,7 @@ final class FunctionRows {
     if (arguments == null) {
       if (scalar != null) {
         Vector value = scalar.evaluate(input, selection, 1);
-        if (function.isComposite() && types.getFirst() != function.returnType()) {
+        if (function.isComposite() && !isWhole()) {
           batch = fields((BytesVector) value, position);
           return;
         }
@@ -177,11 +177,15 @@ final class FunctionRows {
 
   /** Whether a function of several outputs stands where one value is wanted. */
   private boolean isComposite() {
-    return types.size() == 1
-        && types.getFirst() == function.returnType()
+    return isWhole()
         && function.isComposite()
         && function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)
         && !set.givesRecords();
+  }
+
+  /** Whether the function's result is wanted as one value, and not as its fields. */
+  private boolean isWhole() {
+    return types.size() == 1 && types.getFirst() == function.returnType();
   }
 
   private void copyRecord(Vector target, int row, int position) {

@@ -1,6 +1,7 @@
 package org.orrery.sql.function.kernel;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Numeric;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Typmods;
@@ -21,6 +23,7 @@ import org.orrery.data.json.JsonValue.JsonNull;
 import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
+import org.orrery.data.system.AclItem;
 import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -79,6 +82,15 @@ public final class NestedHashes {
       return 0;
     }
     SqlType type = declared.base();
+    if (type == BuiltinTypes.TID || type == BuiltinTypes.OIDVECTOR) {
+      return scalar(BuiltinTypes.BYTEA, image(type, vector, row), seed);
+    }
+    if (type == BuiltinTypes.ACLITEM) {
+      AclItem item = AclItem.of(((BytesVector) vector).getBytes(row));
+      int sum =
+          item.privileges() + (item.options() << Short.SIZE) + item.grantee() + item.grantor();
+      return seed == 0 ? Integer.toUnsignedLong(sum) : scalar(BuiltinTypes.INT4, (long) sum, seed);
+    }
     SqlType element = type.isArray() ? type.element() : null;
     if (element != null) {
       ArrayValue array = ArrayValue.read(element, (BytesVector) vector, row);
@@ -132,6 +144,25 @@ public final class NestedHashes {
           TypeNames.format(type, Typmods.NONE));
     }
     return plain.of(vector, row, seed);
+  }
+
+  /** A {@code tid} or an {@code oidvector} as it lies in PostgreSQL's memory. */
+  private static byte[] image(SqlType type, Vector vector, int row) {
+    if (type == BuiltinTypes.TID) {
+      long tid = ((LongVector) vector).getLong(row);
+      return ByteBuffer.allocate(3 * Short.BYTES)
+          .order(ByteOrder.LITTLE_ENDIAN)
+          .putShort((short) (tid >>> Integer.SIZE))
+          .putShort((short) (tid >>> Short.SIZE))
+          .putShort((short) tid)
+          .array();
+    }
+    ArrayValue oids = ArrayValue.read(BuiltinTypes.OID, (BytesVector) vector, row);
+    var bytes = ByteBuffer.allocate(oids.count() * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (int i = 0; i < oids.count(); i++) {
+      bytes.putInt((int) ((LongVector) oids.elements()).getLong(i));
+    }
+    return bytes.array();
   }
 
   private static long ranges(SqlType type, Vector vector, int row, long seed) {

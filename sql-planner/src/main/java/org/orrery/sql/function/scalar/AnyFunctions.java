@@ -58,7 +58,7 @@ final class AnyFunctions {
     to.scalar(
         Kernels.typed(
             (types, _) ->
-                Kernels.toText(
+                Quoting.withNames(
                     (context, a, row) -> a[0].isNull(row) ? null : format(context, types, a, row))),
         "format(text,any)",
         "format(text)");

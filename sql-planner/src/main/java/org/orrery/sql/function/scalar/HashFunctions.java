@@ -42,6 +42,9 @@ final class HashFunctions {
     bindNested(to, "hashmacaddr", "macaddr");
     bindNested(to, "hashmacaddr8", "macaddr8");
     bindNested(to, "hashenum", "anyenum");
+    bindNested(to, "hashtid", "tid");
+    bindNested(to, "hashoidvector", "oidvector");
+    bindNested(to, "hash_aclitem", "aclitem");
   }
 
   private static void bindNested(Bindings to, String name, String type) {

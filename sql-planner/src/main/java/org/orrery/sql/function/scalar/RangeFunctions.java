@@ -288,6 +288,7 @@ public final class RangeFunctions {
     operation(to, RangeFunctions::union, "union");
     operation(to, Ranges::difference, "minus");
     operation(to, Ranges::intersection, "intersect");
+    operation(to, Ranges::intersection, "intersect_agg_transfn");
     to.scalar(
         Kernels.typed(
             (types, _) ->

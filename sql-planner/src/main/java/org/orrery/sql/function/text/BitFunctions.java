@@ -87,7 +87,11 @@ public final class BitFunctions {
         Kernels.toLong((_, a, row) -> textAt(a, 0, row).chars().filter(c -> c == '1').count()),
         "bit_count(bit)");
     to.scalar(
-        Kernels.toLong((_, a, row) -> textAt(a, 0, row).indexOf(textAt(a, 1, row)) + 1L),
+        Kernels.toLong(
+            (_, a, row) -> {
+              String bits = textAt(a, 0, row);
+              return bits.isEmpty() ? 0 : bits.indexOf(textAt(a, 1, row)) + 1L;
+            }),
         "position(bit,bit)");
   }
 

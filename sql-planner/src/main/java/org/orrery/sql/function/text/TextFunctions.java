@@ -360,7 +360,7 @@ public final class TextFunctions {
         "md5(text)",
         "md5(bytea)");
     to.scalar(
-        Kernels.toText((_, a, row) -> QuotedNames.of(textAt(a, 0, row))), "quote_ident(text)");
+        Quoting.withNames((_, a, row) -> QuotedNames.of(textAt(a, 0, row))), "quote_ident(text)");
     to.scalar(
         Kernels.toText((_, a, row) -> Quoting.literal(textAt(a, 0, row))), "quote_literal(text)");
     to.scalar(

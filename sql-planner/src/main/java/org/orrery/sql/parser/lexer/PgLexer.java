@@ -26,9 +26,12 @@ public final class PgLexer {
   private final TokenBuffer tokens;
   private final int identifierBytesMax;
   private final boolean hasBackslashes;
+  private final boolean refusesEscapedQuotes;
   private int position;
 
-  private PgLexer(String sql, int identifierBytesMax, boolean hasBackslashes) {
+  private PgLexer(
+      String sql, int identifierBytesMax, boolean hasBackslashes, boolean refusesEscapedQuotes) {
+    this.refusesEscapedQuotes = refusesEscapedQuotes;
     this.sql = sql;
     this.hasBackslashes = hasBackslashes;
     this.identifierBytesMax = identifierBytesMax;
@@ -43,12 +46,13 @@ public final class PgLexer {
 
   /** Reads tokens, and cuts identifiers at another length. */
   public static TokenBuffer tokenize(String sql, int identifierBytesMax) {
-    return tokenize(sql, identifierBytesMax, false);
+    return tokenize(sql, identifierBytesMax, false, false);
   }
 
   /** Splits a text into tokens; backslashes in plain strings may begin escapes. */
-  public static TokenBuffer tokenize(String sql, int identifierBytesMax, boolean hasBackslashes) {
-    var lexer = new PgLexer(sql, identifierBytesMax, hasBackslashes);
+  public static TokenBuffer tokenize(
+      String sql, int identifierBytesMax, boolean hasBackslashes, boolean refusesEscapedQuotes) {
+    var lexer = new PgLexer(sql, identifierBytesMax, hasBackslashes, refusesEscapedQuotes);
     try {
       while (lexer.next()) {}
       lexer.tokens.add(TokenBuffer.END, lexer.length, lexer.length, 0, null);
@@ -203,7 +207,14 @@ public final class PgLexer {
 
   private void escapeString(int start, int quote) {
     var scanner = new QuotedText(sql, start, quote);
-    String value = EscapeDecoder.decode(scanner.scan(true, "unterminated quoted string"), start);
+    QuotedText.Raw raw = scanner.scan(true, "unterminated quoted string");
+    if (refusesEscapedQuotes && raw.text().replace("\\\\", "").contains("\\'")) {
+      throw OrreryException.of(
+              SqlState.NONSTANDARD_USE_OF_ESCAPE_CHARACTER, "unsafe use of \\' in a string literal")
+          .withHint("Use '' to write quotes in strings. \\' is insecure in client-only encodings.")
+          .at(start);
+    }
+    String value = EscapeDecoder.decode(raw, start);
     position = scanner.end();
     tokens.add(TokenBuffer.STRING, start, position, 0, value);
   }

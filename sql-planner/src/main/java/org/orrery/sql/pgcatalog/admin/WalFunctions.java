@@ -17,7 +17,7 @@ import org.orrery.storage.api.TableAccess;
  */
 public final class WalFunctions {
   /** The default of {@code wal_segment_size}, which PostgreSQL's names of files count in. */
-  private static final long SEGMENT_BYTES = 16 << 20;
+  static final long SEGMENT_BYTES = 16 << 20;
 
   private static final long SEGMENTS_PER_ID = (1L << 32) / SEGMENT_BYTES;
 
@@ -38,6 +38,7 @@ public final class WalFunctions {
               .add(fileName(lsn), (int) Long.remainderUnsigned(lsn, SEGMENT_BYTES))
               .rows();
         });
+    ControlFunctions.addTo(to);
     to.answer("pg_is_in_recovery()", (_, _, _) -> false);
     to.nothing(
         "pg_last_wal_receive_lsn()", "pg_last_wal_replay_lsn()", "pg_last_xact_replay_timestamp()");

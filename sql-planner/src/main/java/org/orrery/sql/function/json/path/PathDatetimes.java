@@ -1,5 +1,6 @@
 package org.orrery.sql.function.json.path;
 
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -22,6 +23,10 @@ final class PathDatetimes {
   private static final Pattern DATE = Pattern.compile("\\d+-\\d+-\\d+");
   private static final Pattern TIME =
       Pattern.compile("(\\d+-\\d+-\\d+[ T])?\\d+:\\d+:\\d+(\\.\\d+)?([+-]\\d+(:\\d+)?)?");
+
+  private static final int ZONE_DAYS_MAX = 14;
+  private static final Comparator<ParsedDatetime> LOCAL_ORDER =
+      Comparator.comparingLong(ParsedDatetime::days).thenComparingLong(ParsedDatetime::time);
 
   private final EvaluationContext context;
   private final boolean usesZone;
@@ -83,13 +88,13 @@ final class PathDatetimes {
               plain.type().shortName(), zoned.type().shortName())
           .withHint("Use *_tz() function for time zone support.");
     }
-    return Long.compare(micros(left, isZoned), micros(right, isZoned));
+    // No zone bridges so many days, and a date may lie beyond all timestamps.
+    return Math.abs(left.days() - right.days()) > ZONE_DAYS_MAX || !isZoned
+        ? LOCAL_ORDER.compare(left, right)
+        : Long.compare(micros(left), micros(right));
   }
 
-  private long micros(ParsedDatetime value, boolean isZoned) {
-    if (!isZoned) {
-      return value.localMicros();
-    }
+  private long micros(ParsedDatetime value) {
     if (value.type().hasZone()) {
       return value.localMicros() - value.zoneMicros();
     }
