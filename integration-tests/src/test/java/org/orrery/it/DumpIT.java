@@ -288,6 +288,21 @@ class DumpIT {
       assertThatThrownBy(() -> copy.copyIn(sql, new StringReader("1\n")))
           .hasMessageContaining("a database that has hypertables");
 
+      // The same for a dump that was made with --inserts, but not for a job added by hand.
+      String jobs = "INSERT INTO _timescaledb_catalog.bgw_job ";
+      for (String insert :
+          List.of(
+              "INSERT INTO _timescaledb_catalog.hypertable (id) VALUES (1)",
+              jobs + "VALUES (1000, 'a', '1h', '0', -1, '1h', 'public', 'p')")) {
+        assertThatThrownBy(() -> statement.execute(insert))
+            .hasMessageContaining("a database that has hypertables");
+      }
+      statement.execute(
+          jobs
+              + "(application_name, schedule_interval, max_runtime, max_retries, retry_period,"
+              + " proc_schema, proc_name, scheduled) VALUES ('a', '1h', '0', -1, '1h', 'public',"
+              + " 'p', false)");
+
       // This is what a dump without hypertables does.
       assertThat(copy.copyIn(sql, new StringReader(""))).isZero();
       statement.execute("SELECT setval('_timescaledb_catalog.hypertable_id_seq', 1, false)");

@@ -84,15 +84,17 @@ public final class ChunkViews {
     return views.isEmpty() ? View.NONE : views.getOrDefault(transactionId, View.NONE);
   }
 
-  /** Where a chunk will be that an open transaction has made; {@code place} for others. */
+  /**
+   * Where a chunk will be that an open transaction has made or widened; {@code place} for others.
+   * That transaction has locked the table, so others act on neither range before it ends.
+   */
   public @Nullable ChunkPlace named(@Nullable ChunkPlace place) {
     if (place == null || views.isEmpty()) {
       return place;
     }
     for (View view : views.values()) {
       for (ChunkPlace placed : view.placed()) {
-        if (placed.info().chunkId() == place.info().chunkId()
-            && placed.info().storageId() != place.info().storageId()) {
+        if (placed.info().chunkId() == place.info().chunkId()) {
           return placed;
         }
       }

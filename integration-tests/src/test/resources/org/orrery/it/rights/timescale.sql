@@ -260,6 +260,9 @@ SELECT count(*) FROM _timescaledb_functions.cagg_validate_query('SELECT 1');
 SELECT count(*) FROM _timescaledb_functions.get_git_commit(), _timescaledb_functions.get_os_info();
 --> (count int8)
 --> 1
+SELECT uuid_version(_timescaledb_functions.generate_uuid());
+--> (uuid_version int4)
+--> 4
 SELECT generate_uuidv7() IS NULL, to_uuidv7('2026-01-01') IS NULL;
 --> (?column? bool, ?column? bool)
 --> f | f

@@ -48,3 +48,17 @@ SELECT c::text::regclass = c AS is_found FROM show_chunks('unhidden') AS c;
 --> (is_found bool)
 --> t
 ROLLBACK;
+
+-- The catalog lists a chunk's bounds and its parts of the keys.
+CREATE TABLE kinds (kind int PRIMARY KEY);
+CREATE TABLE keyed (at int PRIMARY KEY, kind int REFERENCES kinds);
+SELECT created FROM create_hypertable('keyed', by_range('at', 10));
+--> (created bool)
+--> t
+INSERT INTO keyed VALUES (1);
+--> 1 rows
+SELECT dimension_slice_id IS NULL, regexp_replace(constraint_name, '[0-9]+', 'N'), hypertable_constraint_name FROM _timescaledb_catalog.chunk_constraint WHERE chunk_id = (SELECT max(id) FROM _timescaledb_catalog.chunk) ORDER BY 3;
+--> (?column? bool, regexp_replace text, hypertable_constraint_name text)
+--> t | keyed_kind_fkey | keyed_kind_fkey
+--> t | N_keyed_pkey | keyed_pkey
+--> f | constraint_N | null

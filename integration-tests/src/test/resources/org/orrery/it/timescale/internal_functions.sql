@@ -123,3 +123,7 @@ FROM timescaledb_information.chunk_columnstore_settings WHERE hypertable = 'coun
 SELECT index -> 0 AS first FROM timescaledb_information.chunk_columnstore_settings WHERE hypertable = 'counted'::regclass;
 --> (first jsonb)
 --> {"type": "bloom", "column": "note", "source": "config"}
+
+SELECT uuid_version(_timescaledb_functions.generate_uuid());
+--> (uuid_version int4)
+--> 4

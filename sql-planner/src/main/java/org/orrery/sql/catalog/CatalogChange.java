@@ -200,15 +200,17 @@ public final class CatalogChange {
 
   /** What this change writes and removes, for a transaction to keep. */
   public Entries entries() {
-    return new Entries(List.copyOf(upserts.values()), List.copyOf(removals));
+    return new Entries(
+        List.copyOf(upserts.values()), List.copyOf(removals), List.copyOf(droppedChunks));
   }
 
   /** The entries that a change writes and removes, without the catalog that it was made for. */
-  public record Entries(List<CatalogEntry> upserts, List<CatalogObject.Key> removals) {
+  public record Entries(
+      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, List<Long> droppedChunks) {
 
     /** A catalog after the change. */
     public CatalogValue appliedTo(CatalogValue catalog) {
-      return catalog.edited(upserts, removals);
+      return catalog.edited(upserts, removals, droppedChunks);
     }
 
     /** OIDs of the schemas that it creates or changes objects of. */

@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -52,6 +54,9 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   private final boolean hasTimescaledb;
   private final FunctionRegistry functions;
 
+  /** The chunks that this value's transaction has dropped, which storage has until the commit. */
+  private final Set<Long> droppedChunks;
+
   /** The schemas that were asked for, by the OIDs of their tables. */
   private final Map<Integer, TableSchema> storageSchemas = new ConcurrentHashMap<>();
 
@@ -71,7 +76,18 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       long version,
       Map<CatalogObject.Key, Stored> stored,
       CatalogTypes types) {
+    this(fixed, number, version, stored, types, Set.of());
+  }
+
+  private CatalogValue(
+      SharedCatalog.Fixed fixed,
+      int number,
+      long version,
+      Map<CatalogObject.Key, Stored> stored,
+      CatalogTypes types,
+      Set<Long> droppedChunks) {
     super(number);
+    this.droppedChunks = droppedChunks;
     this.fixed = fixed;
     this.number = number;
     this.version = version;
@@ -104,8 +120,10 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       PersistentMap<CatalogObject.Key, Stored> stored,
       CatalogTypes types,
       List<CatalogEntry> removed,
-      List<CatalogEntry> added) {
+      List<CatalogEntry> added,
+      Set<Long> droppedChunks) {
     super(before);
+    this.droppedChunks = droppedChunks;
     this.fixed = before.fixed;
     this.number = before.number;
     this.version = version;
@@ -174,13 +192,18 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   }
 
   /** This value with entries written and removed by a transaction that has not committed. */
-  CatalogValue edited(List<CatalogEntry> upserts, List<CatalogObject.Key> removals) {
+  CatalogValue edited(
+      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, List<Long> chunkIds) {
     Map<CatalogObject.Key, Stored> written = new LinkedHashMap<>();
     for (CatalogEntry entry : upserts) {
       CatalogObject.Key key = CatalogKeys.of(entry);
       written.put(key, new Stored(entry, versionOf(key)));
     }
-    CatalogValue next = next(version, written, removals, typesAfter(written, removals));
+    Set<Long> dropped =
+        chunkIds.isEmpty()
+            ? droppedChunks
+            : Stream.concat(droppedChunks.stream(), chunkIds.stream()).collect(Collectors.toSet());
+    CatalogValue next = next(version, written, removals, typesAfter(written, removals), dropped);
     if (next.types != types) {
       next.types.requireNoCycle();
     }
@@ -214,7 +237,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
         written.put(key, after);
       }
     }
-    return next(current.version, written, removals, types);
+    return next(current.version, written, removals, types, droppedChunks);
   }
 
   /** The value after a committed change. */
@@ -234,7 +257,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
             object.key(), new Stored(EntryCodec.decode(object, nextTypes), object.version()));
       }
     }
-    return next(newVersion, written, removals, nextTypes);
+    return next(newVersion, written, removals, nextTypes, Set.of());
   }
 
   /** The types after a change; the present types when it changes none. */
@@ -259,7 +282,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       long newVersion,
       Map<CatalogObject.Key, Stored> written,
       List<CatalogObject.Key> removals,
-      CatalogTypes defined) {
+      CatalogTypes defined,
+      Set<Long> dropped) {
     CatalogTypes nextTypes =
         defined.withRows(
             written.values().stream().map(Stored::entry).toList(),
@@ -297,8 +321,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     // An extension brings relations of its own.
     return Stream.concat(removed.stream(), added.stream())
             .anyMatch(ExtensionEntry.class::isInstance)
-        ? new CatalogValue(fixed, number, newVersion, next, nextTypes)
-        : new CatalogValue(this, newVersion, next, nextTypes, removed, added);
+        ? new CatalogValue(fixed, number, newVersion, next, nextTypes, dropped)
+        : new CatalogValue(this, newVersion, next, nextTypes, removed, added, dropped);
   }
 
   private static void addIfThere(List<CatalogEntry> entries, @Nullable Stored object) {
@@ -422,7 +446,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   }
 
   private ChunkRelations chunks() {
-    return new ChunkRelations(this, hypertables, fixed.chunks());
+    return new ChunkRelations(this, hypertables, fixed.chunks(), droppedChunks);
   }
 
   @Override

@@ -71,7 +71,7 @@ public final class ChunkNames {
   }
 
   /** A name without the characters that are too many for the catalog. */
-  static String cut(String name) {
+  public static String cut(String name) {
     String kept = name;
     while (kept.getBytes(StandardCharsets.UTF_8).length > Typmods.NAME_BYTES_MAX) {
       kept = kept.substring(0, kept.offsetByCodePoints(kept.length(), -1));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ChunkLookup;
@@ -13,8 +14,10 @@ import org.orrery.storage.api.ChunkLookup;
  * relation is made when it is asked for.
  *
  * @param hypertables the value's hypertables by the ids of their storages
+ * @param dropped the chunks that no name or OID finds any more
  */
-record ChunkRelations(Catalog catalog, Map<Long, TableEntry> hypertables, ChunkLookup chunks) {
+record ChunkRelations(
+    Catalog catalog, Map<Long, TableEntry> hypertables, ChunkLookup chunks, Set<Long> dropped) {
   /** The chunk of a name in a schema, or null. */
   @Nullable ChunkRelation named(int schemaOid, String name) {
     ChunkEntry renamed =
@@ -30,14 +33,18 @@ record ChunkRelations(Catalog catalog, Map<Long, TableEntry> hypertables, ChunkL
     long number = ChunkNames.number(name);
     for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
       if (ChunkNames.name(Objects.requireNonNull(table.hypertable()), number).equals(name)) {
-        return of(chunks.numbered(table.storageId(), number));
+        return found(chunks.numbered(table.storageId(), number));
       }
     }
     return null;
   }
 
   private @Nullable ChunkRelation byId(long chunkId) {
-    return hypertables.isEmpty() ? null : of(chunks.chunk(chunkId));
+    return hypertables.isEmpty() ? null : found(chunks.chunk(chunkId));
+  }
+
+  private @Nullable ChunkRelation found(@Nullable ChunkInfo info) {
+    return info == null || dropped.contains(info.chunkId()) ? null : of(info);
   }
 
   /** See {@link Catalog#chunkOf}. */
@@ -64,7 +71,7 @@ record ChunkRelations(Catalog catalog, Map<Long, TableEntry> hypertables, ChunkL
     for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
       ChunkInfo info = chunks.numbered(table.storageId(), number);
       if (info != null) {
-        return of(info);
+        return found(info);
       }
     }
     return null;

@@ -29,10 +29,12 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.time.Waiting;
 import org.orrery.sql.job.JobStore;
+import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.privilege.RelationAccess;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.DumpedHypertable;
@@ -140,6 +142,27 @@ public final class DumpLoading {
               "cannot load rows of \"%s\" into a database that has hypertables",
               relation.name())
           .withHint("Load the dump into a new database, or copy the rows table by table.");
+    }
+  }
+
+  /**
+   * Takes an INSERT into the extension's catalog for a part of a dump. Beside hypertables, users
+   * may still log a changed range, and add a job without giving every column as a dump does.
+   */
+  public void beforeInsert(InsertStatement insert) {
+    Relation relation = Names.find(session, insert.table());
+    if (session.catalog().hypertables().isEmpty()) {
+      join(true);
+    } else if (relation != null && DumpedCatalog.isDumped(relation)) {
+      int given = insert.columns().size();
+      boolean isByHand =
+          relation instanceof TableEntry
+              && (DumpedCatalog.isLog(relation)
+                  || (given > 0 && given < relation.columns().size()));
+      if (!isByHand) {
+        requireRoomIn(relation);
+        join(true);
+      }
     }
   }
 

@@ -103,6 +103,12 @@ public enum DumpedCatalog {
         && Stream.of(values()).anyMatch(each -> each.relation.equals(relation.name()));
   }
 
+  /** Whether one of these lists changed ranges, so that a row too many only costs a computation. */
+  static boolean isLog(Relation relation) {
+    return relation.name().equals(HYPERTABLE_LOG.relation)
+        || relation.name().equals(MATERIALIZATION_LOG.relation);
+  }
+
   /** Whether a dump is being loaded, by whichever session. */
   public static boolean isLoading(Catalog catalog) {
     return catalog.relation(SystemSchemas.TIMESCALEDB_CACHE, HYPERTABLE.relation) != null;

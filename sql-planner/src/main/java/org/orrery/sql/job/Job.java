@@ -8,6 +8,7 @@ import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
 import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
+import org.orrery.sql.catalog.ChunkNames;
 
 /** A background job: a row of {@code bgw_job}. Immutable. */
 public record Job(Fields<Column> fields) {
@@ -41,15 +42,13 @@ public record Job(Fields<Column> fields) {
   private static final Interval NO_TIME = new Interval(0, 0, 0);
 
   /**
-   * A job that runs drifting, as long as it needs to, and is retried for ever.
+   * A job without number and name that runs drifting, as long as it needs to, and is retried for
+   * ever.
    *
-   * @param title its application's name, without its number
    * @param procedure name of a procedure of the server's own
    */
-  public static Job of(int id, String title, String procedure, int ownerOid, Interval interval) {
+  public static Job of(String procedure, int ownerOid, Interval interval) {
     return new Job(Fields.empty(Column.class))
-        .with(Column.ID, id)
-        .with(Column.APPLICATION_NAME, title + " [" + id + "]")
         .with(Column.SCHEDULE_INTERVAL, interval)
         .with(Column.MAX_RUNTIME, NO_TIME)
         .with(Column.MAX_RETRIES, -1)
@@ -59,6 +58,12 @@ public record Job(Fields<Column> fields) {
         .with(Column.OWNER, Integer.toUnsignedLong(ownerOid))
         .with(Column.SCHEDULED, true)
         .with(Column.FIXED_SCHEDULE, false);
+  }
+
+  /** The job under a number, which ends its application's name. */
+  Job named(int id, String title) {
+    return with(Column.ID, id)
+        .with(Column.APPLICATION_NAME, ChunkNames.cut(title + " [" + id + "]"));
   }
 
   /** The job with another value; see {@link Fields#with}. */

@@ -90,7 +90,7 @@ final class JobAlteration {
             job, isFixed, initial, a[12] == null ? job.get(Column.TIMEZONE) : a[12]);
     String name = Kernels.textOrNull(a[13]);
     if (name != null) {
-      job = job.with(Column.APPLICATION_NAME, name + " [" + job.id() + "]");
+      job = job.named(job.id(), name);
     }
     String merged = Kernels.textOrNull(a[14]);
     return merged == null ? job : job.with(Column.CONFIG, merged(job.config(), merged));

@@ -51,23 +51,16 @@ public final class JobChanges {
       throw Errors.invalidParameter("schedule interval cannot be NULL");
     }
     boolean isFixed = !isFalse(a[6]);
-    int id = store.nextId();
     String name = Kernels.textOrNull(a[8]);
     Job job =
-        Job.of(
-                id,
-                name == null ? "User-Defined Action" : name,
-                procedure.name(),
-                currentRole().oid(),
-                interval)
+        Job.of(procedure.name(), currentRole().oid(), interval)
             .with(Column.PROC_SCHEMA, procedure.schema())
             .with(Column.RETRY_PERIOD, RETRY_PERIOD)
             .with(Column.CONFIG, a[2])
             .with(Column.SCHEDULED, !isFalse(a[4]));
     job =
         scheduled(job, isFixed, isFixed && a[3] == null ? context.transactionMicros() : a[3], a[7]);
-    add(withCheck(job, a[5]));
-    return id;
+    return add(withCheck(job, a[5]), name == null ? "User-Defined Action" : name);
   }
 
   /** Sets how a job is scheduled, from arguments. */
@@ -82,15 +75,22 @@ public final class JobChanges {
         .with(Column.TIMEZONE, zone);
   }
 
-  /** Checks a new job and adds it. */
-  public void add(Job job) {
-    check(job);
+  /**
+   * Checks a new job and adds it. A job that is refused takes no number.
+   *
+   * @param title its application's name, without its number
+   * @return the job's number
+   */
+  public int add(Job unnamed, String title) {
+    check(unnamed);
+    Job job = unnamed.named(store.nextId(), title);
     new Extensions(session).ensureTimescaledb();
     store.add(job);
     Long first = job.initialStart();
     if (first != null) {
       store.setNextStart(job.id(), first);
     }
+    return job.id();
   }
 
   /** Checks what is to become of a job; the configuration by its own function. */

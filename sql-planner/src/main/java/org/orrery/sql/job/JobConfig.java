@@ -105,7 +105,7 @@ public record JobConfig(Map<String, JsonValue> members) {
     return number;
   }
 
-  /** A whole number, or null. */
+  /** A whole number, which may stand in quotes, or null. */
   public @Nullable Long numberOrNull(String key) {
     if (!has(key)) {
       return null;
@@ -113,6 +113,9 @@ public record JobConfig(Map<String, JsonValue> members) {
     if (members.get(key) instanceof JsonNumber(var number)
         && number.value().stripTrailingZeros().scale() <= 0) {
       return number.value().longValue();
+    }
+    if (members.get(key) instanceof JsonString(String quoted) && quoted.matches("-?[0-9]{1,18}")) {
+      return Long.valueOf(quoted);
     }
     throw Errors.invalidParameter("invalid value for " + key + " in config for job");
   }
@@ -122,9 +125,13 @@ public record JobConfig(Map<String, JsonValue> members) {
     return members.get(key) instanceof JsonString(var text) ? text : null;
   }
 
-  /** Whether a member is true. */
+  /** Whether a member is true, in quotes or not. */
   public boolean isOn(String key, boolean otherwise) {
-    return members.get(key) instanceof JsonBoolean(boolean value) ? value : otherwise;
+    return switch (members.get(key)) {
+      case JsonBoolean(boolean value) -> value;
+      case JsonString(String text) when text.matches("true|false") -> text.equals("true");
+      case null, default -> otherwise;
+    };
   }
 
   /** An interval; {@code 22023} when there is none, {@code 22007} when it reads as none. */

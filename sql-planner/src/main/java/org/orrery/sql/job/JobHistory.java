@@ -48,8 +48,8 @@ public final class JobHistory {
             .with("drop_after", new Interval(1, 0, 0), FormatSettings.DEFAULT)
             .with("max_successes_per_job", RUNS_MAX, FormatSettings.DEFAULT)
             .with("max_failures_per_job", RUNS_MAX, FormatSettings.DEFAULT);
-    return Job.of(
-            ID, "Job History Log Retention Policy", NAME, SystemSchemas.POSTGRES_ROLE, interval)
+    return Job.of(NAME, SystemSchemas.POSTGRES_ROLE, interval)
+        .named(ID, "Job History Log Retention Policy")
         .with(Job.Column.FIXED_SCHEDULE, true)
         .with(Job.Column.INITIAL_START, 0L)
         .with(Job.Column.CONFIG, config.toJsonb())

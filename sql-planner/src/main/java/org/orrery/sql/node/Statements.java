@@ -347,8 +347,7 @@ final class Statements {
     if (statement instanceof InsertStatement insert
         && SystemSchemas.CATALOG_SCHEMA.equals(insert.table().schema())
         && !access.isReadOnly()) {
-      // Dumps have rows as statements, too.
-      new DumpLoading(access.planning().evaluation()).join(true);
+      new DumpLoading(access.planning().evaluation()).beforeInsert(insert);
     }
     if (DumpedCatalog.isLoading(access.catalog()) && !access.isReadOnly()) {
       new DumpLoading(access.planning().evaluation())

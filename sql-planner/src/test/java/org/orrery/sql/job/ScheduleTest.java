@@ -26,7 +26,7 @@ class ScheduleTest {
   }
 
   private static Schedule schedule(Interval interval, @Nullable String start, String zone) {
-    Job job = Job.of(1_000, "Test", "test", 10, interval).with(Job.Column.TIMEZONE, zone);
+    Job job = Job.of("test", 10, interval).with(Job.Column.TIMEZONE, zone);
     return new Schedule(
         start == null
             ? job
@@ -74,7 +74,7 @@ class ScheduleTest {
     long finish = micros("2026-03-01T00:00:00Z");
     Schedule schedule =
         new Schedule(
-            Job.of(1_000, "Test", "test", 10, HOUR)
+            Job.of("test", 10, HOUR)
                 .with(Job.Column.RETRY_PERIOD, new Interval(0, 0, 600_000_000L)));
 
     for (int seed = 0; seed < 50; seed++) {
@@ -111,7 +111,7 @@ class ScheduleTest {
   }
 
   private static Job retried(Interval period) {
-    return Job.of(1_000, "Test", "test", 10, HOUR)
+    return Job.of("test", 10, HOUR)
         .with(Job.Column.INITIAL_START, 0L)
         .with(Job.Column.RETRY_PERIOD, period);
   }

@@ -248,14 +248,15 @@ public final class Chunk implements AutoCloseable {
       version = next;
       return;
     }
+    if (!staged.isUndone()) {
+      firstCsn = Math.min(firstCsn, csn);
+    }
     next = next.withSegments(StagedCommit.segments(version, staged, csn));
     for (int i = version.segments().length; i < next.segments().length; i++) {
       addRows(next.segments()[i].remaining());
-      firstCsn = Math.min(firstCsn, csn);
     }
     next = next.withActive(StagedCommit.adopt(staged, version.schema(), next.active()));
     if (DeleteBatch.count(staged.deletes()) > 0) {
-      firstCsn = Math.min(firstCsn, csn);
       next = deleted(next, staged.deletes(), csn);
     }
     if (next.active().rows().rowCount() > next.active().rowCount()) {
@@ -637,9 +638,10 @@ public final class Chunk implements AutoCloseable {
     return firstCsn <= readTimestamp;
   }
 
-  /** Whether a transaction has intents here. */
+  /** Whether a transaction has intents here that it has not undone. */
   public boolean hasIntents(long transactionId) {
-    return version.stagedOf(transactionId) != null;
+    StagedRows staged = version.stagedOf(transactionId);
+    return staged != null && !staged.isUndone();
   }
 
   /** Whether any transaction has intents here. */

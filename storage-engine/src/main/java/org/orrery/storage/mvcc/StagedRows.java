@@ -359,6 +359,16 @@ public final class StagedRows {
     return deletes;
   }
 
+  /** Whether rollbacks to savepoints have undone all of it. */
+  public boolean isUndone() {
+    for (Run run : runs) {
+      if (run.sub != HIDDEN) {
+        return false;
+      }
+    }
+    return deletes.isEmpty();
+  }
+
   /** Whether a row was undone by a rollback to a savepoint. */
   public boolean isHidden(int row) {
     int low = 0;

@@ -36,7 +36,7 @@ public final class UuidOssp {
       Map.of("uuid_ns_dns", 0x10, "uuid_ns_url", 0x11, "uuid_ns_oid", 0x12, "uuid_ns_x500", 0x14);
 
   /** Makes UUIDs of version 4. */
-  static final ScalarKernel RANDOM =
+  public static final ScalarKernel RANDOM =
       Kernels.rows(
           (context, _, row, result) -> {
             var bytes = new byte[BYTES];

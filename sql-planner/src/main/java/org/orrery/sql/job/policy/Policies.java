@@ -94,7 +94,7 @@ final class Policies {
       JobChanges.checkLogin(role);
     }
     Job job =
-        Job.of(store.nextId(), kind.title(), kind.procedure(), owner, timing.interval())
+        Job.of(kind.procedure(), owner, timing.interval())
             .with(Job.Column.HYPERTABLE_ID, target.id())
             .with(Job.Column.CONFIG, config.toJsonb())
             .with(Job.Column.CHECK_SCHEMA, "_timescaledb_functions")
@@ -105,8 +105,7 @@ final class Policies {
 
   /** Adds a policy; its number. */
   long add(Job job) {
-    new JobChanges(context, session).add(job);
-    return job.id();
+    return new JobChanges(context, session).add(job, kind.title());
   }
 
   /**

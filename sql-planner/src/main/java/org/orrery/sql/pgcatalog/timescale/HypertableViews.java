@@ -9,10 +9,13 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.DistributionEntry;
+import org.orrery.sql.catalog.ForeignKeyEntry;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.PartitioningFunction;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.Dimension;
@@ -329,14 +332,32 @@ public final class HypertableViews {
     }
   }
 
+  private static void inherited(RowWriter rows, ChunkRelation chunk, String name, String ofTable) {
+    rows.row()
+        .set("chunk_id", chunk.info().number())
+        .set("constraint_name", name)
+        .set("hypertable_constraint_name", ofTable);
+  }
+
+  /** The chunks' bounds, then their parts of the hypertable's keys. */
   private static void catalogConstraints(EvaluationContext context, RowWriter rows) {
-    for (Entry entry : hypertables(SessionInfo.of(context).catalog())) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    for (Entry entry : hypertables(catalog)) {
       for (ChunkRelation chunk : chunksOf(context, entry)) {
         for (ChunkSlices.Named slice : ChunkSlices.of(chunk)) {
           rows.row()
               .set("chunk_id", chunk.info().number())
               .set("dimension_slice_id", slice.id())
               .set("constraint_name", slice.constraintName());
+        }
+        for (IndexEntry index : catalog.indexes(chunk.oid())) {
+          IndexEntry whole = ChunkIndexes.whole(catalog, chunk, index);
+          if (whole != null && whole.constraintOid() != 0) {
+            inherited(rows, chunk, index.name(), whole.name());
+          }
+        }
+        for (ForeignKeyEntry key : catalog.foreignKeys(entry.table().oid())) {
+          inherited(rows, chunk, key.name(), key.name());
         }
       }
     }

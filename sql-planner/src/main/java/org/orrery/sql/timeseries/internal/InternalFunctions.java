@@ -2,9 +2,12 @@ package org.orrery.sql.timeseries.internal;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.contrib.UuidOssp;
 import org.orrery.sql.function.FunctionContribution;
+import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.timeseries.bucket.TimeBucketKernels;
 import org.orrery.sql.timeseries.bucket.UuidFunctions;
@@ -46,6 +49,8 @@ public final class InternalFunctions {
     RelationSizes.declareConverted(internal);
     TimeRanges.declare(internal);
     ColumnstoreFunctions.declareIndexes(internal);
+    internal.strict(
+        "generate_uuid", List.of(), BuiltinTypes.UUID, Volatility.VOLATILE, UuidOssp.RANDOM);
     var toolkit = new FunctionList("public", AvailableExtension.TIMESCALEDB_TOOLKIT.oidFirst());
     ToolkitFunctions.declare(toolkit);
     var trials = new FunctionList(SystemSchemas.TOOLKIT_SCHEMA, TOOLKIT_EXPERIMENTAL_OID_FIRST);

@@ -1,0 +1,64 @@
+-- A transaction sees the chunks that it has made, merged and dropped as others do after its commit.
+
+CREATE TABLE ticks (at int NOT NULL, v int);
+SELECT created FROM create_hypertable('ticks', 'at', chunk_time_interval => 10, associated_schema_name => current_schema);
+--> (created bool)
+--> t
+INSERT INTO ticks VALUES (1, 1), (11, 1), (21, 1), (31, 1);
+--> 4 rows
+DO $$ DECLARE c regclass; i int := 0; BEGIN FOR c IN SELECT show_chunks('ticks') LOOP i := i + 1; EXECUTE format('ALTER TABLE %s RENAME TO tick_%s', c, (ARRAY['first', 'second', 'third', 'fourth'])[i]); END LOOP; END $$;
+CREATE VIEW ranges AS SELECT string_agg(range_start_integer || '-' || range_end_integer, ' ' ORDER BY range_start_integer) FROM timescaledb_information.chunks WHERE hypertable_name = 'ticks';
+
+-- Rows that are undone leave no chunk; rows that are deleted do.
+BEGIN;
+SAVEPOINT before;
+INSERT INTO ticks VALUES (41, 1);
+--> 1 rows
+TABLE ranges;
+--> (string_agg text)
+--> 0-10 10-20 20-30 30-40 40-50
+ROLLBACK TO before;
+TABLE ranges;
+--> (string_agg text)
+--> 0-10 10-20 20-30 30-40
+INSERT INTO ticks VALUES (51, 1);
+--> 1 rows
+DELETE FROM ticks WHERE at = 51;
+--> 1 rows
+COMMIT;
+TABLE ranges;
+--> (string_agg text)
+--> 0-10 10-20 20-30 30-40 50-60
+
+-- A merged chunk is merged again.
+BEGIN;
+CALL merge_chunks('tick_first', 'tick_second');
+SELECT slices FROM _timescaledb_functions.show_chunk('tick_first');
+--> (slices jsonb)
+--> {"at": [0, 20]}
+CALL merge_chunks('tick_first', 'tick_third');
+COMMIT;
+TABLE ranges;
+--> (string_agg text)
+--> 0-30 30-40 50-60
+SELECT count(*) FROM tick_first;
+--> (count int8)
+--> 3
+
+-- A dropped chunk is not found, also by a prepared statement.
+DO $$ BEGIN EXECUTE format('PREPARE counted AS SELECT count(*) FROM %s', (SELECT show_chunks('ticks', newer_than => 50))); END $$;
+EXECUTE counted;
+--> (count int8)
+--> 0
+BEGIN;
+SAVEPOINT before;
+SELECT count(*) FROM drop_chunks('ticks', newer_than => 50);
+--> (count int8)
+--> 1
+DO $$ BEGIN EXECUTE 'EXECUTE counted'; RAISE 'found'; EXCEPTION WHEN undefined_table THEN END $$;
+ROLLBACK TO before;
+EXECUTE counted;
+--> (count int8)
+--> 0
+COMMIT;
+DEALLOCATE counted;
