@@ -5,7 +5,7 @@ import java.util.List;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.SystemSchemas;
-import org.orrery.sql.contrib.UuidOssp;
+import org.orrery.sql.contrib.crypto.UuidOssp;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
