@@ -146,7 +146,7 @@ record JoinCondition(
       }
       Expr value = isArrayLeft ? ofRight.lower(a, rightColumns) : ofLeft.lower(a, leftColumns);
       Expr array = isArrayLeft ? ofLeft.lower(b, leftColumns) : ofRight.lower(b, rightColumns);
-      return Exprs.isRepeatable(value) && Exprs.isRepeatable(array)
+      return Exprs.isRepeatable(value) && Exprs.isSteady(array)
           ? new Membership(conjunct, value, array, isArrayLeft)
           : null;
     }

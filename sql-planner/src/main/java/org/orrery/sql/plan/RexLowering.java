@@ -270,11 +270,18 @@ final class RexLowering {
         : plan instanceof PhysicalPlan.HashJoin;
   }
 
-  /** The few rows that decide {@code x < ANY}: the extreme one, and a NULL if there is any. */
+  /**
+   * The few rows that decide {@code x < ANY}: the extreme one, and a NULL if there is any. For
+   * {@code x <> ANY} they are any two values and the NULL.
+   */
   private PhysicalPlan deciding(PhysicalPlan plan, FunctionDef operator) {
     SqlType column = plan.types().getFirst();
     Comparison comparison = context.ordering(operator);
-    if (comparison == null || comparison == Comparison.EQUAL || !ScanOrder.isKept(column)) {
+    boolean isUnequal =
+        context.isInequality(operator)
+            && ScanOrder.isSame(operator.argumentTypes().getFirst(), column);
+    boolean isOrder = comparison != null && comparison != Comparison.EQUAL;
+    if (!(isOrder || isUnequal) || !ScanOrder.isKept(column)) {
       return plan;
     }
     boolean isGreatest = comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL;
@@ -282,7 +289,7 @@ final class RexLowering {
     return new PhysicalPlan.Limit(
         new PhysicalPlan.Sort(PlanLowering.distinct(plan), List.of(key)),
         null,
-        new Expr.Constant(2L, BuiltinTypes.INT8),
+        new Expr.Constant(isUnequal ? 3L : 2L, BuiltinTypes.INT8),
         List.of());
   }
 

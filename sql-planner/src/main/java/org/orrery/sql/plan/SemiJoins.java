@@ -2,28 +2,19 @@ package org.orrery.sql.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
-import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
-import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.CorrelatedRows;
-import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
+import org.orrery.sql.rule.SubqueryJoin;
 
 /**
  * Lowers the conjuncts of a filter. [NOT] EXISTS and {@code x = ANY} become semi- and anti-joins,
@@ -86,61 +77,20 @@ final class SemiJoins {
 
   /** The rows that a condition with a subquery holds for; null when no join says so. */
   private @Nullable Lowered join(RexNode conjunct, Lowered input) {
-    RexNode condition = deciding(conjunct);
-    boolean isNegated = condition.getKind() == SqlKind.NOT;
-    RexNode node = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
-    if (!(node instanceof RexCall call)
-        || !(call.getOperator() instanceof PgForm form)
-        || !(form.form() instanceof PgForm.Subquery subquery)) {
-      return null;
-    }
-    boolean isKnown =
-        switch (subquery.kind()) {
-          // NOT would have to tell FALSE from unknown.
-          case ANY -> !isNegated;
-          case EXISTS -> subquery.correlation() >= 0;
-          case SCALAR, ALL, ARRAY -> false;
-        };
-    return isKnown && OuterValues.isRepeatable(subquery.plan())
-        ? join(call, subquery, input, isNegated)
-        : null;
-  }
-
-  /** The condition that alone makes a CASE true, as comparisons of rows with ANY are written. */
-  private static RexNode deciding(RexNode conjunct) {
-    if (conjunct.getKind() != SqlKind.CASE) {
-      return conjunct;
-    }
-    List<RexNode> operands = ((RexCall) conjunct).getOperands();
-    boolean isFirst = operands.get(1).isAlwaysTrue();
-    for (int i = 3; i < operands.size(); i += i + 2 < operands.size() ? 2 : 1) {
-      isFirst &= operands.get(i).isAlwaysFalse() || RexUtil.isNullLiteral(operands.get(i), true);
-    }
-    return isFirst ? operands.getFirst() : conjunct;
-  }
-
-  private @Nullable Lowered join(
-      RexCall call, PgForm.Subquery subquery, Lowered input, boolean isNegated) {
-    RelNode plan = subquery.plan();
-    while (subquery.kind() == Expr.Subquery.Kind.EXISTS && plan instanceof LogicalProject project) {
-      plan = project.getInput();
-    }
-    CorrelatedRows inner = CorrelatedRows.of(plan, subquery.correlation());
+    SubqueryJoin inner = SubqueryJoin.of(conjunct, input.columns().length, context);
     if (inner == null) {
       return null;
     }
-    List<RexNode> conditions = conditions(call, subquery, inner, input.columns().length);
-    if (conditions == null) {
-      return null;
-    }
+    PgForm.Subquery subquery = inner.subquery();
+    List<RexNode> conditions = inner.conditions();
     ImmutableBitSet read =
         JoinLowering.ofRight(CorrelatedRows.read(conditions), input.columns().length);
     Lowered right = plans.lower(inner.rows(), read);
     JoinCondition condition = joins.condition(input, right, conditions);
-    JoinKind kind = isNegated ? JoinKind.ANTI : JoinKind.SEMI;
+    JoinKind kind = inner.isNegated() ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
       boolean mayEndEarly =
-          plan instanceof LogicalJoin
+          SubqueryJoin.read(subquery) instanceof LogicalJoin
               || (subquery.kind() == Expr.Subquery.Kind.EXISTS
                   && (isIndexed(right.plan(), condition) || hasComputedBranch(condition)));
       boolean isWorth = !mayEndEarly || isWorthAll(input.plan(), right.plan());
@@ -155,39 +105,6 @@ final class SemiJoins {
             || (isSorted && isWorthAll(input.plan(), right.plan()))
         ? joined
         : null;
-  }
-
-  /**
-   * What a row and a row of the subquery must meet, over the columns of both; null when that cannot
-   * be tested outside of the subquery.
-   */
-  private @Nullable List<RexNode> conditions(
-      RexCall call, PgForm.Subquery subquery, CorrelatedRows inner, int width) {
-    int first = subquery.firstCaptured();
-    List<RexNode> captured = call.getOperands().subList(first, call.getOperands().size());
-    var conditions = new ArrayList<RexNode>();
-    for (int i = 0; i < first; i++) {
-      FunctionDef function = subquery.operators().get(i);
-      SqlKind kind =
-          context.ordering(function) == Comparison.EQUAL ? SqlKind.EQUALS : SqlKind.OTHER_FUNCTION;
-      RexNode field = context.rexBuilder().makeInputRef(inner.rows(), i);
-      conditions.add(
-          context
-              .rexBuilder()
-              .makeCall(
-                  new PgOperator(function, kind, context.types().of(BuiltinTypes.BOOL)),
-                  call.getOperands().get(i),
-                  RexUtil.shift(field, width)));
-    }
-    for (RexNode condition : inner.conditions()) {
-      RexNode shifted = RexUtil.shift(condition, width);
-      RexNode replaced = OuterValues.replaced(shifted, subquery.correlation(), captured);
-      if (replaced == null) {
-        return null;
-      }
-      conditions.add(replaced);
-    }
-    return conditions;
   }
 
   /** Whether an index finds the rows of a key, of which the first decides an EXISTS. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
@@ -22,7 +23,8 @@ import org.orrery.sql.algebra.Reevaluation;
 /**
  * Moves a projection above a join when one of its columns {@link Failures#needsGuard} or has a
  * subquery, and the join does not read that column. A view's cast is then computed only for the
- * rows that find a partner.
+ * rows that find a partner. A view's inner joins likewise come next to the inner join that reads
+ * the view, so that all are ordered as one chain.
  */
 final class LateProjections extends PlanShuttle {
 
@@ -41,9 +43,11 @@ final class LateProjections extends PlanShuttle {
     ImmutableBitSet read = RelOptUtil.InputFinder.bits(join.getCondition());
     // On the side that may have no row, a column must become NULL after it is computed.
     LogicalProject left =
-        join.getJoinType().generatesNullsOnLeft() ? null : late(join.getLeft(), read, 0);
+        join.getJoinType().generatesNullsOnLeft() ? null : late(join, join.getLeft(), read, 0);
     LogicalProject right =
-        join.getJoinType().generatesNullsOnRight() ? null : late(join.getRight(), read, leftWidth);
+        join.getJoinType().generatesNullsOnRight()
+            ? null
+            : late(join, join.getRight(), read, leftWidth);
     if ((left == null && right == null) || !Reevaluation.isRepeatable(join.getCondition())) {
       return visited;
     }
@@ -73,7 +77,8 @@ final class LateProjections extends PlanShuttle {
   }
 
   /** An input as a projection that is to be moved; its columns begin at {@code first}. */
-  private static @Nullable LogicalProject late(RelNode input, ImmutableBitSet read, int first) {
+  private static @Nullable LogicalProject late(
+      LogicalJoin join, RelNode input, ImmutableBitSet read, int first) {
     if (!(input instanceof LogicalProject project)) {
       return null;
     }
@@ -86,9 +91,19 @@ final class LateProjections extends PlanShuttle {
           : null;
     }
     List<RexNode> columns = project.getProjects();
-    return IntStream.range(0, columns.size())
-            .anyMatch(i -> !read.get(first + i) && Failures.needsGuard(columns.get(i)))
-        ? project
-        : null;
+    List<Integer> risky =
+        IntStream.range(0, columns.size())
+            .filter(i -> Failures.needsGuard(columns.get(i)))
+            .boxed()
+            .toList();
+    boolean isMoved =
+        risky.isEmpty()
+            ? isInner(join) && isInner(project.getInput())
+            : risky.stream().anyMatch(i -> !read.get(first + i));
+    return isMoved ? project : null;
+  }
+
+  private static boolean isInner(RelNode node) {
+    return node instanceof LogicalJoin join && join.getJoinType() == JoinRelType.INNER;
   }
 }

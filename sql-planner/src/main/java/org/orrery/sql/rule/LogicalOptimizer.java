@@ -156,7 +156,11 @@ public final class LogicalOptimizer {
               }
             });
     RelNode optimized = rewrite(withSubqueries);
-    RelNode moved = optimized.accept(new EarlyLaterals()).accept(new LateOuterJoins());
+    RelNode moved =
+        optimized
+            .accept(new LinkedJoins(context))
+            .accept(new EarlyLaterals())
+            .accept(new LateOuterJoins());
     return moved.equals(optimized) ? optimized : rewrite(moved);
   }
 

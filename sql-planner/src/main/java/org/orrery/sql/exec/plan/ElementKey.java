@@ -24,7 +24,7 @@ public record ElementKey(int column, Expr array, @Nullable Expr rest) {
           && bare(any.operand()) instanceof Expr.Input(int index, var _)
           && index >= leftWidth
           && Exprs.inputs(any.array()).stream().allMatch(each -> each < leftWidth)
-          && Exprs.isRepeatable(any.array())
+          && Exprs.isSteady(any.array())
           // The conditions before it may keep a computed array from failing.
           && (i == 0 || bare(any.array()) instanceof Expr.Input)) {
         var rest = new ArrayList<>(conjuncts);

@@ -227,6 +227,16 @@ public final class Exprs {
     return has(expression, Exprs::isVolatileCall);
   }
 
+  /** Whether neither an expression nor one of its subqueries calls a volatile function. */
+  public static boolean isSteady(Expr expression) {
+    return !has(
+        expression,
+        node ->
+            isVolatileCall(node)
+                || (node instanceof Expr.Subquery subquery
+                    && !Plans.isRepeatable(subquery.plan())));
+  }
+
   /** Whether an expression gives the same value whenever it is computed for equal rows. */
   public static boolean isRepeatable(Expr expression) {
     return !isVolatile(expression) && !hasSubquery(expression);

@@ -1,0 +1,116 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.function.FunctionDef;
+
+/**
+ * [NOT] EXISTS or {@code x = ANY} in a condition, as a search for partners.
+ *
+ * @param isNegated whether the condition holds for rows without a partner
+ * @param rows the subquery's rows for all outer rows
+ * @param conditions what partners meet, over the outer row's columns and then those of {@code rows}
+ */
+public record SubqueryJoin(
+    PgForm.Subquery subquery, boolean isNegated, RelNode rows, List<RexNode> conditions) {
+  /** Takes a conjunct over so many columns apart; null when no join says the same. */
+  public static @Nullable SubqueryJoin of(RexNode conjunct, int width, PlanContext context) {
+    RexNode condition = deciding(conjunct);
+    boolean isNegated = condition.getKind() == SqlKind.NOT;
+    RexNode node = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
+    if (!(node instanceof RexCall call)
+        || !(call.getOperator() instanceof PgForm form)
+        || !(form.form() instanceof PgForm.Subquery subquery)) {
+      return null;
+    }
+    boolean isKnown =
+        switch (subquery.kind()) {
+          // NOT would have to tell FALSE from unknown.
+          case ANY -> !isNegated;
+          case EXISTS -> subquery.correlation() >= 0;
+          case SCALAR, ALL, ARRAY -> false;
+        };
+    CorrelatedRows inner =
+        isKnown && OuterValues.isRepeatable(subquery.plan())
+            ? CorrelatedRows.of(read(subquery), subquery.correlation())
+            : null;
+    if (inner == null) {
+      return null;
+    }
+    List<RexNode> conditions = conditions(call, subquery, inner, width, context);
+    return conditions == null
+        ? null
+        : new SubqueryJoin(subquery, isNegated, inner.rows(), conditions);
+  }
+
+  /** The plan of a subquery, without the select list of an EXISTS. */
+  public static RelNode read(PgForm.Subquery subquery) {
+    RelNode plan = subquery.plan();
+    while (subquery.kind() == Expr.Subquery.Kind.EXISTS && plan instanceof LogicalProject project) {
+      plan = project.getInput();
+    }
+    return plan;
+  }
+
+  /** The condition that alone makes a CASE true, as comparisons of rows with ANY are written. */
+  private static RexNode deciding(RexNode conjunct) {
+    if (conjunct.getKind() != SqlKind.CASE) {
+      return conjunct;
+    }
+    List<RexNode> operands = ((RexCall) conjunct).getOperands();
+    boolean isFirst = operands.get(1).isAlwaysTrue();
+    for (int i = 3; i < operands.size(); i += i + 2 < operands.size() ? 2 : 1) {
+      isFirst &= operands.get(i).isAlwaysFalse() || RexUtil.isNullLiteral(operands.get(i), true);
+    }
+    return isFirst ? operands.getFirst() : conjunct;
+  }
+
+  /**
+   * What a row and a row of the subquery must meet, over the columns of both; null when that cannot
+   * be tested outside of the subquery.
+   */
+  private static @Nullable List<RexNode> conditions(
+      RexCall call,
+      PgForm.Subquery subquery,
+      CorrelatedRows inner,
+      int width,
+      PlanContext context) {
+    int first = subquery.firstCaptured();
+    List<RexNode> captured = call.getOperands().subList(first, call.getOperands().size());
+    var conditions = new ArrayList<RexNode>();
+    for (int i = 0; i < first; i++) {
+      FunctionDef function = subquery.operators().get(i);
+      SqlKind kind =
+          context.ordering(function) == Comparison.EQUAL ? SqlKind.EQUALS : SqlKind.OTHER_FUNCTION;
+      RexNode field = context.rexBuilder().makeInputRef(inner.rows(), i);
+      conditions.add(
+          context
+              .rexBuilder()
+              .makeCall(
+                  new PgOperator(function, kind, context.types().of(BuiltinTypes.BOOL)),
+                  call.getOperands().get(i),
+                  RexUtil.shift(field, width)));
+    }
+    for (RexNode condition : inner.conditions()) {
+      RexNode shifted = RexUtil.shift(condition, width);
+      RexNode replaced = OuterValues.replaced(shifted, subquery.correlation(), captured);
+      if (replaced == null) {
+        return null;
+      }
+      conditions.add(replaced);
+    }
+    return conditions;
+  }
+}
