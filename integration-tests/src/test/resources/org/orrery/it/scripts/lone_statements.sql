@@ -46,6 +46,11 @@ CALL in_procedure();
 --> ERROR | 25001 | VACUUM cannot run inside a transaction block
 --> context: SQL statement "VACUUM"¶PL/pgSQL function in_procedure() line 1 at SQL statement
 ROLLBACK;
+CREATE TABLE parted (a int PRIMARY KEY) PARTITION BY LIST (a);
+CREATE FUNCTION reindexes() RETURNS void LANGUAGE sql AS 'REINDEX INDEX parted_pkey';
+DO $$ BEGIN PERFORM reindexes(); END $$;
+--> ERROR | 25001 | REINDEX INDEX cannot be executed from a function
+--> context: while reindexing partitioned index "lone_statements.parted_pkey"¶SQL function "reindexes" statement 1¶SQL statement "SELECT reindexes()"¶PL/pgSQL function inline_code_block line 1 at PERFORM
 -- These may run there.
 DO $$ BEGIN ANALYZE lone; REINDEX TABLE lone; CREATE INDEX ON lone (a); DISCARD TEMP; END $$;
 --> NOTICE | 00000 | table "lone" has no indexes to reindex

@@ -229,7 +229,7 @@ public final class CommandRunner {
       case AlterStatement.AlterDatabase alter -> new DatabaseCommands(session).alter(alter);
       case AlterStatement.AlterSystem system -> {
         if (isBlock) {
-          throw IndexCommands.noBlock("ALTER SYSTEM");
+          throw session.notAlone("ALTER SYSTEM");
         }
         yield new RoleSettingCommands(session).alterSystem(system);
       }

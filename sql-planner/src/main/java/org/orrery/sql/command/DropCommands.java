@@ -26,7 +26,6 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.drop.Drops;
-import org.orrery.sql.command.table.IndexCommands;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.DdlStatement.Drop;
 import org.orrery.sql.parser.ast.ObjectKind;
@@ -300,7 +299,7 @@ final class DropCommands {
     session.notice(Notice.notice(message));
   }
 
-  private static void checkConcurrent(Drop drop, boolean isBlock) {
+  private void checkConcurrent(Drop drop, boolean isBlock) {
     if (drop.objects().size() > 1) {
       throw OrreryException.notSupported(
           "DROP INDEX CONCURRENTLY does not support dropping multiple objects");
@@ -309,7 +308,7 @@ final class DropCommands {
       throw OrreryException.notSupported("DROP INDEX CONCURRENTLY does not support CASCADE");
     }
     if (isBlock) {
-      throw IndexCommands.noBlock("DROP INDEX CONCURRENTLY");
+      throw session.notAlone("DROP INDEX CONCURRENTLY");
     }
   }
 }

@@ -300,8 +300,7 @@ final class CursorCommands {
   Execution discard(Discard discard) {
     if (discard.target() == DiscardTarget.ALL) {
       if (transaction.isBlock()) {
-        throw OrreryException.of(
-            SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD ALL cannot run inside a transaction block");
+        throw session.access().notAlone("DISCARD ALL");
       }
       portals.closeAll();
       statements.closeAll();

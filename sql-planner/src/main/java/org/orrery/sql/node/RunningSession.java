@@ -340,14 +340,19 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public void refuseBlock(String command) {
-    if (transaction.isBlock() || transaction.hasInner()) {
-      throw OrreryException.of(
-          SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot run inside a transaction block", command);
+    if (transaction.isBlock() || transaction.hasInner() || routines.isAtomic()) {
+      throw notAlone(command);
     }
-    if (routines.isAtomic()) {
-      throw OrreryException.of(
-          SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot be executed from a function", command);
-    }
+  }
+
+  @Override
+  public OrreryException notAlone(String command) {
+    return OrreryException.of(
+        SqlState.ACTIVE_SQL_TRANSACTION,
+        routines.isAtomic() && !transaction.isBlock() && !transaction.hasInner()
+            ? "%s cannot be executed from a function"
+            : "%s cannot run inside a transaction block",
+        command);
   }
 
   @Override

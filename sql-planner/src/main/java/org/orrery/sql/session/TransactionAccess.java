@@ -1,5 +1,6 @@
 package org.orrery.sql.session;
 
+import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
@@ -43,6 +44,9 @@ public interface TransactionAccess extends SessionInfo {
    * @param command what was asked, such as {@code refresh_continuous_aggregate()}
    */
   void refuseBlock(String command);
+
+  /** The error of {@link #refuseBlock}, which says whether a block or a function is in the way. */
+  OrreryException notAlone(String command);
 
   /**
    * Refuses a command that commits on its way inside a PL/pgSQL block with handlers. A transaction

@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog.legacy;
 
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,8 +28,7 @@ final class RecordInput {
   static final Part FLOAT = in -> (double) in.readFloat();
   static final Part CHAR = in -> (long) in.readChar();
   static final Part FLAG = DataInputStream::readBoolean;
-  static final Part TEXT =
-      optional(in -> new String(in.readNBytes(Math.max(0, in.readInt())), StandardCharsets.UTF_8));
+  static final Part TEXT = optional(RecordInput::text);
   static final Part INTS = list(INT);
   static final Part TEXTS = list(TEXT);
 
@@ -57,6 +57,14 @@ final class RecordInput {
 
   StoredRecord done() {
     return new StoredRecord(tag, components);
+  }
+
+  private static String text(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    if (length < 0 || length > in.available()) {
+      throw new EOFException();
+    }
+    return new String(in.readNBytes(length), StandardCharsets.UTF_8);
   }
 
   /** A value behind a byte that says whether there is one. */

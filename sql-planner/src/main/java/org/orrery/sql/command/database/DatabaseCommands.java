@@ -55,7 +55,9 @@ public final class DatabaseCommands {
 
   /** CREATE DATABASE. */
   public String create(CreateDatabase create, boolean isBlock) {
-    refuseBlock(isBlock, "CREATE DATABASE");
+    if (isBlock) {
+      throw session.notAlone("CREATE DATABASE");
+    }
     DatabaseOptions options = DatabaseOptions.read(session, create.options());
     RoleEntry current = session.currentRole();
     if (!current.isSuperuser() && !current.is(Attribute.CREATEDB)) {
@@ -111,13 +113,6 @@ public final class DatabaseCommands {
           SqlState.INVALID_PARAMETER_VALUE, "pg_global cannot be used as default tablespace");
     }
     return named.oid();
-  }
-
-  private static void refuseBlock(boolean isBlock, String command) {
-    if (isBlock) {
-      throw OrreryException.of(
-          SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot run inside a transaction block", command);
-    }
   }
 
   private static OrreryException denied(String message) {
@@ -219,7 +214,9 @@ public final class DatabaseCommands {
 
   /** DROP DATABASE. */
   public String drop(DropDatabase drop, boolean isBlock) {
-    refuseBlock(isBlock, "DROP DATABASE");
+    if (isBlock) {
+      throw session.notAlone("DROP DATABASE");
+    }
     lock();
     DatabaseEntry database = session.catalog().database(drop.name());
     if (database == null) {

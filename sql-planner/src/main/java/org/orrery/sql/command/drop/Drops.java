@@ -271,9 +271,4 @@ public final class Drops {
       }
     }
   }
-
-  /** See {@link Cascade#required}. */
-  public static OrreryException required(String piece, String whole) {
-    return Cascade.required(piece, whole);
-  }
 }

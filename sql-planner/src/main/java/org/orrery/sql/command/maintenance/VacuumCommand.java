@@ -15,7 +15,6 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.ViewEntry;
-import org.orrery.sql.command.table.IndexCommands;
 import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.UtilityStatement;
@@ -47,7 +46,7 @@ public final class VacuumCommand {
   public String run(UtilityStatement.Vacuum vacuum, boolean isBlock) {
     VacuumOptions options = VacuumOptions.of(vacuum);
     if (options.isVacuum() && isBlock) {
-      throw IndexCommands.noBlock("VACUUM");
+      throw session.notAlone("VACUUM");
     }
     var targets = new ArrayList<Target>();
     if (vacuum.targets().isEmpty()) {

@@ -16,6 +16,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogKeys;
@@ -394,15 +395,14 @@ public final class OperatorCommands {
       }
       AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
       if (extension != null) {
-        throw Drops.required(
+        throw Cascade.required(
             new ObjectDescriptions(session)
                 .of(ObjectAddress.of(SystemClasses.PG_OPERATOR, operator.oid())),
             "extension " + extension.sqlName());
       }
-      throw OrreryException.of(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "cannot drop operator %s because it is required by the database system",
-          new OperatorText(session.catalog(), session.searchPath()).signature(operator));
+      throw Cascade.builtIn(
+          "operator "
+              + new OperatorText(session.catalog(), session.searchPath()).signature(operator));
     }
     return entry(session.catalog(), operator);
   }

@@ -114,7 +114,7 @@ public final class IndexCommands {
 
   public String create(CreateIndex create, boolean isBlock) {
     if (create.concurrently() && isBlock) {
-      throw noBlock("CREATE INDEX CONCURRENTLY");
+      throw session.notAlone("CREATE INDEX CONCURRENTLY");
     }
     checkOptions(create, isBlock);
     // Keys that are computed are put beside the rows.
@@ -182,7 +182,7 @@ public final class IndexCommands {
    * Checks the extension's option to build an index chunk by chunk; indexes are built without
    * keeping others from reading in any case.
    */
-  private static void checkOptions(CreateIndex create, boolean isBlock) {
+  private void checkOptions(CreateIndex create, boolean isBlock) {
     for (Option option : create.options()) {
       if (!TimescaleOptions.isOurs(option)) {
         continue;
@@ -198,15 +198,9 @@ public final class IndexCommands {
             "cannot use timescaledb.transaction_per_chunk with UNIQUE or PRIMARY KEY");
       }
       if (TimescaleOptions.flag(option) && isBlock) {
-        throw noBlock("CREATE INDEX ... WITH (timescaledb.transaction_per_chunk)");
+        throw session.notAlone("CREATE INDEX ... WITH (timescaledb.transaction_per_chunk)");
       }
     }
-  }
-
-  /** {@code 25001 … cannot run inside a transaction block}. */
-  public static OrreryException noBlock(String command) {
-    return OrreryException.of(
-        SqlState.ACTIVE_SQL_TRANSACTION, "%s cannot run inside a transaction block", command);
   }
 
   /** Builds an index concurrently: if a row does not fit, the index stays behind as invalid. */

@@ -72,7 +72,7 @@ public final class ReindexCommand {
                     each -> each.name().equals("concurrently") && TimescaleOptions.flag(each));
     boolean isAlone = !kind.equals("INDEX") && !kind.equals("TABLE");
     if (isBlock && (isConcurrent || isAlone)) {
-      throw IndexCommands.noBlock("REINDEX " + (isConcurrent ? "CONCURRENTLY" : kind));
+      throw session.notAlone("REINDEX " + (isConcurrent ? "CONCURRENTLY" : kind));
     }
     QualifiedName name = reindex.name();
     NamedRelation named = isAlone ? null : NamedRelation.find(session, name);
@@ -82,7 +82,8 @@ public final class ReindexCommand {
             == (kind.equals("TABLE")
                 ? RelationKind.PARTITIONED_TABLE
                 : RelationKind.PARTITIONED_INDEX)) {
-      throw IndexCommands.noBlock("REINDEX " + kind)
+      throw session
+          .notAlone("REINDEX " + kind)
           .withContext(
               "while reindexing partitioned %s \"%s.%s\""
                   .formatted(

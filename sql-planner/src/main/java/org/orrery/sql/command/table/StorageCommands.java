@@ -333,7 +333,7 @@ public final class StorageCommands {
     ReindexCommand.requireKnown("CLUSTER", cluster.options(), Set.of("verbose"));
     if (cluster.table() == null) {
       if (isBlock) {
-        throw IndexCommands.noBlock("CLUSTER");
+        throw session.notAlone("CLUSTER");
       }
       for (StorageSettingsEntry each :
           List.copyOf(session.catalog().all(StorageSettingsEntry.class))) {
@@ -365,7 +365,7 @@ public final class StorageCommands {
           "there is no previously clustered index for table \"%s\"".formatted(table.name()));
     }
     if (isBlock && TableTree.isPartitioned(session.catalog(), table)) {
-      throw IndexCommands.noBlock("CLUSTER");
+      throw session.notAlone("CLUSTER");
     }
     order(index);
     return "CLUSTER";
