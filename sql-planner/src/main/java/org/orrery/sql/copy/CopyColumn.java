@@ -18,6 +18,9 @@ public final class CopyColumn {
 
   private static final int REMEMBERED_BYTES_MAX = 40;
 
+  /** A vector that long values have grown beyond this is not used again. */
+  private static final int KEPT_BYTES_MAX = 256 << 10;
+
   private final String name;
   private final SqlType type;
   private final int typmod;
@@ -73,9 +76,13 @@ public final class CopyColumn {
     return vector;
   }
 
-  /** Starts a new batch in a vector of its own, because the old one may still be on its way. */
+  /** Starts a new batch. As with an operator's batches, nobody needs the old one any more. */
   void reset() {
-    vector = Vector.allocate(type.kind(), Batch.ROWS_MAX);
+    if (vector.retainedBytes() > KEPT_BYTES_MAX) {
+      vector = Vector.allocate(type.kind(), Batch.ROWS_MAX);
+    } else {
+      vector.clear();
+    }
   }
 
   void setNull(int row) {
