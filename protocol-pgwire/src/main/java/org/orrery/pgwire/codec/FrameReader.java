@@ -23,6 +23,9 @@ public final class FrameReader {
 
   private static final byte[] EMPTY = new byte[0];
 
+  /** A body's second array holds the pieces in which drivers send a COPY. */
+  private static final int BODY_BYTES_SECOND = 128 << 10;
+
   private final ByteSource source;
   private final byte[] header = new byte[5];
   private long messageCount;
@@ -149,7 +152,8 @@ public final class FrameReader {
 
   private static byte[] grown(byte[] body, int length) {
     try {
-      return ByteArrays.copy(body, 0, (int) Math.min(length, body.length * 2L));
+      return ByteArrays.copy(
+          body, 0, (int) Math.min(length, Math.max(BODY_BYTES_SECOND, body.length * 2L)));
     } catch (OrreryException e) {
       throw new BodyRefused(e, length - body.length);
     }

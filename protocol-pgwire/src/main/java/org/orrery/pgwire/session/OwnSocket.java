@@ -18,13 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnSocket implements AutoCloseable {
 
-  private static final int BUFFER_BYTES = 8 << 10;
+  private static final int BUFFER_BYTES_FIRST = 8 << 10;
+
+  /** The buffer grows once a read fills it, as in a COPY: each read costs two system calls. */
+  private static final int BUFFER_BYTES_MAX = 64 << 10;
 
   private final SocketChannel socket;
   private final Selector selector;
   private final Polling.Turns turns;
-  private final byte[] received = new byte[BUFFER_BYTES];
-  private final ByteBuffer target = ByteBuffer.wrap(received);
+  private byte[] received = new byte[BUFFER_BYTES_FIRST];
+  private ByteBuffer target = ByteBuffer.wrap(received);
   private int first;
   private int end;
 
@@ -99,6 +102,10 @@ final class OwnSocket implements AutoCloseable {
    * @return how much; -1 when the client has gone
    */
   int receive() {
+    if (end == BUFFER_BYTES_FIRST && received.length < BUFFER_BYTES_MAX) {
+      received = new byte[BUFFER_BYTES_MAX];
+      target = ByteBuffer.wrap(received);
+    }
     target.clear();
     int count;
     try {
