@@ -1,16 +1,23 @@
 package org.orrery.server.command;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.system.SystemScheduler;
 import org.orrery.server.cluster.Peers;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code orrery cluster}: runs all nodes of a cluster on this machine, each as a process. */
 @Command(
@@ -24,6 +31,13 @@ public final class ClusterCommand implements Callable<Integer> {
   private static final int NODE_PORT_OFFSET = 2000;
 
   private static final int HTTP_PORT_OFFSET = 3000;
+  private static final int PORT_MAX = 65_535;
+
+  /** These sizes are for this process's heap, and may exceed a node's share of it. */
+  private static final Pattern HEAP_SIZE =
+      Pattern.compile("-Xm[nsx]|-XX:(Initial|Min|Max)?(Heap|New)Size=");
+
+  @Spec private @Nullable CommandSpec spec;
 
   @Option(
       names = "-n",
@@ -62,35 +76,50 @@ public final class ClusterCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     Peers.requireEnough(count, SqlState.CONFIG_FILE_ERROR);
     if (count > Peers.MEMBERS_MAX) {
       throw OrreryException.of(
           SqlState.CONFIG_FILE_ERROR, "a cluster has at most %d nodes", Peers.MEMBERS_MAX);
     }
+    int portMax = PORT_MAX - HTTP_PORT_OFFSET - (count - 1);
+    if (port < 1 || port > portMax) {
+      throw OrreryException.of(
+          SqlState.CONFIG_FILE_ERROR, "the first port must be between 1 and %d", portMax);
+    }
     List<String> peers = new ArrayList<>();
     for (int node = 0; node < count; node++) {
       peers.add(name(node) + "=127.0.0.1:" + (port + NODE_PORT_OFFSET + node));
     }
-    List<Process> nodes = new ArrayList<>();
-    Runtime.getRuntime()
-        .addShutdownHook(new Thread(() -> nodes.forEach(Process::destroy), "stop-nodes"));
-    for (int node = 0; node < count; node++) {
-      nodes.add(start(node, String.join(",", peers)));
+    CommandLine commands = Objects.requireNonNull(spec).commandLine();
+    List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(nodes), "stop-nodes"));
+    try (var scheduler = new SystemScheduler()) {
+      for (int node = 0; node < count; node++) {
+        List<String> command = command(node, String.join(",", peers));
+        nodes.add(
+            new NodeProcess(name(node), command, scheduler, commands.getOut(), commands.getErr()));
+      }
+      // A new cluster would wait for the missing node for ever.
+      nodes.forEach(NodeProcess::requireReady);
+      return nodes.stream().mapToInt(NodeProcess::awaitEnd).max().orElseThrow();
+    } finally {
+      stop(nodes);
     }
-    int exitCode = 0;
-    for (Process node : nodes) {
-      exitCode = Math.max(exitCode, node.waitFor());
-    }
-    return exitCode;
   }
 
-  /** Starts a node as this process was started, with its share of the heap. */
-  private Process start(int node, String peers) {
+  /** Waits for the end, so that the next start finds the ports and directories free. */
+  private static void stop(List<NodeProcess> nodes) {
+    nodes.forEach(NodeProcess::stop);
+    nodes.forEach(NodeProcess::awaitEnd);
+  }
+
+  /** Runs a node as this process was started, with its share of the heap. */
+  private List<String> command(int node, String peers) {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (!flag.startsWith("-Xmx")) {
+      if (!HEAP_SIZE.matcher(flag).lookingAt()) {
         line.add(flag);
       }
     }
@@ -100,11 +129,6 @@ public final class ClusterCommand implements Callable<Integer> {
     line.addAll(List.of("-p", Integer.toString(port + node)));
     line.addAll(List.of("-c", "orrery.http_port=" + (port + HTTP_PORT_OFFSET + node)));
     line.addAll(List.of("--node", name(node), "--peers", peers));
-    try {
-      return new ProcessBuilder(line).inheritIO().start();
-    } catch (IOException e) {
-      throw OrreryException.of(SqlState.SYSTEM_ERROR, "could not start node \"%s\"", name(node))
-          .causedBy(e);
-    }
+    return line;
   }
 }

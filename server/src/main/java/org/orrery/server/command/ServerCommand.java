@@ -55,6 +55,9 @@ public final class ServerCommand implements Callable<Integer> {
   /** The exit code of any command that fails. */
   public static final int FAILURE = 1;
 
+  /** How the line begins that tells of the start. */
+  static final String READY = "orrery ready on ";
+
   private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
 
   private static final String PASSWORD_VARIABLE = ServerSettings.ENVIRONMENT_PREFIX + "PASSWORD";
@@ -192,7 +195,7 @@ public final class ServerCommand implements Callable<Integer> {
     node = Objects.requireNonNull(running);
     PrintWriter out = out();
     out.println(
-        "orrery ready on "
+        READY
             + node.address()
             + " (data "
             + directory
