@@ -110,3 +110,14 @@ FROM information_schema.columns WHERE table_name = 'described' ORDER BY ordinal_
 --> USER-DEFINED | short | NULL | shorter
 --> ARRAY | _short | NULL | NULL
 --> ARRAY | _short | NULL | shorts
+
+-- A record that a function gives keeps the users' types of its fields.
+CREATE FUNCTION judged(OUT m mood, OUT p pair, OUT n int) LANGUAGE sql AS $$ SELECT 'sad'::mood, (1, 2)::pair, 3 $$;
+CREATE FUNCTION any_row() RETURNS record LANGUAGE plpgsql AS $$
+  DECLARE r record; BEGIN SELECT '{ok}'::mood[] AS ms INTO r; RETURN r; END $$;
+CREATE FUNCTION fields() RETURNS text LANGUAGE plpgsql AS $$
+  DECLARE r record := judged(); s record := any_row();
+  BEGIN RETURN concat_ws(' ', r.m < 'ok', (r.p).y, r.m = ANY (s.ms), pg_typeof(s.ms), r); END $$;
+SELECT fields(), judged(), to_json(judged()), judged() = judged();
+--> (fields text, judged record, to_json json, ?column? bool)
+--> t 2 f mood[] (sad,"(1,2)",3) | (sad,"(1,2)",3) | {"m":"sad","p":{"x":1,"y":2},"n":3} | t

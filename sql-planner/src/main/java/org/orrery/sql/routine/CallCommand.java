@@ -96,7 +96,7 @@ public final class CallCommand {
     var call =
         new RoutineCall(session, procedure, types, 0, outputs, arguments.toArray(), null, isAtomic);
     return Routines.of(session).value(call) instanceof byte[] record
-        ? Row.ofRecord(record, outputs.names(), outputs.types())
+        ? Row.ofRecord(record, outputs.types())
         : null;
   }
 }

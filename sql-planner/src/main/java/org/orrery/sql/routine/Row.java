@@ -11,6 +11,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.catalog.Catalog;
 
 /**
  * One row with the names and types of its fields, as routines handle it.
@@ -100,26 +101,42 @@ public record Row(
   }
 
   /** An anonymous record taken apart into fields of known types; it holds enums as texts. */
-  static Row ofRecord(byte[] record, List<String> names, List<SqlType> types) {
-    var source = new BytesVector(1);
-    source.set(0, record);
-    RecordValue value = RecordValue.read(source, 0);
-    List<SqlType> bases = types.stream().map(SqlType::base).toList();
-    var values = new @Nullable Object[bases.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = value.field(i, bases.get(i)).get(0);
-    }
-    return new Row(names, bases, values);
+  static Row ofRecord(byte[] record, List<SqlType> types) {
+    return of(read(record), types.stream().map(SqlType::base).toList(), BuiltinTypes.RECORD);
   }
 
   /** A value of a composite type, or of {@code record}, taken apart. */
   public static Row ofRecord(byte[] record, SqlType type) {
+    RecordValue value = read(record).named(type);
+    return of(value, value.types(), type);
+  }
+
+  /**
+   * The same, where the fields of an anonymous record get their users' types back if it knows them.
+   */
+  public static Row ofRecord(byte[] record, SqlType type, Catalog catalog) {
+    RecordValue value = read(record).named(type);
+    List<SqlType> types =
+        value.origins().isEmpty() ? value.types() : new ArrayList<>(value.types());
+    for (int i = 0; i < value.origins().size(); i++) {
+      SqlType origin = catalog.type(value.origins().get(i));
+      if (origin != null) {
+        types.set(i, origin);
+      }
+    }
+    return of(value, types, type);
+  }
+
+  private static RecordValue read(byte[] record) {
     var source = new BytesVector(1);
     source.set(0, record);
-    RecordValue value = RecordValue.read(source, 0).named(type);
-    var values = new @Nullable Object[value.values().size()];
+    return RecordValue.read(source, 0);
+  }
+
+  private static Row of(RecordValue value, List<SqlType> types, SqlType type) {
+    var values = new @Nullable Object[types.size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = value.values().get(i).get(0);
+      values[i] = value.field(i, types.get(i)).get(0);
     }
     List<String> names = value.names();
     if (names.isEmpty()) {
@@ -128,7 +145,7 @@ public record Row(
         names.add("f" + i);
       }
     }
-    return new Row(names, value.types(), values, type, List.of());
+    return new Row(names, types, values, type, List.of());
   }
 
   /** The row as a value of type {@code record}. */
@@ -136,6 +153,9 @@ public record Row(
     var record = new ByteSink(64);
     RecordValue.write(types, List.of(vectors()), 0, record);
     RecordValue.writeNames(names, record);
+    if (type == BuiltinTypes.RECORD && !names.isEmpty()) {
+      RecordValue.writeOrigins(types, record);
+    }
     return record.toByteArray();
   }
 

@@ -15,13 +15,16 @@ import org.orrery.data.form.Typmods;
  * A row value taken apart. In memory it is PostgreSQL's binary form: int32 number of fields; per
  * field int32 OID of its type, int32 length (-1 for NULL) and the binary form. Behind them, unless
  * the fields have no names: per field int32 length and the name in UTF-8; in memory only, not on
- * the wire.
+ * the wire. Behind the names of an anonymous record that a routine gives, there may be per field
+ * int32 OID of the user's type that it was {@linkplain SqlType#recorded recorded} from, or 0.
  *
  * @param types each field's type
  * @param names each field's name; empty when the fields have no names
  * @param values one vector per field, the value in row 0
+ * @param origins OIDs of the users' types that the fields had; empty when the record does not say
  */
-public record RecordValue(List<SqlType> types, List<String> names, List<Vector> values) {
+public record RecordValue(
+    List<SqlType> types, List<String> names, List<Vector> values, List<Integer> origins) {
 
   /** Takes apart a row of a column of records. */
   public static RecordValue read(BytesVector source, int row) {
@@ -58,11 +61,20 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
       types.add(type);
       values.add(value);
     }
-    return new RecordValue(types, readNames(bytes, at, end, at == end ? 0 : count), values);
+    List<String> names = new ArrayList<>();
+    at = readNames(bytes, at, end, at == end ? 0 : count, names);
+    if (at != end && (isSent || end - at != 4 * count)) {
+      throw TypeErrors.badBinary();
+    }
+    List<Integer> origins = at == end ? List.of() : new ArrayList<>();
+    for (; at < end; at += 4) {
+      origins.add(Ascii.readInt(bytes, at));
+    }
+    return new RecordValue(types, names, values, origins);
   }
 
-  private static List<String> readNames(byte[] bytes, int from, int end, int count) {
-    List<String> names = new ArrayList<>();
+  /** Adds names to a list; returns where they end. */
+  private static int readNames(byte[] bytes, int from, int end, int count, List<String> names) {
     int at = from;
     for (int i = 0; i < count; i++) {
       int size = end - at < 4 ? -1 : Ascii.readInt(bytes, at);
@@ -73,10 +85,7 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
       names.add(new String(bytes, at, size, StandardCharsets.UTF_8));
       at += size;
     }
-    if (at != end) {
-      throw TypeErrors.badBinary();
-    }
-    return names;
+    return at;
   }
 
   /**
@@ -131,7 +140,7 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
       currentTypes.add(attribute.type());
       currentNames.add(attribute.name());
     }
-    return new RecordValue(currentTypes, currentNames, current);
+    return new RecordValue(currentTypes, currentNames, current, List.of());
   }
 
   /**
@@ -178,6 +187,13 @@ public record RecordValue(List<SqlType> types, List<String> names, List<Vector> 
       sink.writeInt(0);
       sink.writeString(name);
       sink.putInt(lengthAt, sink.length() - lengthAt - 4);
+    }
+  }
+
+  /** Appends behind the names which fields have users' types, if any has. */
+  public static void writeOrigins(List<SqlType> types, ByteSink sink) {
+    if (types.stream().anyMatch(type -> type.base().isDefined())) {
+      types.forEach(type -> sink.writeInt(type.base().isDefined() ? type.base().oid() : 0));
     }
   }
 

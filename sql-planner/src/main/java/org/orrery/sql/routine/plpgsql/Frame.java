@@ -365,7 +365,7 @@ final class Frame {
   void assign(int number, @Nullable Object value, SqlType type) {
     Variable variable = variable(number);
     if (value != null && variable.isRow() && type.isRow()) {
-      assignRow(number, Row.ofRecord((byte[]) value, type.base()));
+      assignRow(number, Row.ofRecord((byte[]) value, type.base(), session().catalog()));
       return;
     }
     Object converted = convert(value, type, variable.type(), variable.typmod());

@@ -219,7 +219,7 @@ public final class PlpgsqlBody implements RoutineBody {
         frame.put(
             variable,
             declared.isRow() && value != null
-                ? Row.ofRecord((byte[]) value, declared.type().base())
+                ? Row.ofRecord((byte[]) value, declared.type().base(), call.session().catalog())
                 : value);
       }
       frame.setFound(false);
