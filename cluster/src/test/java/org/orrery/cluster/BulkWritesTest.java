@@ -29,7 +29,6 @@ import org.orrery.cluster.TestTables.Row;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.Transaction.Isolation;
-import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.api.lock.LockWaits;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -75,8 +74,7 @@ class BulkWritesTest {
           } finally {
             node.abandon();
           }
-          try (LocalNode next =
-              LocalNode.open(left, scheduler, clock, options, Workshops.NONE, _ -> {})) {
+          try (LocalNode next = TestTables.node(left, scheduler, clock, options)) {
             found.addAll(rows(next.tables(), schema));
           }
           return true;

@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
@@ -27,7 +26,6 @@ import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentOpener;
 import org.orrery.storage.chunk.container.SegmentView;
-import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.Translation;
 import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
@@ -70,7 +68,7 @@ public final class Chunk implements AutoCloseable {
   private final Deque<FrozenHot> frozen = new ArrayDeque<>(1);
   private final PendingRows pending = new PendingRows();
   private volatile ChunkVersion version;
-  private volatile long minReplayIndex;
+  private final Coverage coverage;
   private volatile long firstCsn = Long.MAX_VALUE;
   private volatile long rowCount;
   private volatile long hotBytes;
@@ -79,9 +77,6 @@ public final class Chunk implements AutoCloseable {
   /** Whether the manifest has maps of row ids from before the last restart. */
   private volatile boolean hasRecoveredMaps;
 
-  private long coveredIndex;
-  private long deletesIndex;
-  private long sealedArrivals;
   private int nextContainer = 1;
 
   /**
@@ -92,22 +87,17 @@ public final class Chunk implements AutoCloseable {
   public Chunk(ChunkInfo info, TableSchema schema, GcHorizon horizon, long index) {
     this.info = info;
     this.horizon = horizon;
-    this.coveredIndex = index - 1;
-    this.deletesIndex = index - 1;
-    this.minReplayIndex = index;
+    this.coverage = new Coverage(index);
     this.version = ChunkVersion.empty(schema, 0);
   }
 
   private Chunk(ChunkState state, GcHorizon horizon, SegmentOpener opener) {
     this.info = state.info();
     this.horizon = horizon;
-    this.coveredIndex = state.coveredIndex();
-    this.deletesIndex = state.deletesIndex();
-    this.minReplayIndex = state.replayFrom();
-    this.sealedArrivals = state.sealedArrivals();
+    this.coverage = new Coverage(state);
     this.nextContainer = state.nextContainer();
     this.firstCsn = state.firstCsn();
-    HotView active = HotView.empty(state.schema(), sealedArrivals);
+    HotView active = HotView.empty(state.schema(), state.sealedArrivals());
     this.version = Sealing.recovered(state, active, opener);
     this.hasRecoveredMaps = version.translations().length > 0;
     for (ChunkState.Intents each : state.intents()) {
@@ -148,7 +138,9 @@ public final class Chunk implements AutoCloseable {
    */
   public boolean isSealed(long index, long transactionId) {
     return index
-        <= (transactionId == 0 ? coveredIndex : version.begunBy(transactionId).sealedIndex());
+        <= (transactionId == 0
+            ? coverage.rowsIndex()
+            : version.begunBy(transactionId).sealedIndex());
   }
 
   /** Adds committed rows: the selected rows of a batch of {@link #schema()}. */
@@ -183,34 +175,6 @@ public final class Chunk implements AutoCloseable {
     return next.fold(horizon.timestamp());
   }
 
-  /**
-   * The present ids of rows, without the rows whose deletion the recovered state holds already.
-   *
-   * @param sealedRows how many of the transaction's staged rows are in pending segments
-   */
-  private long[] presentIds(long index, long[] rowIds, int sealedRows) {
-    long[] current = new long[rowIds.length];
-    int count = 0;
-    for (long rowId : rowIds) {
-      boolean isSealed =
-          RowIds.isHot(rowId)
-              ? RowIds.arrival(rowId) < sealedArrivals
-              : !RowIds.isStaged(rowId) || RowIds.ordinal(rowId) < sealedRows;
-      if (isSealed && index <= deletesIndex) {
-        continue;
-      }
-      long id = version.translate(rowId);
-      if (isSealed && RowIds.isHot(id)) {
-        throw OrreryException.of(
-            SqlState.DATA_CORRUPTED, "former row ids of chunk %d are lost", info.chunkId());
-      }
-      if (id != RowIds.NONE) {
-        current[count++] = id;
-      }
-    }
-    return Arrays.copyOf(current, count);
-  }
-
   // ---------------------------------------------------------------- apply: intents
 
   /** Stages the selected rows of a batch of {@link #schema()} for a transaction. */
@@ -224,7 +188,7 @@ public final class Chunk implements AutoCloseable {
   /** Stages deletions, also of rows that the transaction itself has staged. */
   public void applyStageDelete(long index, long transactionId, int sub, long[] rowIds) {
     StagedRows staged = version.begunBy(transactionId);
-    long[] names = presentIds(index, rowIds, staged.sealedRows());
+    long[] names = coverage.presentIds(version, info.chunkId(), index, rowIds, staged.sealedRows());
     version = version.with(staged.withDeletes(sub, index, names));
   }
 
@@ -244,7 +208,7 @@ public final class Chunk implements AutoCloseable {
     }
     pending.ended(staged, index);
     ChunkVersion next = version.without(transactionId);
-    if (index <= coveredIndex) {
+    if (index <= coverage.rowsIndex()) {
       version = next;
       return;
     }
@@ -392,11 +356,8 @@ public final class Chunk implements AutoCloseable {
     version = version.withTranslations(Sealing.dated(version.translations(), latest.getAsLong()));
     hasRecoveredMaps = false;
     frozen.removeFirst();
-    sealedArrivals = source.table().firstArrival() + source.table().rowCount();
-    coveredIndex = source.index();
-    deletesIndex = source.index();
-    minReplayIndex = source.replayFrom();
-    pending.forget(minReplayIndex);
+    coverage.sealed(source);
+    pending.forget(coverage.replayFrom());
   }
 
   /**
@@ -417,17 +378,16 @@ public final class Chunk implements AutoCloseable {
     boolean hasHotRows = of.hot().length > 1 || of.active().rowCount() > 0;
     return state(
         of,
-        hasHotRows ? coveredIndex : index,
+        hasHotRows ? coverage.rowsIndex() : index,
         index,
-        hasHotRows ? minReplayIndex : of.replayFrom(index));
+        hasHotRows ? coverage.replayFrom() : of.replayFrom(index));
   }
 
   /** Called once {@link #checkpoint}'s state is durable. */
   public void checkpointed(ChunkState state) {
     hasRecoveredMaps = false;
-    coveredIndex = Math.max(coveredIndex, state.coveredIndex());
-    minReplayIndex = Math.max(minReplayIndex, state.replayFrom());
-    pending.forget(minReplayIndex);
+    coverage.checkpointed(state);
+    pending.forget(coverage.replayFrom());
   }
 
   /** Whether a {@link #checkpoint} would rid the manifest of unused row ids or files. */
@@ -667,7 +627,7 @@ public final class Chunk implements AutoCloseable {
 
   /** The first log index this chunk needs after a restart. */
   public long minReplayIndex() {
-    return minReplayIndex;
+    return coverage.replayFrom();
   }
 
   /** Removes the chunk's files once its readers are done; the manifest must have dropped it. */

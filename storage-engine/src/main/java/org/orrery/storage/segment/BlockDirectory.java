@@ -123,11 +123,6 @@ final class BlockDirectory {
     return blockStarts[blockStarts.length - 1];
   }
 
-  int blockOf(long ordinal) {
-    int found = Arrays.binarySearch(blockStarts, ordinal);
-    return found >= 0 ? found : -found - 2;
-  }
-
   ColumnStatistics statistics(int column, int page) {
     int index = page * columns.size() + column;
     ColumnStatistics known = statistics.get(index);

@@ -143,11 +143,6 @@ public final class SegmentReader implements AutoCloseable {
     return contents.directory().blockStart(block);
   }
 
-  /** The block that holds the row with an ordinal. */
-  int blockOf(long ordinal) {
-    return contents.directory().blockOf(ordinal);
-  }
-
   /**
    * Decodes the begin-csns of the rows, which nobody needs for long; null when all rows have {@code
    * meta().csnMin()}.

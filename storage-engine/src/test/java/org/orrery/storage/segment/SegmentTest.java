@@ -150,8 +150,9 @@ class SegmentTest {
     bounds.set(0, range.low());
     bounds.set(1, range.high());
     Vector values = vectors[range.column()];
+    int block = 0;
     for (int row = 0; row < reader.rowCount(); row++) {
-      int block = reader.blockOf(row);
+      block += block + 1 < reader.blockCount() && row == reader.blockStart(block + 1) ? 1 : 0;
       boolean isWanted =
           !values.isNull(row)
               && (bounds.isNull(0) || PlainOrder.compare(values, row, bounds, 0) >= 0)
@@ -298,8 +299,6 @@ class SegmentTest {
       assertThat(reader.blockCount()).isEqualTo(2);
       assertThat(reader.blockRows(0)).isEqualTo(3);
       assertThat(reader.blockStart(1)).isEqualTo(3);
-      assertThat(reader.blockOf(2)).isZero();
-      assertThat(reader.blockOf(3)).isEqualTo(1);
       var times = new LongVector(1024);
       reader.decode(1, 0, times, decoder);
       assertThat(times.getLong(1)).isEqualTo(((LongVector) vectors[1]).getLong(3));

@@ -7,6 +7,7 @@ import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -15,8 +16,6 @@ import org.orrery.sql.pgcatalog.RowWriter;
 
 /** {@code pg_operator} and {@code pg_cast}: what the registry has. */
 final class OperatorRows {
-
-  private static final int PG_CATALOG = 11;
 
   /** Operators that can merge or hash, with both answers; the others can neither. */
   private final Map<Integer, String[]> facts = new HashMap<>();
@@ -45,7 +44,7 @@ final class OperatorRows {
       rows.row()
           .set("oid", operator.oid())
           .set("oprname", operator.name())
-          .set("oprnamespace", schema == null ? PG_CATALOG : schema.oid())
+          .set("oprnamespace", schema == null ? SystemSchemas.PG_CATALOG : schema.oid())
           .set("oprowner", made == null ? ClassRows.SYSTEM_OWNER : made.owner())
           .set("oprkind", left == null ? 'l' : 'b')
           .set("oprcanmerge", made != null ? flag(made.canMerge()) : fact == null ? "f" : fact[1])

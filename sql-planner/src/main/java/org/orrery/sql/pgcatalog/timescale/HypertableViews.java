@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Interval;
+import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AttachedTablespaceEntry;
@@ -38,7 +39,6 @@ public final class HypertableViews {
 
   private static final String INFORMATION = "timescaledb_information.";
   private static final String CATALOG = "_timescaledb_catalog.";
-  private static final long MICROS_PER_DAY = 86_400_000_000L;
 
   private static final List<String> ALGORITHMS =
       List.of("none", "array", "dictionary", "gorilla", "deltadelta", "bool", "null", "uuid");
@@ -189,10 +189,10 @@ public final class HypertableViews {
     if (column.type() != BuiltinTypes.DATE) {
       return bound;
     }
-    long daysMax = Long.MAX_VALUE / MICROS_PER_DAY;
+    long daysMax = Long.MAX_VALUE / Dates.MICROS_PER_DAY;
     return bound > daysMax
         ? Long.MAX_VALUE
-        : bound < -daysMax ? Long.MIN_VALUE : bound * MICROS_PER_DAY;
+        : bound < -daysMax ? Long.MIN_VALUE : bound * Dates.MICROS_PER_DAY;
   }
 
   private static void dimensions(Catalog catalog, RowWriter rows) {
@@ -225,7 +225,7 @@ public final class HypertableViews {
   }
 
   static Interval interval(long micros) {
-    return new Interval(0, (int) (micros / MICROS_PER_DAY), micros % MICROS_PER_DAY);
+    return new Interval(0, (int) (micros / Dates.MICROS_PER_DAY), micros % Dates.MICROS_PER_DAY);
   }
 
   /** Encoded rows stay where they are: what names their hypertable and chunk names itself. */
