@@ -63,6 +63,9 @@ final class ExcludingRows {
   private final SessionAccess session;
   private final ReferencingRows statements;
 
+  /** The constraint that was checked last: most often the next statement needs it again. */
+  private @Nullable Checked checked;
+
   ExcludingRows(SessionAccess session, ReferencingRows statements) {
     this.session = session;
     this.statements = statements;
@@ -141,6 +144,14 @@ final class ExcludingRows {
     }
   }
 
+  /**
+   * What each check of a constraint needs.
+   *
+   * @param overlapSql finds the rows that a written row meets; null where no such query exists
+   */
+  private record Checked(
+      Constraint constraint, List<Integer> columns, @Nullable String overlapSql) {}
+
   /** Two rows in each other's way: texts of their keys, and their ctids. */
   private record Pair(List<String> later, List<String> earlier, long laterId, long earlierId) {}
 
@@ -158,6 +169,20 @@ final class ExcludingRows {
       return new Constraint(catalog, table, index, exclusion);
     }
     throw Invariant.broken("not a constraint over rows: " + index.name());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
+  private Checked checked(IndexEntry index) {
+    Checked known = checked;
+    if (known == null
+        || known.constraint.catalog != session.catalog()
+        || known.constraint.index != index) {
+      Constraint constraint = constraint(index);
+      List<Integer> columns = columns(constraint.table, index);
+      known = new Checked(constraint, columns, overlapSql(constraint, columns));
+      checked = known;
+    }
+    return known;
   }
 
   /** Refuses a new constraint that rows break. */
@@ -192,8 +217,9 @@ final class ExcludingRows {
    * @param written values of the constraint's columns in the rows to look at
    */
   void check(IndexEntry index, RowStore written) {
-    Constraint constraint = constraint(index);
-    List<Integer> columns = columns(constraint.table, index);
+    Checked known = checked(index);
+    Constraint constraint = known.constraint;
+    List<Integer> columns = known.columns;
     lock(constraint, columns, written);
     KeySet complete = KeySet.complete(written);
     List<Integer> others = new ArrayList<>();
@@ -208,17 +234,19 @@ final class ExcludingRows {
     }
     var pairs = new ArrayList<Pair>();
     for (KeySet part : complete.isEmpty() ? List.<KeySet>of() : complete.parts()) {
-      pairs.addAll(ofComplete(constraint, columns, part));
+      pairs.addAll(ofComplete(known, part));
     }
     others.forEach(row -> pairs.addAll(ofOne(constraint, columns, written, row)));
     refuse(constraint, pairs);
   }
 
   /** The rows in the way of written rows that have no NULL in the constraint's columns. */
-  private List<Pair> ofComplete(Constraint constraint, List<Integer> columns, KeySet keys) {
+  private List<Pair> ofComplete(Checked known, KeySet keys) {
+    Constraint constraint = known.constraint;
+    List<Integer> columns = known.columns;
     RowStore written = keys.store();
     if (keys.size() == 1) {
-      return isAlone(constraint, columns, written, keys.row(0))
+      return known.overlapSql != null && isAlone(known.overlapSql, written, keys.row(0))
           ? List.of()
           : ofOne(constraint, columns, written, keys.row(0));
     }
@@ -300,15 +328,12 @@ final class ExcludingRows {
     return true;
   }
 
-  /**
-   * Whether one look-up shows that a written row meets no row but itself. False where the keys are
-   * not plain columns, or more rows are found; then rows are compared in pairs.
-   */
-  private boolean isAlone(Constraint constraint, List<Integer> columns, RowStore written, int row) {
+  /** Null where the keys are not plain columns, or a row need not meet itself. */
+  private static @Nullable String overlapSql(Constraint constraint, List<Integer> columns) {
     IndexEntry index = constraint.index;
     if (index.columns().contains(0)
         || !Set.of(RowExclusion.EQUALITY, "&&").containsAll(constraint.exclusion.operators())) {
-      return false;
+      return null;
     }
     var sql = new StringJoiner(" AND ", "SELECT 1 FROM " + constraint.ownRows() + " WHERE ", "");
     for (int key = 0; key < index.keys().size(); key++) {
@@ -323,9 +348,17 @@ final class ExcludingRows {
     if (index.predicateSql() != null) {
       sql.add("(" + index.predicateSql() + ")");
     }
+    return sql.toString();
+  }
+
+  /**
+   * Whether one look-up shows that a written row meets no row but itself. Where more rows are
+   * found, they are compared in pairs.
+   */
+  private boolean isAlone(String overlapSql, RowStore written, int row) {
     int[] found = {0};
     statements.run(
-        sql.toString(),
+        overlapSql,
         new ArrayList<>(written.types()),
         KeySet.values(written, row),
         session.transaction().newest(),
