@@ -24,7 +24,7 @@ final class ApplicationRehearsal {
           "CREATE INDEX ON rehearsal.notes USING gin (to_tsvector('english', title))",
           "CREATE TABLE rehearsal.events (id bigserial PRIMARY KEY, made timestamptz DEFAULT now(),"
               + " owner int)",
-          "CREATE TABLE rehearsal.bookings (during int4range, EXCLUDE USING gist (during WITH &&))",
+          "CREATE TABLE rehearsal.bookings (during tstzrange, EXCLUDE USING gist (during WITH &&))",
           "CREATE TABLE rehearsal.parts (id int PRIMARY KEY, value float8) PARTITION BY RANGE (id)",
           "DO $$ BEGIN FOR i IN 0..9 LOOP EXECUTE format('CREATE TABLE rehearsal.part_%s PARTITION"
               + " OF rehearsal.parts FOR VALUES FROM (%s) TO (%s)', i, i * 100, i * 100 + 100); END"
@@ -45,7 +45,11 @@ final class ApplicationRehearsal {
           "UPDATE rehearsal.owners SET visits = visits + 1 WHERE id = %1$d",
           "INSERT INTO rehearsal.events (owner) VALUES (%1$d)",
           "BEGIN",
-          "INSERT INTO rehearsal.bookings VALUES (int4range(%1$d, %1$d + 1))",
+          "INSERT INTO rehearsal.bookings VALUES (tstzrange(timestamptz '1 Jan 2020 08:00 UTC' +"
+              + " %1$d * interval '1 day', timestamptz '2020-01-01 9:30 UTC' + interval '%1$d"
+              + " days'))",
+          "SELECT count(*) FROM rehearsal.bookings WHERE during && tstzrange('2020-01-01', now() -"
+              + " interval '%1$d hours')",
           "INSERT INTO rehearsal.parts VALUES (%1$d, 1.5)",
           "UPDATE rehearsal.parts SET value = value + 1 WHERE id = %1$d",
           "SELECT sum(value) FROM rehearsal.parts WHERE id = %1$d",

@@ -49,7 +49,7 @@ final class RoutineRehearsal {
       SELECT rehearsal.work(250)
       INSERT INTO rehearsal.entries SELECT i, 'entry' FROM generate_series(1, 150) i
       ROLLBACK
-      SELECT rehearsal.total(3000)
+      SELECT sum(rehearsal.total(600 * i)) FROM generate_series(1, 5) i
       SELECT sum(rehearsal.price_of(i)) FROM generate_series(1, 200) i
       """;
 
