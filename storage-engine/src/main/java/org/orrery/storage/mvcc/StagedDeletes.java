@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.orrery.storage.kernel.SortKernels;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
@@ -202,6 +203,22 @@ public final class StagedDeletes {
 
   /** Whether the row is among them. */
   public boolean contains(long rowId) {
+    return rowsWith(rowId) != null;
+  }
+
+  /**
+   * How many rows from one on are known to be among them, at most {@code countMax}: none only when
+   * the first is not.
+   */
+  public int stretchFrom(long rowId, int countMax) {
+    RoaringBitmap rows = rowsWith(rowId);
+    return rows == null
+        ? 0
+        : Math.clamp(rows.nextAbsentValue((int) rowId) - (rowId & 0xFFFF_FFFFL), 1, countMax);
+  }
+
+  /** The bitmap that has a row; null when none has. */
+  private @Nullable RoaringBitmap rowsWith(long rowId) {
     long key = rowId >>> 32;
     for (Layer layer : layers) {
       int low = 0;
@@ -211,7 +228,7 @@ public final class StagedDeletes {
         Part part = layer.parts.get(middle);
         if (part.key == key) {
           if (part.rows.contains((int) rowId)) {
-            return true;
+            return part.rows;
           }
           break;
         }
@@ -222,7 +239,7 @@ public final class StagedDeletes {
         }
       }
     }
-    return false;
+    return null;
   }
 
   /** The id of the row if there is just one; else -1. */

@@ -26,6 +26,7 @@ import org.orrery.storage.api.schema.TableSchema;
 final class IndexOrders {
 
   private final PhysicalPlan.Sort sort;
+  private final List<SqlType> types;
   private final PhysicalPlan.TableScan scan;
   private final TableSchema schema;
   private final List<ColumnRange> ranges;
@@ -50,6 +51,7 @@ final class IndexOrders {
       PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request, long rowsNeeded) {
     this.isOneExpected = rowsNeeded == 1;
     this.sort = sort;
+    this.types = sort.types();
     this.scan = scan;
     this.schema = request.schema();
     this.ranges = request.ranges();
@@ -127,7 +129,7 @@ final class IndexOrders {
         break;
       }
       first = first == null ? key : first;
-      padded = sort.types().get(key.column()) == BuiltinTypes.BPCHAR ? key.column() : -1;
+      padded = types.get(key.column()) == BuiltinTypes.BPCHAR ? key.column() : -1;
       next++;
       keys = afterFixed(keys + 1);
     }
@@ -152,7 +154,7 @@ final class IndexOrders {
 
   /** Whether a walk through the index meets a key's values in its order. */
   private boolean isAlong(SortKey key, @Nullable SortKey first) {
-    return OrderedScanOperator.mayOrder(sort.types().get(key.column()))
+    return OrderedScanOperator.mayOrder(types.get(key.column()))
         && (first == null || (key.isDescending() == first.isDescending() && !isAgainstNulls(key)));
   }
 

@@ -58,6 +58,7 @@ public final class OrderedScanOperator implements Operator {
   }
 
   private final PhysicalPlan.Sort sort;
+  private final List<SqlType> types;
   private final long rowsNeeded;
   private final Demand demand;
   private final Operators factory;
@@ -104,6 +105,7 @@ public final class OrderedScanOperator implements Operator {
       LookupBudget budget,
       Supplier<Operator> whole) {
     this.sort = sort;
+    this.types = sort.types();
     this.rowsNeeded = rowsNeeded;
     this.demand = demand;
     this.factory = factory;
@@ -111,14 +113,14 @@ public final class OrderedScanOperator implements Operator {
     this.budget = budget;
     this.whole = whole;
     this.memory = factory.context().memory().share("A sort");
-    this.order = new RowOrder(sort.keys(), sort.types());
+    this.order = new RowOrder(sort.keys(), types);
     this.keyCount = match.keyCount();
     this.padded = match.padded();
-    this.prefix = new RowOrder(sort.keys().subList(0, keyCount), sort.types());
+    this.prefix = new RowOrder(sort.keys().subList(0, keyCount), types);
     // A sort can take over only behind the last of some equal rows.
     this.isComplete = keyCount == sort.keys().size() && demand != Demand.ANY && padded < 0;
     this.mayGroup = !isComplete && demand != Demand.ANY && padded < 0;
-    this.rows = new RowStore(sort.types());
+    this.rows = new RowStore(types);
   }
 
   /** Whether an index may give the values of a type in order. */
@@ -265,7 +267,7 @@ public final class OrderedScanOperator implements Operator {
   /** Has the rows that are not given yet found without the index. */
   private void giveUp() {
     input.close();
-    rows = new RowStore(sort.types());
+    rows = new RowStore(types);
     ready = null;
     closeGroup();
     if (demand == Demand.ANY) {
@@ -289,7 +291,7 @@ public final class OrderedScanOperator implements Operator {
       Batch batch = input.next();
       if (batch == null) {
         isAtEnd = true;
-        rows = new RowStore(sort.types());
+        rows = new RowStore(types);
         break;
       }
       factory.context().checkCancelled();
@@ -304,7 +306,7 @@ public final class OrderedScanOperator implements Operator {
       int end = isComplete ? batch.size() : endOfComplete(batch, complete);
       if (end >= 0 && complete.rowCount() + end >= wanted) {
         complete.append(batch.range(0, end));
-        rows = new RowStore(sort.types());
+        rows = new RowStore(types);
         rows.append(batch.range(end, batch.size()));
         break;
       }
@@ -315,7 +317,7 @@ public final class OrderedScanOperator implements Operator {
           && complete.rowCount() >= wanted + GROUP_ROWS_MIN
           && startGroup(complete, wanted)) {
         complete = before(complete);
-        rows = new RowStore(sort.types());
+        rows = new RowStore(types);
         break;
       }
     }
@@ -348,7 +350,7 @@ public final class OrderedScanOperator implements Operator {
     if (!mayGroup) {
       return false;
     }
-    var last = new RowStore(sort.types());
+    var last = new RowStore(types);
     last.appendRow(read.pageOf(read.rowCount() - 1), RowStore.positionOf(read.rowCount() - 1));
     PhysicalPlan.Sort within = IndexOrders.within(sort, keyCount, last.pageOf(0));
     group = within == null ? null : all(within, wanted, factory);
@@ -359,7 +361,7 @@ public final class OrderedScanOperator implements Operator {
 
   /** The rows that come before the group that has been started. */
   private RowStore before(RowStore read) {
-    var before = new RowStore(sort.types());
+    var before = new RowStore(types);
     for (int row = 0; !isOfGroup(read.pageOf(row), RowStore.positionOf(row)); row++) {
       before.appendRow(read.pageOf(row), RowStore.positionOf(row));
     }

@@ -22,6 +22,11 @@ public abstract class SeenRows {
   private final long firstRowId;
   private final int rowCount;
   private int asked;
+
+  /** The rows {@code [ownFrom, ownEnd)} are among {@link #ownDeletes}. */
+  private int ownFrom;
+
+  private int ownEnd;
   private @Nullable DeletedRows deleted;
 
   private SeenRows(
@@ -80,9 +85,20 @@ public abstract class SeenRows {
   /** Whether the snapshot sees a row, which may be newer than the container's version. */
   public final boolean sees(int row) {
     return row < rowCount
+        && (row < ownFrom || row >= ownEnd)
         && isCommitted(row)
         && !isDeleted(row)
-        && (ownDeletes.isEmpty() || !ownDeletes.contains(name(row)));
+        && (ownDeletes.isEmpty() || !isOwnDelete(row));
+  }
+
+  /** The jobs that a transaction has taken from a queue mostly lie one behind the other. */
+  private boolean isOwnDelete(int row) {
+    int count = ownDeletes.stretchFrom(name(row), rowCount - row);
+    if (count > 0) {
+      ownFrom = row;
+      ownEnd = row + count;
+    }
+    return count > 0;
   }
 
   /** Whether the snapshot sees the commit of a row. */

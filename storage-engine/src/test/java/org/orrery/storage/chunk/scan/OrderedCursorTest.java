@@ -29,6 +29,9 @@ class OrderedCursorTest {
 
   private static final long OWN = 7;
 
+  /** Some rows are deleted in stretches of this length. */
+  private static final int STRETCH_ROWS = 40;
+
   private static final Comparator<Row> BY_TIME = Comparator.comparingLong(Row::time);
   private static final Comparator<Row> BY_VALUE =
       Comparator.comparing(Row::value, Comparator.nullsLast(Comparator.naturalOrder()));
@@ -95,7 +98,7 @@ class OrderedCursorTest {
     int share = 2 + random.nextInt(30);
     return Tables.scan(shard.chunk, snapshot).stream()
         .mapToLong(Named::rowId)
-        .filter(_ -> random.nextInt(share) == 0)
+        .filter(id -> random.nextInt(share) == 0 || id / STRETCH_ROWS % share == 0)
         .toArray();
   }
 
