@@ -1,11 +1,13 @@
 package org.orrery.storage.codec;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
@@ -27,6 +29,12 @@ final class BytesEncoder {
 
   /** Level 1 came within 2 % of level 3 with 1,024 strings a frame. */
   private static final int ZSTD_LEVEL = 1;
+
+  /**
+   * Making a context takes a third as long as compressing a block of names. A context has up to 600
+   * kB outside the heap, and keeps nothing from one frame to the next.
+   */
+  private static final Queue<ZstdCompressCtx> IDLE_CONTEXTS = new ArrayBlockingQueue<>(16);
 
   /** Frames of fewer bytes are not worth their header. */
   private static final int ZSTD_BYTES_MIN = 64;
@@ -284,12 +292,18 @@ final class BytesEncoder {
   private static int compress(byte[] source, int offset, int length, EncodeBuffer target) {
     int bound = Math.toIntExact(Zstd.compressBound(length));
     target.reserve(bound);
-    long written =
-        Zstd.compressByteArray(
-            target.array(), target.size(), bound, source, offset, length, ZSTD_LEVEL);
-    Invariant.check(!Zstd.isError(written), "zstd refused to compress");
-    target.advance((int) written);
-    return (int) written;
+    ZstdCompressCtx idle = IDLE_CONTEXTS.poll();
+    ZstdCompressCtx context = idle == null ? new ZstdCompressCtx().setLevel(ZSTD_LEVEL) : idle;
+    try {
+      int written =
+          context.compressByteArray(target.array(), target.size(), bound, source, offset, length);
+      target.advance(written);
+      return written;
+    } finally {
+      if (!IDLE_CONTEXTS.offer(context)) {
+        context.close();
+      }
+    }
   }
 
   private void writeFrames(
