@@ -127,3 +127,25 @@ SELECT timeline_id, max_identifier_length, min_recovery_end_lsn FROM pg_control_
 SELECT count(*) FROM pg_control_system();
 --> (count int8)
 --> 1
+CREATE TABLE keyed (id int PRIMARY KEY, list int[]);
+INSERT INTO keyed VALUES (1, NULL);
+--> 1 row
+SELECT ctid IS NULL, xmin IS NULL, tableoid::regclass FROM keyed GROUP BY id;
+--> (?column? bool, ?column? bool, tableoid regclass)
+--> f | f | keyed
+UPDATE keyed SET list[2:1] = '{}' RETURNING list;
+--> (list _int4)
+--> {}
+SELECT ARRAY(SELECT '1 2'::int2vector UNION ALL SELECT '3');
+--> (array _int2vector)
+--> {"1 2",3}
+CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+SELECT hashtext('a' COLLATE any_case) = hashtext('A' COLLATE any_case), hashtext('a' COLLATE "en-x-icu") = hashtext('a');
+--> (?column? bool, ?column? bool)
+--> t | t
+SELECT archived_count, pg_stat_get_db_conflict_lock(1), pg_stat_get_buf_alloc() >= 0 FROM pg_stat_get_archiver();
+--> (archived_count int8, pg_stat_get_db_conflict_lock int8, ?column? bool)
+--> 0 | 0 | t
+SELECT count(*) FROM pg_tablespace_databases(1663) d JOIN pg_database ON oid = d WHERE datname = current_database();
+--> (count int8)
+--> 1

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rex.RexCall;
@@ -214,14 +216,21 @@ final class GroupRewriter extends RexShuttle {
     boolean determines(GroupBinder groups, RexNode column) {
 
       for (Namespace.Item item : items) {
-        if (item.relation() != null
-            && (column.equals(item.presence())
-                || item.columns().stream().anyMatch(each -> each.rex().equals(column)))
-            && isKeyGrouped(groups, item)) {
+        if (item.relation() != null && isOf(item, column) && isKeyGrouped(groups, item)) {
           return true;
         }
       }
       return false;
+    }
+
+    /** Whether a column is one of a table's, or gives one of its system columns. */
+    private static boolean isOf(Namespace.Item item, RexNode column) {
+      return item.columns().stream().anyMatch(each -> each.rex().equals(column))
+          || (column instanceof RexInputRef input
+              && Stream.of(item.presence(), item.rowName(), item.chunk(), item.writer())
+                  .anyMatch(
+                      each ->
+                          each != null && RelOptUtil.InputFinder.bits(each).get(input.getIndex())));
     }
 
     private boolean isKeyGrouped(GroupBinder groups, Namespace.Item item) {

@@ -356,7 +356,7 @@ final class OperatorResolver {
 
   /** Requires that values of a type can be sorted. */
   void requireOrdering(SqlType type, int position) {
-    if (onType("<", type) == null) {
+    if (onType("<", type) == null && UsersOrder.of(analysis, type, SqlKind.LESS_THAN) == null) {
       throw OrreryException.of(
               SqlState.UNDEFINED_FUNCTION,
               "could not identify an ordering operator for type %s",
@@ -368,7 +368,9 @@ final class OperatorResolver {
 
   /** Requires that values of a type can be grouped. */
   void requireEquality(SqlType type, int position) {
-    if (type != BuiltinTypes.UNKNOWN && onType("=", type) == null) {
+    if (type != BuiltinTypes.UNKNOWN
+        && onType("=", type) == null
+        && UsersOrder.of(analysis, type, SqlKind.EQUALS) == null) {
       throw OrreryException.of(
               SqlState.UNDEFINED_FUNCTION,
               "could not identify an equality operator for type %s",

@@ -171,10 +171,11 @@ final class SubqueryBinder {
     Target target = onlyColumn(query, subquery.position());
     Bound column = target.value();
     SqlType element = column.type();
-    // A domain over an array is an element like any other.
+    // A domain over an array is an element like any other, and so is a vector of the catalogs.
     boolean isDomain = column.declared().variety() == SqlType.Variety.DOMAIN;
+    boolean isVector = element == BuiltinTypes.INT2VECTOR || element == BuiltinTypes.OIDVECTOR;
     SqlType type =
-        element.isArray() && !isDomain
+        element.isArray() && !isDomain && !isVector
             ? element
             : Polymorphism.arrayOf(
                 element.isArray() ? column.declared() : element, subquery.position());

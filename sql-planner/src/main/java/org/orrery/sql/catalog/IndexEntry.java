@@ -347,6 +347,13 @@ public record IndexEntry(
       return copy.build();
     }
 
+    /** A copy with another class of a user's; 0 for the type's built-in class. */
+    public Key withClass(int oid) {
+      var copy = new KeyCopy();
+      copy.classOid = oid;
+      return copy.build();
+    }
+
     /** A copy with another expression or type. */
     public Key withExpression(String sql, @Nullable SqlType newType) {
       var copy = new KeyCopy();

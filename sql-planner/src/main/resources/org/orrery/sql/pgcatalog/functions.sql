@@ -213,3 +213,83 @@ SELECT datid, pid, usesysid, application_name, state, query, wait_event_type, wa
   backend_start, state_change, client_addr, client_hostname, client_port, backend_xid, backend_xmin, backend_type,
   ssl, version, cipher, bits, client_dn, client_serial, issuer_dn, false, NULL::text, false, leader_pid, query_id
 FROM pg_stat_activity LEFT JOIN pg_stat_ssl USING (pid) WHERE pid = $1 OR $1 IS NULL
+
+-- name: pg_stat_get_bgwriter_timed_checkpoints()
+SELECT checkpoints_timed FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_bgwriter_requested_checkpoints()
+SELECT checkpoints_req FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_checkpoint_write_time()
+SELECT checkpoint_write_time FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_checkpoint_sync_time()
+SELECT checkpoint_sync_time FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_bgwriter_buf_written_checkpoints()
+SELECT buffers_checkpoint FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_bgwriter_buf_written_clean()
+SELECT buffers_clean FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_bgwriter_maxwritten_clean()
+SELECT maxwritten_clean FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_buf_written_backend()
+SELECT buffers_backend FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_buf_fsync_backend()
+SELECT buffers_backend_fsync FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_buf_alloc()
+SELECT buffers_alloc FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_bgwriter_stat_reset_time()
+SELECT stats_reset FROM pg_stat_bgwriter
+
+-- name: pg_stat_get_db_conflict_tablespace(oid)
+SELECT coalesce((SELECT confl_tablespace FROM pg_stat_database_conflicts WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_conflict_lock(oid)
+SELECT coalesce((SELECT confl_lock FROM pg_stat_database_conflicts WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_conflict_snapshot(oid)
+SELECT coalesce((SELECT confl_snapshot FROM pg_stat_database_conflicts WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_conflict_bufferpin(oid)
+SELECT coalesce((SELECT confl_bufferpin FROM pg_stat_database_conflicts WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_conflict_startup_deadlock(oid)
+SELECT coalesce((SELECT confl_deadlock FROM pg_stat_database_conflicts WHERE datid = $1), 0)
+
+-- name: pg_stat_get_db_checksum_last_failure(oid)
+SELECT checksum_last_failure FROM pg_stat_database WHERE datid = $1
+
+-- name: pg_stat_get_blocks_hit(oid)
+SELECT coalesce((SELECT heap_blks_hit FROM pg_statio_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_blocks_fetched(oid)
+SELECT coalesce((SELECT heap_blks_hit + heap_blks_read FROM pg_statio_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_archiver() rows
+TABLE pg_stat_archiver
+
+-- name: pg_stat_get_wal() rows
+TABLE pg_stat_wal
+
+-- name: pg_stat_get_slru() rows
+TABLE pg_stat_slru
+
+-- name: pg_stat_get_wal_senders() rows
+SELECT pid, state, sent_lsn, write_lsn, flush_lsn, replay_lsn, write_lag, flush_lag, replay_lag, sync_priority, sync_state, reply_time
+FROM pg_stat_replication
+
+-- name: pg_get_replication_slots() rows
+SELECT slot_name, plugin, slot_type, datoid, temporary, active, active_pid, xmin, catalog_xmin, restart_lsn, confirmed_flush_lsn,
+  wal_status, safe_wal_size, two_phase
+FROM pg_replication_slots
+
+-- name: pg_tablespace_databases(oid) rows
+SELECT oid FROM pg_database
+WHERE dattablespace = $1
+  OR datname = current_database() AND $1 NOT IN (0, 1664) AND EXISTS (SELECT FROM pg_class WHERE reltablespace = $1)

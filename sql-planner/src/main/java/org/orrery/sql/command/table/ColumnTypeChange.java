@@ -33,7 +33,6 @@ import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.AlterTableCommand.AlterColumnType;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.PreparableStatement;
-import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SequenceOptions;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
@@ -327,14 +326,12 @@ final class ColumnTypeChange {
     for (IndexEntry.Key key : index.keys()) {
       IndexExpression typed =
           key.expressionSql() == null ? null : retyped(after, key.expressionSql(), false);
-      keys.add(typed == null ? key : key.withExpression(typed.sql(), typed.type()));
-      IndexDefinition.requireClass(
-          session.catalog(),
-          index.method(),
-          key.operatorClass() == null
-              ? null
-              : new QualifiedName(List.of(key.operatorClass()), OrreryException.NO_POSITION),
-          typed == null ? after.column(key.column()).type() : typed.type());
+      keys.add(
+          IndexDefinition.withClassFor(
+              session.catalog(),
+              index,
+              typed == null ? key : key.withExpression(typed.sql(), typed.type()),
+              typed == null ? after.column(key.column()).type() : typed.type()));
     }
     String predicate = index.predicateSql();
     return index.withKeys(keys, predicate == null ? null : retyped(after, predicate, true).sql());

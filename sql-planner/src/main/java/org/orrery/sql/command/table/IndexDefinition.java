@@ -294,6 +294,27 @@ final class IndexDefinition {
     }
   }
 
+  /** A key whose values get a type: a default class gives way, and any other must take the type. */
+  static IndexEntry.Key withClassFor(
+      Catalog catalog, IndexEntry index, IndexEntry.Key key, SqlType type) {
+    var made = catalog.find(OperatorGroupEntry.OperatorClass.class, key.classOid());
+    String name = key.operatorClass();
+    if (name != null) {
+      var named = new QualifiedName(List.of(name), OrreryException.NO_POSITION);
+      requireNamed(catalog, index.method(), named, type);
+      return key;
+    } else if (made != null && !made.isDefault()) {
+      requireTaken(made, type);
+      return key;
+    }
+    var usual = OperatorClasses.madeDefault(catalog, index.method(), type);
+    if (usual != null && !index.isUnique() && index.exclusion() == null) {
+      return key.withClass(usual.oid());
+    }
+    requireClass(catalog, index.method(), null, type);
+    return made == null ? key : key.withClass(0);
+  }
+
   /** Refuses an operator class that is not there or not for a type. */
   private static void requireNamed(
       Catalog catalog, String method, QualifiedName given, SqlType type) {

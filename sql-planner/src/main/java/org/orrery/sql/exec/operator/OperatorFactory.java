@@ -77,6 +77,8 @@ public final class OperatorFactory implements Operators {
   /** The whole plan; null when only parts or expressions are run. */
   private @Nullable PhysicalPlan whole;
 
+  private boolean isOfCursor;
+  private @Nullable Boolean mayStopEarly;
   private @Nullable Boolean mayWrite;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
@@ -125,6 +127,7 @@ public final class OperatorFactory implements Operators {
   /** Starts the whole plan of a cursor, whose first rows should come soon. */
   public Operator startCursor(PhysicalPlan plan) {
     whole = plan;
+    isOfCursor = true;
     if (isCounted(plan) && Plans.hasExpression(plan, Exprs::changesState)) {
       return whole(new NeededRows(this, () -> 1).of(plan));
     }
@@ -254,7 +257,11 @@ public final class OperatorFactory implements Operators {
 
   /** Whether a shared query may stay unfinished while the rest of the plan runs. */
   private boolean mayPause(PhysicalPlan query) {
-    if (whole == null || Plans.readsAround(query)) {
+    if (whole != null && mayStopEarly == null) {
+      mayStopEarly = isOfCursor || Plans.mayStopEarly(whole);
+    }
+    // Rows that will all be read come in fuller batches when they are computed at once.
+    if (whole == null || !Boolean.TRUE.equals(mayStopEarly) || Plans.readsAround(query)) {
       return Plans.isClosedRecursion(query);
     }
     mayWrite = mayWrite == null ? Plans.mayWrite(whole) : mayWrite;

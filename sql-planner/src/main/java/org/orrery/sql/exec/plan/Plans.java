@@ -295,6 +295,16 @@ public final class Plans {
     return has(plan, node -> node instanceof PhysicalPlan.TableScan);
   }
 
+  /** Whether a plan has LIMIT or EXISTS, which may leave rows unread. */
+  public static boolean mayStopEarly(PhysicalPlan plan) {
+    return has(plan, node -> node instanceof PhysicalPlan.Limit)
+        || hasExpression(
+            plan,
+            node ->
+                node instanceof Expr.Subquery subquery
+                    && subquery.kind() == Expr.Subquery.Kind.EXISTS);
+  }
+
   /** Whether a plan writes rows, or calls a function that may. */
   public static boolean mayWrite(PhysicalPlan plan) {
     return has(plan, node -> node instanceof PhysicalPlan.Modify)

@@ -85,7 +85,10 @@ public final class SliceAssignment {
           hasHigh
               ? Kernels.intAt(a, 3 + 2 * d, row)
               : array.lowerBounds()[d] + array.sizes()[d] - 1;
-      if (lows[d] > highs[d]) {
+      if (array.dimensions() == 0 && lows[d] == highs[d] + 1L) {
+        array.store(result, row);
+        return;
+      } else if (lows[d] > highs[d]) {
         throw wrong("upper bound cannot be less than lower bound");
       }
     }

@@ -55,6 +55,7 @@ public final class CollatedFunctions {
   /** How a function uses a collation, and how messages call that use. */
   private enum Use {
     KEY("string comparison"),
+    HASH("string hashing"),
     COMPARISON("string comparison"),
     EXTREME("string comparison"),
     CHOICE("string comparison"),
@@ -115,6 +116,7 @@ public final class CollatedFunctions {
           Use.CHOICE;
 
       case "min", "max" -> Use.EXTREME;
+      case "hashtext", "hashtextextended", "hashbpchar", "hashbpcharextended" -> Use.HASH;
       case "lower", "upper", "initcap" -> Use.CASE;
       default ->
           SEARCHES.contains(name) ? Use.SEARCH : OF_ELEMENTS.contains(name) ? Use.ELEMENTS : null;
@@ -202,6 +204,7 @@ public final class CollatedFunctions {
       case COMPARISON ->
           new Implementation.Scalar(
               Kernels.typed((types, _) -> comparison(collation, types.getFirst())));
+      case HASH -> collation.isDeterministic() ? null : hash(function, collation);
       case CHOICE ->
           new Implementation.Scalar(
               Kernels.typed(
@@ -251,6 +254,19 @@ public final class CollatedFunctions {
       Kernels.toLong((_, a, row) -> compare(keys, a[0], row, a[1], row))
           .evaluate(context, arguments, selection, count, result);
     };
+  }
+
+  /** Texts that are equal have one hash: that of their sort key. */
+  private static Implementation hash(FunctionDef function, Collation collation) {
+    var plain = (Implementation.Scalar) function.implementation();
+    ScalarKernel keys = new SortKeys.Kernel(collation, function.argumentTypes().getFirst());
+    return new Implementation.Scalar(
+        (context, arguments, selection, count, result) -> {
+          Vector[] hashed = arguments.clone();
+          hashed[0] = new BytesVector(result.capacity());
+          keys.evaluate(context, arguments, selection, count, hashed[0]);
+          plain.kernel().evaluate(context, hashed, selection, count, result);
+        });
   }
 
   /** The larger or smaller of two values; the second of equal ones. */

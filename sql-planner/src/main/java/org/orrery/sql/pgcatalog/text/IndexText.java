@@ -166,7 +166,7 @@ public final class IndexText {
     int at = index.keys().indexOf(key);
     SqlType type = IndexColumns.type(catalog, index, at);
     var made = catalog.find(OperatorGroupEntry.OperatorClass.class, key.classOid());
-    name = made == null ? name : made.name();
+    name = made == null || (made.isDefault() && key.classOptions().isEmpty()) ? name : made.name();
     if (name == null
         || (made == null
             && key.classOptions().isEmpty()
