@@ -62,3 +62,31 @@ EXECUTE counted;
 --> 0
 COMMIT;
 DEALLOCATE counted;
+
+-- A chunk that the transaction has emptied outlasts a rewrite of its table.
+CREATE TABLE emptied (at int NOT NULL, v int);
+SELECT created FROM create_hypertable('emptied', by_range('at', 10));
+--> (created bool)
+--> t
+INSERT INTO emptied VALUES (1, 1);
+--> 1 rows
+BEGIN;
+DELETE FROM emptied;
+--> 1 rows
+ALTER TABLE emptied ALTER v TYPE bigint;
+COMMIT;
+SELECT count(*) FROM show_chunks('emptied');
+--> (count int8)
+--> 1
+
+-- Rows do not move while a statement writes their table.
+CREATE FUNCTION does(command text) RETURNS bool LANGUAGE plpgsql AS $$ BEGIN EXECUTE command; RETURN true; END $$;
+UPDATE ticks SET v = 2 WHERE does($$CALL merge_chunks('tick_first', 'tick_fourth')$$);
+--> ERROR | 55006 | cannot merge chunks of "ticks" because it is being used by active queries in this session
+UPDATE tick_first SET v = 2 WHERE does($$CALL split_chunk('tick_first')$$);
+--> ERROR | 55006 | cannot split a chunk of "ticks" because it is being used by active queries in this session
+DELETE FROM ticks WHERE does($$CALL detach_chunk('tick_first')$$);
+--> ERROR | 55006 | cannot detach a chunk of "ticks" because it is being used by active queries in this session
+CREATE TABLE plain (at int);
+INSERT INTO plain SELECT 1 WHERE does($$SELECT create_hypertable('plain', 'at')$$);
+--> ERROR | 55006 | cannot make a hypertable of "plain" because it is being used by active queries in this session

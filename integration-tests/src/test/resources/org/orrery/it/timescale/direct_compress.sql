@@ -62,3 +62,20 @@ INSERT INTO loaded VALUES ('2026-01-01', 'warm', '10.0.0.1'), ('2026-01-01', 'co
 SELECT host FROM loaded WHERE sort = 'cold' AND host = '::1';
 --> (host inet)
 --> ::1
+
+-- A refresh converts the chunks that it writes.
+CREATE TABLE raw (at date NOT NULL);
+SELECT created FROM create_hypertable('raw', by_range('at'));
+--> (created bool)
+--> t
+INSERT INTO raw VALUES ('2020-01-01'), ('2021-01-01');
+--> 2 rows
+CREATE MATERIALIZED VIEW daily WITH (tsdb.continuous) AS SELECT time_bucket('1 day', at) AS day, count(*) FROM raw GROUP BY 1 WITH NO DATA;
+ALTER MATERIALIZED VIEW daily SET (tsdb.columnstore, tsdb.orderby = 'day');
+CALL refresh_continuous_aggregate('daily', NULL, '2020-06-01');
+SET timescaledb.enable_direct_compress_on_cagg_refresh = on;
+CALL refresh_continuous_aggregate('daily', NULL, NULL);
+SELECT _timescaledb_functions.chunk_status(c) FROM show_chunks('daily') AS c;
+--> (chunk_status int4)
+--> 0
+--> 1

@@ -20,6 +20,7 @@ import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
+import org.orrery.sql.timeseries.columnstore.DirectConversion;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
@@ -92,6 +93,9 @@ public final class AggregateRefresh {
       }
       for (Window range : ranges) {
         compute(aggregate, range);
+      }
+      if (!ranges.isEmpty()) {
+        DirectConversion.afterRefresh(session, aggregate.table());
       }
     }
     if (!isAny) {

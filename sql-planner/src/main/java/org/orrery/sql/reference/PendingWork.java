@@ -28,14 +28,10 @@ public final class PendingWork {
         table instanceof TableEntry child
             ? TableTree.ancestors(session.catalog(), child).stream().map(TableEntry::oid).toList()
             : List.of();
-    boolean isRead = context.session(CursorPositions.class).isRead(table.oid(), ancestors);
-    if (isRead || context.session(StatementTriggers.Source.class).isWritten(table.oid())) {
-      throw OrreryException.of(
-          SqlState.OBJECT_IN_USE,
-          "cannot %s \"%s\" because it is being used by active queries in this session",
-          command,
-          table.name());
+    if (context.session(CursorPositions.class).isRead(table.oid(), ancestors)) {
+      throw inUse(table, command);
     }
+    requireUnwritten(session, table, command);
     if (ReferentialIntegrity.of(session).deferred().concerns(session.catalog(), table.oid())) {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE,
@@ -43,5 +39,26 @@ public final class PendingWork {
           command,
           table.name());
     }
+  }
+
+  /**
+   * Refuses to move a table's rows while a statement around the command writes the table: that
+   * statement would go on to change the rows where they were.
+   *
+   * @throws OrreryException {@code 55006}
+   */
+  public static void requireUnwritten(SessionAccess session, Relation table, String command) {
+    EvaluationContext context = session.planning().evaluation();
+    if (context.session(StatementTriggers.Source.class).isWritten(table.oid())) {
+      throw inUse(table, command);
+    }
+  }
+
+  private static OrreryException inUse(Relation table, String command) {
+    return OrreryException.of(
+        SqlState.OBJECT_IN_USE,
+        "cannot %s \"%s\" because it is being used by active queries in this session",
+        command,
+        table.name());
   }
 }

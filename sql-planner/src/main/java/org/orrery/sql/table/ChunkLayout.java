@@ -31,10 +31,12 @@ import org.orrery.storage.api.Transaction;
 public final class ChunkLayout {
 
   private final CatalogValue catalog;
+  private final Snapshot snapshot;
   private final List<ChunkRelation> chunks;
 
-  private ChunkLayout(CatalogValue catalog, List<ChunkRelation> chunks) {
+  private ChunkLayout(CatalogValue catalog, Snapshot snapshot, List<ChunkRelation> chunks) {
     this.catalog = catalog;
+    this.snapshot = snapshot;
     this.chunks = chunks;
   }
 
@@ -48,6 +50,7 @@ public final class ChunkLayout {
       CatalogValue catalog, TableAccess tables, Snapshot snapshot, TableEntry table) {
     return new ChunkLayout(
         catalog,
+        snapshot,
         table.hypertable() == null
             ? List.of()
             : VisibleChunks.of(catalog, tables, snapshot, table));
@@ -85,8 +88,11 @@ public final class ChunkLayout {
       var move = new ChunkMove(chunk.oid(), ChunkNames.oid(chunkId), Map.of());
       moves.add(move);
       ChunkObjects.of(catalog, chunk.oid()).forEach(each -> entries.add(move.moved(each)));
-      if (tables.size(info.chunkId()).rowCount() == 0
-          && catalog.find(ChunkEntry.class, chunk.oid()) == null) {
+      // The size is that of the committed rows, which the transaction may have deleted.
+      boolean mayBeEmpty =
+          tables.size(info.chunkId()).rowCount() == 0
+              || tables.hasOpenChanges(info.chunkId(), snapshot);
+      if (mayBeEmpty && catalog.find(ChunkEntry.class, chunk.oid()) == null) {
         entries.add(ChunkEntry.blank(move.toOid(), moved.oid()));
       }
       if (chunk.hypertable().frozen().contains(info.chunkId())) {

@@ -35,6 +35,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.SqlNames;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -88,6 +89,7 @@ public final class ChunkAttachment {
     Hypertables.locked(
         session, Integer.toUnsignedLong(hypertable.oid()), LockMode.ACCESS_EXCLUSIVE);
     ChunkRelation chunk = Hypertables.chunk(session, oid);
+    PendingWork.requireUnwritten(session, hypertable, "detach a chunk of");
     TableEntry made = tableLike(chunk);
     TableRows.copy(session, chunk, made);
 
@@ -191,6 +193,7 @@ public final class ChunkAttachment {
   /** Makes a table the chunk for some ranges; returns the chunk. */
   @CanIgnoreReturnValue
   public ChunkRelation attach(ChunkCreation ranges, TableEntry table) {
+    PendingWork.requireUnwritten(session, table, "attach");
     requireColumns(table, ranges.table());
     if (session.catalog().rowSecurity(table.oid()) != null) {
       throw OrreryException.notSupported(

@@ -39,6 +39,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.pgcatalog.LateRows;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
@@ -61,6 +62,7 @@ import org.orrery.storage.api.schema.TableSchema;
 public final class ChunkMerging {
 
   private static final String OF_SEVERAL_DIMENSIONS = "timescaledb.enable_merge_multidim_chunks";
+  private static final String MERGE = "merge chunks of";
 
   private final EvaluationContext context;
   private final SessionAccess session;
@@ -117,7 +119,7 @@ public final class ChunkMerging {
     if (oids.size() < 2) {
       throw Errors.invalidParameter("must specify at least two chunks to merge");
     }
-    TableEntry table = locked(mergeable(oids.getFirst()));
+    TableEntry table = locked(mergeable(oids.getFirst()), MERGE);
     SettingValue allowed = session.settings().find(OF_SEVERAL_DIMENSIONS);
     if (!Hypertables.of(table).further().isEmpty()
         && (allowed == null || !Set.of("true", "on", "1").contains(allowed.text()))) {
@@ -195,7 +197,8 @@ public final class ChunkMerging {
   }
 
   /** The chunk's hypertable, which no other transaction uses until the transaction ends. */
-  private TableEntry locked(ChunkRelation chunk) {
+  private TableEntry locked(ChunkRelation chunk, String verb) {
+    PendingWork.requireUnwritten(session, chunk.table(), verb);
     Hypertables.locked(
         session, Integer.toUnsignedLong(chunk.table().oid()), LockMode.ACCESS_EXCLUSIVE);
     return Hypertables.hypertable(session, Integer.toUnsignedLong(chunk.table().oid()));
@@ -275,7 +278,7 @@ public final class ChunkMerging {
     if (previous == null) {
       return chunk;
     }
-    merge(locked(chunk), List.of(previous, chunk));
+    merge(locked(chunk, MERGE), List.of(previous, chunk));
     return previous;
   }
 
@@ -293,7 +296,7 @@ public final class ChunkMerging {
 
   private @Nullable Object split(@Nullable Object oid, @Nullable Object at, SqlType type) {
     session.checkWritable("split_chunk()");
-    TableEntry table = locked(Hypertables.chunk(session, oid));
+    TableEntry table = locked(Hypertables.chunk(session, oid), "split a chunk of");
     ChunkRelation chunk = Hypertables.chunk(session, oid);
     if (!chunk.hypertable().further().isEmpty()) {
       throw OrreryException.notSupported("cannot split chunk in multi-dimensional hypertable");

@@ -16,7 +16,7 @@ import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.SessionLocks;
 
 /**
- * The settings {@code enable_direct_compress_insert} and {@code enable_direct_compress_copy}:
+ * The settings {@code enable_direct_compress_insert}, {@code …_copy} and {@code …_on_cagg_refresh}:
  * chunks count as converted as soon as rows are loaded into them. Storage takes the rows as it
  * always does, and seals and sorts them in the background.
  */
@@ -54,12 +54,26 @@ public final class DirectConversion {
                 isCopy
                     ? "timescaledb.enable_direct_compress_copy_client_sorted"
                     : "timescaledb.enable_direct_compress_insert_client_sorted");
+    convertWritten(
+        session,
+        table,
+        isSorted ? CompressedChunkEntry.Load.SORTED : CompressedChunkEntry.Load.UNSORTED);
+  }
+
+  /** Converts the chunks that a refresh has written, if the setting asks for it. */
+  public static void afterRefresh(SessionAccess session, TableEntry table) {
+    if (session.settings().isOn("timescaledb.enable_direct_compress_on_cagg_refresh")
+        && Hypertables.of(table).columnstore().isEnabled()
+        && AlteredTables.isAsCommitted(session, table)) {
+      convertWritten(session, table, CompressedChunkEntry.Load.SORTED);
+    }
+  }
+
+  private static void convertWritten(
+      SessionAccess session, TableEntry table, CompressedChunkEntry.Load load) {
     for (ChunkRelation chunk : Hypertables.chunks(session, table)) {
       if (session.tables().hasOpenChanges(chunk.info().chunkId(), session.snapshot())) {
-        convert(
-            session,
-            chunk,
-            isSorted ? CompressedChunkEntry.Load.SORTED : CompressedChunkEntry.Load.UNSORTED);
+        convert(session, chunk, load);
       }
     }
   }

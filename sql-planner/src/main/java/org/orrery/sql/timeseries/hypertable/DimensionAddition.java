@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TableEntry.Dimension;
 import org.orrery.sql.catalog.TableEntry.Hypertable;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRewrite;
@@ -63,6 +64,7 @@ final class DimensionAddition {
     HypertableKeys.check(table, session.catalog().indexes(table.oid()), column.number());
     if (dimension.function() != null && TableRows.exist(session, table)) {
       // The function's values are kept beside the rows.
+      PendingWork.requireUnwritten(session, table, "add a dimension to");
       var all = new ArrayList<>(hypertable.further());
       all.add(dimension);
       TableEntry after =

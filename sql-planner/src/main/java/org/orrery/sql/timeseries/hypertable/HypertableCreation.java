@@ -35,6 +35,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Extensions;
 import org.orrery.sql.session.Names;
@@ -110,6 +111,7 @@ public final class HypertableCreation {
       context.notice(Notice.notice(SqlState.TS_HYPERTABLE_EXISTS, message + ", skipping"));
       return new Result(table.hypertable().id(), schemaName, table.name(), false);
     }
+    PendingWork.requireUnwritten(session, table, "make a hypertable of");
     checkPlain(table);
     checkTriggers(table);
     HypertableKeys.checkReferences(session.catalog(), table);
