@@ -23,8 +23,8 @@ import org.orrery.sql.algebra.Reevaluation;
 /**
  * Moves a projection above a join when one of its columns {@link Failures#needsGuard} or has a
  * subquery, and the join does not read that column. A view's cast is then computed only for the
- * rows that find a partner. A view's inner joins likewise come next to the inner join that reads
- * the view, so that all are ordered as one chain.
+ * rows that find a partner. A view's joins likewise come next to the inner join that reads the
+ * view, so that all are ordered as one chain.
  */
 final class LateProjections extends PlanShuttle {
 
@@ -98,12 +98,8 @@ final class LateProjections extends PlanShuttle {
             .toList();
     boolean isMoved =
         risky.isEmpty()
-            ? isInner(join) && isInner(project.getInput())
+            ? join.getJoinType() == JoinRelType.INNER && project.getInput() instanceof LogicalJoin
             : risky.stream().anyMatch(i -> !read.get(first + i));
     return isMoved ? project : null;
-  }
-
-  private static boolean isInner(RelNode node) {
-    return node instanceof LogicalJoin join && join.getJoinType() == JoinRelType.INNER;
   }
 }

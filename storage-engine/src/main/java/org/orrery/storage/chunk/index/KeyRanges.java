@@ -70,6 +70,23 @@ public record KeyRanges(
         List.of(BlockPruner.of(range, column.kind())));
   }
 
+  /** What a row of vectors asks of the index by their columns; NULL asks for NULL. */
+  public static KeyRanges ofKey(
+      List<Integer> index, List<ColumnSchema> columns, Vector[] keys, int row) {
+    var ranges = new ArrayList<ColumnRange>(keys.length);
+    var pruners = new ArrayList<BlockPruner>(keys.length);
+    for (int i = 0; i < keys.length; i++) {
+      Object value = keys[i].get(row);
+      ranges.add(new ColumnRange(i, value, value));
+      pruners.add(pruner(ranges.getLast(), columns.get(i)));
+    }
+    return new KeyRanges(index, columns, ranges, pruners);
+  }
+
+  private static BlockPruner pruner(ColumnRange range, ColumnSchema column) {
+    return isNull(range) ? BlockPruner.ofNull(column.kind()) : BlockPruner.of(range, column.kind());
+  }
+
   /** Whether one of the other indexes is asked for all columns that this one is asked for. */
   private boolean isCoveredBy(List<KeyRanges> others) {
     for (KeyRanges other : others) {
@@ -97,8 +114,7 @@ public record KeyRanges(
       ColumnSchema column = request.schema().columns().get(position);
       columns.add(column);
       ranges.add(range);
-      pruners.add(
-          isNull(range) ? BlockPruner.ofNull(column.kind()) : BlockPruner.of(range, column.kind()));
+      pruners.add(pruner(range, column));
       if (!isOne(range)) {
         break;
       }

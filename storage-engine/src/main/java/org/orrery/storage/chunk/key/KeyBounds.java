@@ -1,16 +1,15 @@
 package org.orrery.storage.chunk.key;
 
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.chunk.container.SealedRows;
 
 /**
  * The least and greatest value of one key column in each block of a segment, as arrays: probes
- * compare a value with many of them. There are none of other kinds than LONG and BYTES. Immutable.
+ * compare a value with many of them. Immutable.
  */
 abstract class KeyBounds {
 
@@ -24,13 +23,11 @@ abstract class KeyBounds {
     this.isAscending = isAscending;
   }
 
-  /** Bounds of a column the file has; null when there are none to go by. */
-  static @Nullable KeyBounds of(SealedRows rows, int columnId, Vector kind, int blockCount) {
-    return switch (kind) {
-      case LongVector _ -> Longs.of(rows, columnId, blockCount);
-      case BytesVector _ -> Bytes.of(rows, columnId, blockCount);
-      default -> null;
-    };
+  /** Bounds of a column the file has. */
+  static KeyBounds of(SealedRows rows, int columnId, PhysicalKind kind, int blockCount) {
+    return kind == PhysicalKind.LONG
+        ? Longs.of(rows, columnId, blockCount)
+        : Others.of(rows, columnId, kind, blockCount);
   }
 
   boolean isAscending() {
@@ -104,57 +101,44 @@ abstract class KeyBounds {
     }
   }
 
-  private static final class Bytes extends KeyBounds {
-    private final byte[] @Nullable [] minima;
-    private final byte[] @Nullable [] maxima;
+  /** NULL stands for a bound that is not known. */
+  private static final class Others extends KeyBounds {
+    private final Vector minima;
+    private final Vector maxima;
 
-    private Bytes(byte[] @Nullable [] minima, byte[] @Nullable [] maxima, boolean isAscending) {
-      super(minima.length, isAscending);
+    private Others(Vector minima, Vector maxima, int blockCount, boolean isAscending) {
+      super(blockCount, isAscending);
       this.minima = minima;
       this.maxima = maxima;
     }
 
-    static Bytes of(SealedRows rows, int columnId, int blockCount) {
-      var minima = new byte[blockCount] @Nullable [];
-      var maxima = new byte[blockCount] @Nullable [];
+    static Others of(SealedRows rows, int columnId, PhysicalKind kind, int blockCount) {
+      Vector minima = Vector.allocate(kind, blockCount);
+      Vector maxima = Vector.allocate(kind, blockCount);
       boolean isAscending = true;
       for (int block = 0; block < blockCount; block++) {
         BlockStatistics known = rows.statistics(columnId, block);
-        if (known != null && known.min() instanceof byte[] min) {
-          minima[block] = min;
-        }
-        if (known != null && known.max() instanceof byte[] max) {
-          maxima[block] = max;
-        }
-        isAscending &=
-            block == 0
-                || (isInOrder(minima[block - 1], minima[block])
-                    && isInOrder(maxima[block - 1], maxima[block]));
+        minima.set(block, known == null ? null : known.min());
+        maxima.set(block, known == null ? null : known.max());
+        isAscending &= block == 0 || (ascends(minima, block) && ascends(maxima, block));
       }
-      return new Bytes(minima, maxima, isAscending);
+      return new Others(minima, maxima, blockCount, isAscending);
     }
 
-    private static boolean isInOrder(byte @Nullable [] before, byte @Nullable [] after) {
-      return before != null && after != null && Arrays.compareUnsigned(before, after) <= 0;
+    private static boolean ascends(Vector bounds, int block) {
+      return !bounds.isNull(block - 1)
+          && !bounds.isNull(block)
+          && PlainOrder.compare(bounds, block - 1, bounds, block) <= 0;
     }
 
     @Override
     int compareMin(int block, Vector keys, int row) {
-      return compare(minima[block], (BytesVector) keys, row);
+      return minima.isNull(block) ? 0 : PlainOrder.compare(minima, block, keys, row);
     }
 
     @Override
     int compareMax(int block, Vector keys, int row) {
-      return compare(maxima[block], (BytesVector) keys, row);
-    }
-
-    private static int compare(byte @Nullable [] bound, BytesVector keys, int row) {
-      if (bound == null) {
-        return 0;
-      }
-      int offset = keys.offsets()[row];
-      return Arrays.compareUnsigned(
-          bound, 0, bound.length, keys.data(), offset, offset + keys.lengths()[row]);
+      return maxima.isNull(block) ? 0 : PlainOrder.compare(maxima, block, keys, row);
     }
   }
 }

@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -11,11 +13,14 @@ import org.orrery.data.IntervalVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.index.KeyRanges;
+import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.kernel.SortKernels;
 
@@ -23,11 +28,16 @@ import org.orrery.storage.kernel.SortKernels;
  * Looks for keys in a segment, a whole batch at a time: blocks are passed over by the bounds of the
  * key's columns, by binary search where the segment is sorted by one, and each other block is
  * decoded once for all keys that it may hold, and searched in the same way. Appends in time order
- * meet no block at all. One thread.
+ * meet no block at all. A key that many blocks may hold, as a second key of random values, is
+ * looked up in the segment's index instead. One thread.
  */
 final class SegmentKeys implements AutoCloseable {
 
+  /** Searching so many blocks costs about as much as asking an index. */
+  private static final int VISITS_A_LOOKUP = 2;
+
   private final SealedRows rows;
+  private final List<Integer> columnIds;
   private SealedRows.@Nullable Reader reader;
   private final ColumnSchema[] columns;
 
@@ -56,6 +66,7 @@ final class SegmentKeys implements AutoCloseable {
   /** Keys in {@code rows}, ready for use. */
   SegmentKeys(SealedRows rows, SealedRows.Reader reader, TableSchema schema, UniqueKey key) {
     this.rows = rows;
+    this.columnIds = key.columnIds();
     this.reader = reader;
     stored = new KeyEncoder(schema, key);
     wanted = new KeyEncoder(schema, key);
@@ -76,12 +87,10 @@ final class SegmentKeys implements AutoCloseable {
         }
         continue;
       }
-      KeyBounds known = KeyBounds.of(rows, columns[i].columnId(), vectors[i], blockCount);
+      KeyBounds known = KeyBounds.of(rows, columns[i].columnId(), columns[i].kind(), blockCount);
       bounds[i] = known;
-      if (known != null) {
-        lead = i;
-        sorted = sorted < 0 && known.isAscending() ? i : sorted;
-      }
+      lead = lead < 0 || isFast(columns[i].kind()) ? i : lead;
+      sorted = sorted < 0 && known.isAscending() ? i : sorted;
     }
     sortedColumn = sorted;
     leadColumn = lead;
@@ -90,13 +99,17 @@ final class SegmentKeys implements AutoCloseable {
 
   private static int[] sortPrefix(SealedRows rows, ColumnSchema[] columns) {
     List<Integer> ids = Arrays.stream(columns).map(ColumnSchema::columnId).toList();
-    return rows.meta().sortColumns().stream()
-        .mapToInt(sort -> ids.indexOf(sort.columnId()))
-        .takeWhile(i -> i >= 0 && isComparable(columns[i].kind()))
-        .toArray();
+    int[] prefix =
+        rows.meta().sortColumns().stream()
+            .mapToInt(sort -> ids.indexOf(sort.columnId()))
+            .takeWhile(i -> i >= 0)
+            .toArray();
+    // Equal values of other kinds, such as 0 and -0, may be sorted apart.
+    long alike = Arrays.stream(prefix).takeWhile(i -> isFast(columns[i].kind())).count();
+    return Arrays.copyOf(prefix, (int) Math.min(prefix.length, alike + 1));
   }
 
-  private static boolean isComparable(PhysicalKind kind) {
+  private static boolean isFast(PhysicalKind kind) {
     return kind == PhysicalKind.LONG || kind == PhysicalKind.BYTES;
   }
 
@@ -127,8 +140,12 @@ final class SegmentKeys implements AutoCloseable {
   void find(Vector[] keys, int[] positions, int count, Visitor visitor) {
     visitCount = 0;
     for (int i = 0; i < count; i++) {
-      if (visitor.isWanted(i)) {
-        addVisits(keys, positions[i], i);
+      int before = visitCount;
+      if (visitor.isWanted(i) && !addVisits(keys, positions[i], i, VISITS_A_LOOKUP)) {
+        visitCount = before;
+        if (!lookUp(keys, positions[i], i, visitor)) {
+          boolean _ = addVisits(keys, positions[i], i, blockCount);
+        }
       }
     }
     SortKernels.sort(visits, visitCount);
@@ -140,22 +157,56 @@ final class SegmentKeys implements AutoCloseable {
     }
   }
 
-  /** Notes the blocks that may hold a key. */
-  private void addVisits(Vector[] keys, int row, int index) {
+  /** Shows the rows that the segment's index has for a key; false when it cannot be asked. */
+  private boolean lookUp(Vector[] keys, int row, int index, Visitor visitor) {
+    SegmentIndex byKey = rows.indexes().by(columnIds);
+    if (byKey == null) {
+      return false;
+    }
+    WantedRows found;
+    try {
+      found =
+          byKey.find(
+              KeyRanges.ofKey(columnIds, Arrays.asList(columns), keys, row), Integer.MAX_VALUE);
+    } catch (OrreryException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED) {
+        throw e;
+      }
+      rows.indexes().damaged(columnIds, e);
+      return false;
+    }
+    if (found == null) {
+      return false;
+    }
+    for (int ordinal : found.toArray()) {
+      if (visitor.isWanted(index)) {
+        visitor.visit(index, ordinal);
+      }
+    }
+    return true;
+  }
+
+  /** Notes the blocks that may hold a key; false when they are more than {@code most}. */
+  private boolean addVisits(Vector[] keys, int row, int index, int most) {
+    int end = visitCount + most;
     boolean isSorted = sortedColumn >= 0 && !keys[sortedColumn].isNull(row);
     KeyBounds sorted = isSorted ? bounds[sortedColumn] : null;
     int first = sorted == null ? 0 : sorted.firstBlock(keys[sortedColumn], row);
     for (int block = first; block < blockCount; block++) {
       if (sorted != null && sorted.isAbove(block, keys[sortedColumn], row)) {
-        return;
+        return true;
       }
       if (mayHold(block, keys, row)) {
+        if (visitCount == end) {
+          return false;
+        }
         if (visitCount == visits.length) {
           visits = Arrays.copyOf(visits, visitCount * 2);
         }
         visits[visitCount++] = (long) block << 32 | index;
       }
     }
+    return true;
   }
 
   private boolean mayHold(int block, Vector[] keys, int row) {
@@ -226,7 +277,7 @@ final class SegmentKeys implements AutoCloseable {
       int order =
           vectors[i] instanceof LongVector longs
               ? Long.compare(longs.values()[at], ((LongVector) keys[i]).values()[row])
-              : BytesVector.compare((BytesVector) vectors[i], at, (BytesVector) keys[i], row);
+              : PlainOrder.compare(vectors[i], at, keys[i], row);
       if (order != 0) {
         return order;
       }
@@ -243,8 +294,17 @@ final class SegmentKeys implements AutoCloseable {
       case LongVector stored ->
           next(stored.values(), from, count, ((LongVector) keys[leadColumn]).values()[row]);
       case BytesVector stored -> next(stored, from, count, (BytesVector) keys[leadColumn], row);
-      case DoubleVector _, NumericVector _, IntervalVector _ -> from;
+      case DoubleVector _, NumericVector _, IntervalVector _ ->
+          next(vectors[leadColumn], from, count, keys[leadColumn], row);
     };
+  }
+
+  private static int next(Vector values, int from, int count, Vector keys, int row) {
+    int at = from;
+    while (at < count && (values.isNull(at) || PlainOrder.compare(values, at, keys, row) != 0)) {
+      at++;
+    }
+    return at;
   }
 
   private static int next(long[] values, int from, int count, long value) {
