@@ -2,7 +2,6 @@ package org.orrery.cluster.keepers;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,10 +71,10 @@ public final class CopyShortcuts {
   /**
    * Settles segment files by keeping own copies, and by stubs. The placement must have been copied.
    *
-   * @return the other files, which have to be copied
+   * @return the other files, which have to be copied, with their lengths on the leader or -1
    */
-  public List<Path> settle(List<Path> paths, Pulse pulse) throws IOException {
-    List<Path> unsettled = new ArrayList<>(paths);
+  public Map<Path, Long> settle(List<Path> paths, Pulse pulse) throws IOException {
+    Map<Path, Long> unsettled = new HashMap<>();
     try {
       Map<Path, Fingerprint> onLeader = new HashMap<>();
       List<Finding> findings = askLeader(paths, Scrutiny.LIGHT);
@@ -86,11 +85,12 @@ public final class CopyShortcuts {
         pulse.beat();
       }
       leaveToKeepers(onLeader, pulse);
-      unsettled.retainAll(onLeader.keySet());
+      onLeader.forEach((path, print) -> unsettled.put(path, print.bytes()));
     } catch (KeeperNodes.TooOld e) {
       LOG.debug("cluster.copy_of_all_segments", e);
+      paths.forEach(path -> unsettled.put(path, -1L));
     }
-    for (Path path : unsettled) {
+    for (Path path : unsettled.keySet()) {
       if (files.isAway(path)) {
         boolean _ = files.delete(path);
       }

@@ -8,12 +8,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
@@ -32,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes the local files equal to the files of another replica's {@link FileSource}. Only pieces
  * that differ are sent, so a copy that broke off loses little. The source reads, the network
- * carries, this thread writes and another syncs, all at the same time. One thread.
+ * carries, this thread writes and others sync, all at the same time. One thread.
  */
 final class FileCopy implements AutoCloseable {
 
@@ -45,6 +49,9 @@ final class FileCopy implements AutoCloseable {
 
   /** Pieces that are asked for while an earlier one is written. */
   private static final int PIECES_AHEAD = 8;
+
+  /** Files that are synced at the same time, so that they share the file system's commits. */
+  private static final int SYNCS_MAX = 8;
 
   /** Well within the time after which a source ends a copy. */
   private static final long QUIET_NANOS_MAX = 2_000_000_000L;
@@ -65,7 +72,7 @@ final class FileCopy implements AutoCloseable {
 
   /** As {@link CopyShortcuts#settle}. */
   interface Shortcuts {
-    List<Path> settle(List<Path> segments, CopyShortcuts.Pulse pulse) throws IOException;
+    Map<Path, Long> settle(List<Path> segments, CopyShortcuts.Pulse pulse) throws IOException;
   }
 
   FileCopy(
@@ -94,7 +101,8 @@ final class FileCopy implements AutoCloseable {
   /** Copies all files, durably, and removes the others; the mark that fits them. */
   ReplicaMark copy(Listing listing, SharedFiles shared, Shortcuts shortcuts) throws IOException {
     Set<Path> wanted = new HashSet<>(listing.files());
-    for (Path file : shared.list(files)) {
+    Set<Path> own = new HashSet<>(shared.list(files));
+    for (Path file : own) {
       if (!wanted.contains(file)) {
         boolean _ = files.delete(file);
       }
@@ -105,7 +113,7 @@ final class FileCopy implements AutoCloseable {
     }
     for (int from = 0; from < listing.files().size(); ) {
       int to = stepEnd(listing.files(), from);
-      copy(listing.copy(), listing.files().subList(from, to), shortcuts);
+      copy(listing.copy(), listing.files().subList(from, to), own, shortcuts);
       from = to;
     }
     shared.syncNames(files);
@@ -124,9 +132,10 @@ final class FileCopy implements AutoCloseable {
     return to;
   }
 
-  private void copy(long copy, List<Path> step, Shortcuts shortcuts) throws IOException {
+  private void copy(long copy, List<Path> step, Set<Path> own, Shortcuts shortcuts)
+      throws IOException {
     List<Path> segments = step.stream().filter(CopyShortcuts::appliesTo).toList();
-    Set<Path> settled = new HashSet<>(segments);
+    Map<Path, Long> unsettled = new HashMap<>();
     if (!segments.isEmpty()) {
       CopyShortcuts.Pulse pulse =
           () -> {
@@ -134,15 +143,45 @@ final class FileCopy implements AutoCloseable {
               touch(copy, step.getFirst());
             }
           };
-      shortcuts.settle(segments, pulse).forEach(settled::remove);
+      unsettled.putAll(shortcuts.settle(segments, pulse));
       touch(copy, step.getFirst());
     }
-    try (var syncs = new TrailingSyncs(threads)) {
-      for (Path file : step) {
-        if (!settled.contains(file)) {
-          copy(copy, file, syncs);
+    copyAll(
+        copy,
+        step.stream()
+            .filter(file -> !CopyShortcuts.appliesTo(file) || unsettled.containsKey(file))
+            .toList(),
+        file -> {
+          long bytes = unsettled.getOrDefault(file, -1L);
+          return bytes >= 0 && bytes <= PIECE_BYTES && !own.contains(file);
+        });
+  }
+
+  /**
+   * Copies files, durably. A source lets go of a file when the next is asked for, so only files
+   * that take one request are asked for ahead. If one takes more after all, the copy fails and
+   * begins anew.
+   */
+  private void copyAll(long copy, List<Path> paths, Predicate<Path> takesOneRequest)
+      throws IOException {
+    List<TrailingSyncs> syncs =
+        Stream.generate(() -> new TrailingSyncs(threads)).limit(SYNCS_MAX).toList();
+    Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
+    try {
+      for (int each = 0; each < paths.size(); each++) {
+        int end = Math.min(paths.size(), each + PIECES_AHEAD);
+        for (int next = each + asked.size();
+            next < end && takesOneRequest.test(paths.get(next));
+            next++) {
+          asked.add(ask(copy, paths.get(next), 0, NOTHING));
         }
+        copy(copy, paths.get(each), asked.poll(), syncs.get(each % SYNCS_MAX));
       }
+    } finally {
+      syncs.forEach(TrailingSyncs::awaitEnd);
+    }
+    for (TrailingSyncs each : syncs) {
+      each.await();
     }
   }
 
@@ -164,27 +203,30 @@ final class FileCopy implements AutoCloseable {
     if ((int) checksum.getValue() != crc) {
       return false;
     }
-    try (var syncs = new TrailingSyncs(threads)) {
-      copy(CopyMessages.PRESENT, file, syncs);
-    }
+    copyAll(CopyMessages.PRESENT, List.of(file), _ -> false);
     files.syncDirectory(SharedFiles.parent(file));
     return true;
   }
 
-  private void copy(long copy, Path path, TrailingSyncs syncs) throws IOException {
+  /** Copies a file, whose first piece may have been asked for. */
+  private void copy(
+      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, TrailingSyncs syncs)
+      throws IOException {
     // Files never get shorter, so one that is longer here has to be made anew.
-    while (!overwrite(copy, path, syncs)) {
+    for (var first = asked; !overwrite(copy, path, first, syncs); first = null) {
       boolean _ = files.delete(path);
     }
   }
 
   /** False when the file here is too long, and nothing was written. */
-  private boolean overwrite(long copy, Path path, TrailingSyncs syncs) throws IOException {
+  private boolean overwrite(
+      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, TrailingSyncs syncs)
+      throws IOException {
     StoredFile file = openOrCreate(path);
     boolean isHandedOver = false;
     try {
       var target = new Target(copy, path, file, file.length());
-      Piece first = take(ask(target, 0));
+      Piece first = take(asked != null ? asked : ask(target, 0));
       if (first.length() >= 0 && first.length() < target.ownLength()) {
         return false;
       }

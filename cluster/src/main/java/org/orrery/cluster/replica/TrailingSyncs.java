@@ -11,7 +11,7 @@ import org.orrery.base.seam.StoredFile;
  * Syncs files on another thread while their writer goes on, one sync at a time. Once a sync has
  * failed, all methods throw its error and no file is synced again. One thread.
  */
-final class TrailingSyncs implements AutoCloseable {
+final class TrailingSyncs {
 
   private final Executor threads;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
@@ -72,10 +72,5 @@ final class TrailingSyncs implements AutoCloseable {
       Throwable cause = Objects.requireNonNull(e.getCause());
       throw new IOException(cause.getMessage(), cause);
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    await();
   }
 }

@@ -7,10 +7,13 @@ import static org.orrery.cluster.replica.CopyMessages.PIECE_BYTES;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.FileStore;
@@ -22,6 +25,7 @@ import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.cluster.keepers.CopyShortcuts;
 import org.orrery.cluster.raft.EntryId;
 import org.orrery.cluster.raft.Members;
 import org.orrery.cluster.raft.Peer;
@@ -56,6 +60,12 @@ class FileCopyTest {
     }
   }
 
+  /** Settles no segment. */
+  private Map<Path, Long> lengths(List<Path> segments, CopyShortcuts.Pulse pulse) {
+    return segments.stream()
+        .collect(Collectors.toMap(path -> path, path -> (long) there.content(path).length));
+  }
+
   private static void write(FileStore files, Path path, byte[] bytes) throws IOException {
     files.createDirectories(DIRECTORY);
     try (StoredFile file = files.open(path, FileStore.Mode.CREATE)) {
@@ -79,10 +89,42 @@ class FileCopyTest {
     write(here, FILE, older);
     write(here, DIRECTORY.resolve("gone"), new byte[1]);
 
-    var _ = copy.copy(list(), SHARED, (all, _) -> all);
+    var _ = copy.copy(list(), SHARED, this::lengths);
 
     assertCopied();
     assertThat(copy.sentBytes()).isEqualTo(2L * PIECE_BYTES + 5);
+  }
+
+  @Test
+  void shortSegmentsAreAskedForAheadAndTheOthersInTheirTurn() throws IOException {
+    List<Path> segments = new ArrayList<>();
+    for (int each = 10; each < 40; each++) {
+      segments.add(DIRECTORY.resolve(each + "-1.oseg"));
+      int bytes =
+          switch (each) {
+            case 22 -> PIECE_BYTES + 1;
+            case 23 -> PIECE_BYTES;
+            default -> each - 10;
+          };
+      write(there, segments.getLast(), Arrays.copyOfRange(content, each, each + bytes));
+    }
+    write(here, segments.get(20), new byte[100]);
+    List<Path> early = new ArrayList<>();
+    NodeCalls watched =
+        (peer, service, request) -> {
+          Path file = Wanted.decode(request).file();
+          if (!here.list(DIRECTORY).contains(segments.getFirst().getFileName())) {
+            early.add(file);
+          }
+          return call(peer, service, request);
+        };
+    var ahead = new FileCopy(here, watched, 1, new Peer("a", "a:1"), new SimClock(), Runnable::run);
+
+    var _ = ahead.copy(list(), SHARED, this::lengths);
+
+    assertThat(early).containsAll(segments.subList(0, 8));
+    SimFileStore left = here.crash(1);
+    assertThat(segments).allMatch(path -> Arrays.equals(left.content(path), there.content(path)));
   }
 
   @Test
@@ -97,7 +139,7 @@ class FileCopyTest {
             new SimClock(),
             body -> new Thread(body).start());
 
-    assertThatThrownBy(() -> failing.copy(list(), SHARED, (all, _) -> all))
+    assertThatThrownBy(() -> failing.copy(list(), SHARED, this::lengths))
         .hasMessage("simulated I/O error");
   }
 
@@ -105,7 +147,7 @@ class FileCopyTest {
   void aFileThatIsLongerHereIsMadeAnew() throws IOException {
     write(here, FILE, Arrays.copyOf(content, content.length + 1));
 
-    var _ = copy.copy(list(), SHARED, (all, _) -> all);
+    var _ = copy.copy(list(), SHARED, this::lengths);
 
     assertCopied();
   }
@@ -118,7 +160,7 @@ class FileCopyTest {
     boolean _ = there.delete(FILE);
     write(there, FILE, new byte[1]);
 
-    ReplicaMark mark = copy.copy(listing, SHARED, (all, _) -> all);
+    ReplicaMark mark = copy.copy(listing, SHARED, this::lengths);
 
     assertCopied();
     assertThat(mark.wholeIndex()).isEqualTo(9);
