@@ -41,11 +41,11 @@ final class BulkWrites {
   /** The held rows of one chunk. */
   private static final class Load {
 
-    private final HeldRows rows = new HeldRows();
+    private final WaitingRows rows = new WaitingRows();
     private long lastWrite;
   }
 
-  private record Running(long chunkId, BulkSealer.Job job, HeldRows rows) {}
+  private record Running(long chunkId, BulkSealer.Job job, WaitingRows rows) {}
 
   private final BulkContext context;
   private final Owner owner;
@@ -118,7 +118,7 @@ final class BulkWrites {
     if (load == null) {
       return;
     }
-    HeldRows rows = load.rows;
+    WaitingRows rows = load.rows;
     BulkSealer.Job job =
         context.isWorthASegment(rows.decodedBytes(), rows.bytes()) ? begin(rows) : null;
     if (job != null) {
@@ -132,12 +132,12 @@ final class BulkWrites {
     }
   }
 
-  private void free(HeldRows rows) {
+  private void free(WaitingRows rows) {
     context.memory().add(-rows.bytes());
     rows.close();
   }
 
-  private BulkSealer.@Nullable Job begin(HeldRows rows) {
+  private BulkSealer.@Nullable Job begin(WaitingRows rows) {
     while (running.size() >= JOBS_MAX) {
       publishOldest();
     }

@@ -14,7 +14,7 @@ import org.orrery.storage.hot.HotRows;
  * lie outside the heap: every young collection would copy them while all clients wait. One thread;
  * others may read the {@link #bodies} until this is closed.
  */
-final class HeldRows implements AutoCloseable {
+final class WaitingRows implements AutoCloseable {
   /** So many stay in the heap. Closing an arena costs a moment of every thread. */
   private static final long HEAP_BYTES_MAX = 1 << 20;
 
