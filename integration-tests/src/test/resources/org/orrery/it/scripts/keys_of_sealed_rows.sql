@@ -72,3 +72,18 @@ insert into floats select case when g % 2 = 0 then '-0'::float8 when g % 3 = 0 t
 checkpoint;
 insert into floats select f, g from generate_series(1, 3000, 7) g, unnest('{0,NaN}'::float8[]) f on conflict do nothing;
 --> 429 rows
+-- Many rows are equal in the column that they are sorted by, and two blocks need no index.
+create table daily (day int, id int, device text, primary key (day, id), unique (day, device));
+insert into daily select g / 1500, g, case when g % 10 > 0 then md5(g::text) end from generate_series(1, 2000) g;
+--> 2000 rows
+checkpoint;
+insert into daily select 0, -g, case when g % 10 > 0 then md5(g::text) end from generate_series(1000, 2100) g on conflict do nothing;
+--> 651 rows
+insert into daily values (1, -1, md5('1777'));
+--> ERROR | 23505 | duplicate key value violates unique constraint "daily_day_device_key"
+--> detail: Key (day, device)=(1, e9b73bccd1762555582b513ff9d02492) already exists.
+--> schema: keys_of_sealed_rows
+--> table: daily
+--> constraint: daily_day_device_key
+insert into daily values (1, -1, md5('777'));
+--> 1 row

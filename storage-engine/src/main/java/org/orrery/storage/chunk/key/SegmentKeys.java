@@ -36,6 +36,9 @@ final class SegmentKeys implements AutoCloseable {
   /** Searching so many blocks costs about as much as asking an index. */
   private static final int VISITS_A_LOOKUP = 2;
 
+  /** For so many keys a block's rows are hashed, unless they are sorted by the whole key. */
+  private static final int VISITS_TO_HASH = 32;
+
   private final SealedRows rows;
   private final List<Integer> columnIds;
   private SealedRows.@Nullable Reader reader;
@@ -149,12 +152,32 @@ final class SegmentKeys implements AutoCloseable {
       }
     }
     SortKernels.sort(visits, visitCount);
-    for (int at = 0; at < visitCount; at++) {
-      int index = (int) visits[at];
-      if (visitor.isWanted(index)) {
-        findIn((int) (visits[at] >>> 32), keys, positions[index], index, visitor);
+    BlockKeys hashed = null;
+    for (int at = 0; at < visitCount; ) {
+      int block = blockOf(at);
+      int last = at + VISITS_TO_HASH - 1;
+      if (sortPrefix.length < columns.length && last < visitCount && blockOf(last) == block) {
+        hashed = hashed == null ? new BlockKeys(stored, wanted, keys, positions, count) : hashed;
+        decode(block);
+        hashed.fill(vectors, rowsOf(block));
+        for (; at < visitCount && blockOf(at) == block; at++) {
+          hashed.find((int) visits[at], block * Batch.ROWS_MAX, visitor);
+        }
+      } else {
+        int index = (int) visits[at++];
+        if (visitor.isWanted(index)) {
+          findIn(block, keys, positions[index], index, visitor);
+        }
       }
     }
+  }
+
+  private int blockOf(int visit) {
+    return (int) (visits[visit] >>> 32);
+  }
+
+  private int rowsOf(int block) {
+    return Math.min(Batch.ROWS_MAX, rows.rowCount() - block * Batch.ROWS_MAX);
   }
 
   /** Shows the rows that the segment's index has for a key; false when it cannot be asked. */
@@ -225,7 +248,7 @@ final class SegmentKeys implements AutoCloseable {
   private void findIn(int block, Vector[] keys, int row, int index, Visitor visitor) {
     decode(block);
     int first = block * Batch.ROWS_MAX;
-    int count = Math.min(Batch.ROWS_MAX, rows.rowCount() - first);
+    int count = rowsOf(block);
     boolean isEncoded = false;
     for (int at = next(0, count, keys, row); at < count; at = next(at + 1, count, keys, row)) {
       if (!isEncoded) {
@@ -247,7 +270,12 @@ final class SegmentKeys implements AutoCloseable {
       return nextLead(from, count, keys, row);
     }
     int at = from == 0 ? firstNotLess(count, keys, row) : from;
-    return at < count && compare(at, keys, row) == 0 ? at : count;
+    if (at == count || compare(at, keys, row) != 0) {
+      return count;
+    }
+    // Many rows may be equal in what they are sorted by, as those of all devices at one time.
+    int found = nextLead(at, count, keys, row);
+    return found == at || (found < count && compare(found, keys, row) == 0) ? found : count;
   }
 
   private int firstNotLess(int count, Vector[] keys, int row) {
