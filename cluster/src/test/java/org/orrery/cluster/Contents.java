@@ -24,7 +24,7 @@ record Contents(TreeMap<String, Table> tables) {
   static final String KEYED = "keyed";
 
   private static final int TABLE = 1;
-  private static final UniqueKey KEY = new UniqueKey(77, "series_pkey", List.of(2, 1));
+  private static final UniqueKey KEY = new UniqueKey(77, "series_pkey", List.of(2, 1), false);
 
   /** Where a table's rows are, the version of its schema, and their times with their values. */
   record Table(int oid, long storageId, int version, TreeMap<Long, Double> rows) {

@@ -192,7 +192,7 @@ class ReplayTest {
     private final List<DataShard> shards = new ArrayList<>();
 
     Instance(SimFileStore store, Scheduler scheduler, Clock clock) {
-      var oracle = new TimestampOracle(clock);
+      var oracle = new TimestampOracle(clock, () -> {});
       placed = placed(store, scheduler, clock);
       meta = new MetaShard(store, LocalNode.MANIFESTS, NodeOptions.SHARDS);
       try (LocalLog log =

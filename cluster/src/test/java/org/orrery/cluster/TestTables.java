@@ -31,7 +31,7 @@ final class TestTables {
 
   static final TableSchema SERIES = series(16500, List.of());
   static final TableSchema KEYED =
-      series(16600, List.of(new UniqueKey(77, "series_pkey", List.of(2, 1))));
+      series(16600, List.of(new UniqueKey(77, "series_pkey", List.of(2, 1), false)));
 
   private TestTables() {}
 

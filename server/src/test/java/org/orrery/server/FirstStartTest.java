@@ -21,7 +21,6 @@ import org.orrery.cluster.shard.SealLimits;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.SharedCatalog;
-import org.orrery.sql.catalog.SystemRelationProvider;
 import org.orrery.sql.routine.RoutineRegistry;
 import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.seal.CompactionLimits;
@@ -71,8 +70,7 @@ class FirstStartTest {
           try (LocalNode node =
               LocalNode.open(files, scheduler, clock, SMALL, Workshops.NONE, _ -> {})) {
             SharedCatalog catalog =
-                SharedCatalog.open(
-                    node.tables(), functions, RoutineRegistry::new, SystemRelationProvider.NONE);
+                SharedCatalog.open(node.tables(), functions, RoutineRegistry::new, List::of);
             for (DatabaseEntry database : catalog.current().databases()) {
               catalog
                   .current(database)

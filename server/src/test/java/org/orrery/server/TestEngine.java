@@ -63,7 +63,7 @@ public final class TestEngine implements AutoCloseable {
     contributions.addAll(TimeseriesFunctions.management());
     contributions.addAll(InternalFunctions.all());
     BuiltinFunctions functions = BuiltinFunctions.with(contributions);
-    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC"), List.of());
+    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
     sql =
         new SqlNode(
             storage.tables(),

@@ -69,11 +69,6 @@ public final class TimestampOracle {
   @GuardedBy("lock")
   private @Nullable OrreryException failure;
 
-  /** An oracle that begins at the wall clock; see {@link #raise}. */
-  public TimestampOracle(Clock clock) {
-    this(clock, () -> {});
-  }
-
   /**
    * An oracle for a node that other nodes may follow.
    *

@@ -38,7 +38,7 @@ class RowNotesTest {
             new ColumnSchema(2, "name", PhysicalKind.BYTES, true, null),
             new ColumnSchema(3, "value", PhysicalKind.DOUBLE, false, null),
             new ColumnSchema(4, "amount", PhysicalKind.NUMERIC, false, null)),
-        List.of(new UniqueKey(77, "t_pkey", List.of(1, 2))),
+        List.of(new UniqueKey(77, "t_pkey", List.of(1, 2), false)),
         null,
         List.of(1),
         List.of(List.of(3), List.of(4)));

@@ -28,7 +28,7 @@ class SerialConflictsTest {
   private static final int ENDED_MAX = 4;
   private static final TableSchema TABLE = table(1);
 
-  private final TimestampOracle oracle = new TimestampOracle(new SystemClock());
+  private final TimestampOracle oracle = new TimestampOracle(new SystemClock(), () -> {});
   private final SerialConflicts conflicts = new SerialConflicts(oracle, ENDED_MAX);
 
   @BeforeEach

@@ -10,7 +10,7 @@ import org.orrery.base.seam.sim.SimClock;
 
 class TimestampOracleTest {
 
-  private final TimestampOracle oracle = new TimestampOracle(new SimClock());
+  private final TimestampOracle oracle = new TimestampOracle(new SimClock(), () -> {});
 
   @Test
   void timestampsGrowAndNeverFallBelowWhatWasRaised() {

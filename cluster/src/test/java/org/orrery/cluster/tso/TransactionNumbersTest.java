@@ -8,7 +8,7 @@ import org.orrery.base.seam.sim.SimClock;
 class TransactionNumbersTest {
 
   private final SimClock clock = new SimClock();
-  private final TimestampOracle oracle = new TimestampOracle(clock);
+  private final TimestampOracle oracle = new TimestampOracle(clock, () -> {});
   private final TransactionNumbers numbers = new TransactionNumbers(oracle);
 
   private long commit(long number) {
@@ -57,7 +57,7 @@ class TransactionNumbersTest {
       last = numbers.next();
     }
     clock.advance(1_000_000);
-    var later = new TimestampOracle(new SimClock());
+    var later = new TimestampOracle(new SimClock(), () -> {});
     later.raise(oracle.next());
 
     assertThat(new TransactionNumbers(later).next()).isGreaterThan(last);

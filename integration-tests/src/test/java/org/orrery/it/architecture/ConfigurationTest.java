@@ -41,7 +41,7 @@ class ConfigurationTest {
   private static final Pattern QUOTED = Pattern.compile("`(.*)`");
 
   private static final SettingsRegistry REGISTRY =
-      SettingsRegistry.standard(new ServerFacts("0", "UTC"), List.of());
+      SettingsRegistry.standard(new ServerFacts("0", "UTC", ""), List.of());
 
   private static Set<String> names(Predicate<Setting> which) {
     return REGISTRY.all().stream()

@@ -26,7 +26,7 @@ import org.orrery.server.engine.SqlEngine;
 class PracticeTest {
 
   private static ServerConfig config(Path directory) throws IOException {
-    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC"), List.of());
+    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
     var settings =
         ServerSettings.at(
             registry,

@@ -14,9 +14,6 @@ import org.orrery.storage.api.schema.TableSchema;
 /** One version of the catalog. Immutable. */
 public interface Catalog {
 
-  /** Grows with every committed change; a transaction's own changes make a value of its own. */
-  long version();
-
   /** The functions, operators and casts. */
   FunctionRegistry functions();
 

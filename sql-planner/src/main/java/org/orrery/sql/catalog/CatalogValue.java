@@ -47,7 +47,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   private final SharedCatalog.Fixed fixed;
   private final int number;
-  private final long version;
   private final PersistentMap<CatalogObject.Key, Stored> stored;
   private final CatalogTypes types;
   private final RowTypes rowTypes;
@@ -73,16 +72,14 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   CatalogValue(
       SharedCatalog.Fixed fixed,
       int number,
-      long version,
       Map<CatalogObject.Key, Stored> stored,
       CatalogTypes types) {
-    this(fixed, number, version, stored, types, Set.of());
+    this(fixed, number, stored, types, Set.of());
   }
 
   private CatalogValue(
       SharedCatalog.Fixed fixed,
       int number,
-      long version,
       Map<CatalogObject.Key, Stored> stored,
       CatalogTypes types,
       Set<Long> droppedChunks) {
@@ -90,7 +87,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     this.droppedChunks = droppedChunks;
     this.fixed = fixed;
     this.number = number;
-    this.version = version;
     this.types = types;
     this.lastGraph = new AtomicReference<>(Dependencies.NONE);
     this.stored = PersistentMap.of(KEYS, stored);
@@ -116,7 +112,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
    */
   private CatalogValue(
       CatalogValue before,
-      long version,
       PersistentMap<CatalogObject.Key, Stored> stored,
       CatalogTypes types,
       List<CatalogEntry> removed,
@@ -126,7 +121,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     this.droppedChunks = droppedChunks;
     this.fixed = before.fixed;
     this.number = before.number;
-    this.version = version;
     this.stored = stored;
     this.types = types;
     this.lastGraph = before.lastGraph;
@@ -203,7 +197,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
         chunkIds.isEmpty()
             ? droppedChunks
             : Stream.concat(droppedChunks.stream(), chunkIds.stream()).collect(Collectors.toSet());
-    CatalogValue next = next(version, written, removals, typesAfter(written, removals), dropped);
+    CatalogValue next = next(written, removals, typesAfter(written, removals), dropped);
     if (next.types != types) {
       next.types.requireNoCycle();
     }
@@ -237,12 +231,11 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
         written.put(key, after);
       }
     }
-    return next(current.version, written, removals, types, droppedChunks);
+    return next(written, removals, types, droppedChunks);
   }
 
   /** The value after a committed change. */
-  CatalogValue committed(
-      long newVersion, List<CatalogObject> upserts, List<CatalogObject.Key> removals) {
+  CatalogValue committed(List<CatalogObject> upserts, List<CatalogObject.Key> removals) {
     Map<CatalogObject.Key, Stored> written = new LinkedHashMap<>();
     // Types first: the others name them.
     for (CatalogObject object : upserts) {
@@ -257,7 +250,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
             object.key(), new Stored(EntryCodec.decode(object, nextTypes), object.version()));
       }
     }
-    return next(newVersion, written, removals, nextTypes, Set.of());
+    return next(written, removals, nextTypes, Set.of());
   }
 
   /** The types after a change; the present types when it changes none. */
@@ -279,7 +272,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   }
 
   private CatalogValue next(
-      long newVersion,
       Map<CatalogObject.Key, Stored> written,
       List<CatalogObject.Key> removals,
       CatalogTypes defined,
@@ -321,8 +313,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     // An extension brings relations of its own.
     return Stream.concat(removed.stream(), added.stream())
             .anyMatch(ExtensionEntry.class::isInstance)
-        ? new CatalogValue(fixed, number, newVersion, next, nextTypes, dropped)
-        : new CatalogValue(this, newVersion, next, nextTypes, removed, added, dropped);
+        ? new CatalogValue(fixed, number, next, nextTypes, dropped)
+        : new CatalogValue(this, next, nextTypes, removed, added, dropped);
   }
 
   private static void addIfThere(List<CatalogEntry> entries, @Nullable Stored object) {
@@ -335,7 +327,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   CatalogValue blank(int newNumber) {
     Map<CatalogObject.Key, Stored> shared = new HashMap<>(stored);
     shared.keySet().removeIf(key -> !DatabaseKeys.isShared(key.kind()));
-    return new CatalogValue(fixed, newNumber, version, shared, CatalogTypes.BUILT_IN);
+    return new CatalogValue(fixed, newNumber, shared, CatalogTypes.BUILT_IN);
   }
 
   /** The objects that are this database's alone, by OID. */
@@ -379,11 +371,6 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public EntryIndex entries() {
     return entries;
-  }
-
-  @Override
-  public long version() {
-    return version;
   }
 
   @Override

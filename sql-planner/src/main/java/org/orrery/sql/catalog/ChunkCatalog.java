@@ -118,11 +118,6 @@ public final class ChunkCatalog implements Catalog {
   }
 
   @Override
-  public long version() {
-    return catalog.version();
-  }
-
-  @Override
   public FunctionRegistry functions() {
     return catalog.functions();
   }

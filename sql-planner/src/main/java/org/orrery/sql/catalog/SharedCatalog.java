@@ -47,7 +47,6 @@ public final class SharedCatalog {
   /** A database: a value and what has changed since. The next value is made on demand. */
   private static final class Database {
     private final CatalogValue base;
-    private final long version;
     private final Map<CatalogObject.Key, CatalogObject> upserts;
     private final Set<CatalogObject.Key> removals;
     private volatile @Nullable CatalogValue value;
@@ -55,11 +54,9 @@ public final class SharedCatalog {
 
     Database(
         CatalogValue base,
-        long version,
         Map<CatalogObject.Key, CatalogObject> upserts,
         Set<CatalogObject.Key> removals) {
       this.base = base;
-      this.version = version;
       this.upserts = upserts;
       this.removals = removals;
     }
@@ -70,7 +67,7 @@ public final class SharedCatalog {
         synchronized (this) {
           made = value;
           if (made == null) {
-            made = base.committed(version, List.copyOf(upserts.values()), List.copyOf(removals));
+            made = base.committed(List.copyOf(upserts.values()), List.copyOf(removals));
             value = made;
           }
         }
@@ -97,10 +94,7 @@ public final class SharedCatalog {
 
     /** The database after one more change, of which only its own part counts. */
     Database after(
-        int number,
-        long newVersion,
-        List<CatalogObject> newUpserts,
-        List<CatalogObject.Key> newRemovals) {
+        int number, List<CatalogObject> newUpserts, List<CatalogObject.Key> newRemovals) {
       CatalogValue made = value;
       var nextUpserts = new LinkedHashMap<>(made == null ? upserts : Map.of());
       var nextRemovals = new LinkedHashSet<>(made == null ? removals : Set.of());
@@ -115,7 +109,7 @@ public final class SharedCatalog {
           nextUpserts.put(DatabaseKeys.plain(object.key()), DatabaseKeys.plain(object));
         }
       }
-      return new Database(made == null ? base : made, newVersion, nextUpserts, nextRemovals);
+      return new Database(made == null ? base : made, nextUpserts, nextRemovals);
     }
   }
 
@@ -130,7 +124,7 @@ public final class SharedCatalog {
       SystemRelationProvider system) {
     var catalog = new SharedCatalog(functions, linker, system, access);
     CatalogStore store = access.catalog();
-    store.subscribe(catalog::apply);
+    store.subscribe((_, upserts, removals) -> catalog.apply(upserts, removals));
     if (catalog.current().role(SystemSchemas.POSTGRES) == null) {
       bootstrap(access, SystemSchemas.INITIAL, List.of());
     }
@@ -234,11 +228,11 @@ public final class SharedCatalog {
     entries.addAll(ObjectNumbers.ALL);
     entries.addAll(LargeObjectTables.ALL);
     entries.forEach(entry -> stored.put(CatalogKeys.of(entry), new Stored(entry, 0)));
-    return new CatalogValue(fixed, 0, 0, stored, CatalogTypes.BUILT_IN);
+    return new CatalogValue(fixed, 0, stored, CatalogTypes.BUILT_IN);
   }
 
   /** Called by the store, one change at a time. */
-  private void apply(long version, List<CatalogObject> upserts, List<CatalogObject.Key> removals) {
+  private void apply(List<CatalogObject> upserts, List<CatalogObject.Key> removals) {
     var keys = new ArrayList<>(removals);
     upserts.forEach(object -> keys.add(object.key()));
     Set<Integer> numbers = new HashSet<>();
@@ -251,9 +245,8 @@ public final class SharedCatalog {
     var next = new HashMap<>(databases);
     for (int number : numbers) {
       Database known = databases.get(number);
-      Database before =
-          known == null ? new Database(blank(number), version, Map.of(), Set.of()) : known;
-      next.put(number, before.after(number, version, upserts, removals));
+      Database before = known == null ? new Database(blank(number), Map.of(), Set.of()) : known;
+      next.put(number, before.after(number, upserts, removals));
     }
     for (CatalogObject.Key key : removals) {
       DatabaseEntry gone =
@@ -267,7 +260,7 @@ public final class SharedCatalog {
 
   private CatalogValue blank(int number) {
     return databases.isEmpty()
-        ? new CatalogValue(fixed, number, 0, Map.of(), CatalogTypes.BUILT_IN)
+        ? new CatalogValue(fixed, number, Map.of(), CatalogTypes.BUILT_IN)
         : current().blank(number);
   }
 

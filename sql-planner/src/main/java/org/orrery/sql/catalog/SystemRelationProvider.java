@@ -8,7 +8,4 @@ public interface SystemRelationProvider {
 
   /** All built-in relations; asked once at start. */
   List<SystemRelation> relations();
-
-  /** No built-in relations. */
-  SystemRelationProvider NONE = List::of;
 }

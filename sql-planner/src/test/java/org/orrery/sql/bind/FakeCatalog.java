@@ -106,11 +106,6 @@ public final class FakeCatalog extends CatalogDouble {
   }
 
   @Override
-  public long version() {
-    return 1;
-  }
-
-  @Override
   public FunctionRegistry functions() {
     return FUNCTIONS;
   }

@@ -26,7 +26,6 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.catalog.SharedCatalog;
-import org.orrery.sql.catalog.SystemRelationProvider;
 import org.orrery.sql.exec.Lab;
 import org.orrery.sql.node.job.JobScheduler;
 import org.orrery.sql.routine.RoutineRegistry;
@@ -57,10 +56,10 @@ public final class TestClient implements ResultSink, ClientChannel {
   /** A node over tables with functions. */
   public static SqlNode node(FakeStorage tables, BuiltinFunctions functions) {
     SettingsRegistry registry =
-        SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC"), List.of());
+        SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
     return new SqlNode(
         tables,
-        SharedCatalog.open(tables, functions, RoutineRegistry::new, SystemRelationProvider.NONE),
+        SharedCatalog.open(tables, functions, RoutineRegistry::new, List::of),
         new FakePlanner(),
         ServerSettings.at(registry, Map.of()),
         new SystemClock(),

@@ -199,11 +199,6 @@ final class SampleCatalog extends CatalogDouble {
   }
 
   @Override
-  public long version() {
-    return 7;
-  }
-
-  @Override
   public FunctionRegistry functions() {
     return functions;
   }

@@ -16,11 +16,6 @@ public record ServerFacts(String orreryVersion, String timeZone, String socketDi
   /** {@link #POSTGRES_VERSION} as a number. */
   public static final int POSTGRES_VERSION_NUM = 150020;
 
-  /** Facts of a server without Unix-domain sockets. */
-  public ServerFacts(String orreryVersion, String timeZone) {
-    this(orreryVersion, timeZone, "");
-  }
-
   /** {@code server_version}; clients read what stands before the blank. */
   String serverVersion() {
     return POSTGRES_VERSION + " (Orrery " + orreryVersion + ")";

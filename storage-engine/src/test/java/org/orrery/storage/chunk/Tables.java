@@ -20,7 +20,7 @@ import org.orrery.storage.api.schema.UniqueKey;
 /** Small tables for tests: (time LONG, tag BYTES, value DOUBLE), unique on (tag, time). */
 public final class Tables {
 
-  static final UniqueKey KEY = new UniqueKey(77, "cpu_pkey", List.of(2, 1));
+  static final UniqueKey KEY = new UniqueKey(77, "cpu_pkey", List.of(2, 1), false);
 
   public static final TableSchema CPU =
       new TableSchema(

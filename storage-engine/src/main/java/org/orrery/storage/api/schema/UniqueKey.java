@@ -14,9 +14,4 @@ public record UniqueKey(int indexOid, String name, List<Integer> columnIds, bool
   public UniqueKey {
     columnIds = List.copyOf(columnIds);
   }
-
-  /** A key in which rows with a NULL never conflict. */
-  public UniqueKey(int indexOid, String name, List<Integer> columnIds) {
-    this(indexOid, name, columnIds, false);
-  }
 }

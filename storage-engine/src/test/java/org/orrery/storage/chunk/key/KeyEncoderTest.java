@@ -16,7 +16,7 @@ class KeyEncoderTest {
 
   @Test
   void neighbouringKeysHaveHashesOfTheirOwn() {
-    var key = new UniqueKey(1, "t_pkey", List.of(1));
+    var key = new UniqueKey(1, "t_pkey", List.of(1), false);
     var schema =
         new TableSchema(
             1,
