@@ -1,13 +1,16 @@
 package org.orrery.sql.bind;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.bind.Namespace.Column;
 import org.orrery.sql.bind.Namespace.Item;
+import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -25,6 +28,10 @@ final class NotedSources {
   private final IdentityHashMap<TableRef, List<Item>> items = new IdentityHashMap<>();
   private final IdentityHashMap<Expression, Expression> spelled = new IdentityHashMap<>();
   private final IdentityHashMap<Expression.ColumnRef, Use> uses = new IdentityHashMap<>();
+  private final Set<Expression> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The entries inside joins with names, which nothing after the join can name. */
+  private final Set<TableRef> hidden = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /**
    * An item of FROM that has a name.
@@ -48,6 +55,16 @@ final class NotedSources {
       var entry = new Entry(level, written, bound.getFirst());
       ofLevel.add(entry);
       entries.put(written, entry);
+      hideInside(written);
+    }
+  }
+
+  private void hideInside(TableRef item) {
+    if (item instanceof TableRef.Join join) {
+      for (TableRef side : List.of(join.left(), join.right())) {
+        hidden.add(side);
+        hideInside(side);
+      }
     }
   }
 
@@ -98,9 +115,23 @@ final class NotedSources {
           spelled.put(written, new Expression.Row(all, isExplicit, at));
         } else {
           all.add(each);
+          noteInList(each);
         }
       }
     }
+  }
+
+  /** Notes an entry of a list in which a star would be expanded. */
+  void noteInList(Expression entry) {
+    if (entry instanceof Expression.ColumnRef reference && !reference.star()) {
+      listed.add(reference);
+    }
+  }
+
+  /** Whether a reference is a whole row that must stay one value in its list. */
+  boolean isListedRow(Expression.ColumnRef reference) {
+    Use use = use(reference);
+    return listed.contains(reference) && use != null && use.column() == null;
   }
 
   private Expression column(Scope scope, Expression.ColumnRef row, String name, int position) {
@@ -116,6 +147,21 @@ final class NotedSources {
     return spelled.getOrDefault(written, written);
   }
 
+  /** The nearest item that a system column without a qualifier can belong to. */
+  private static Scope.@Nullable Found withSystemColumns(Scope from) {
+    for (Scope scope = from; scope != null; scope = scope.parent) {
+      for (Item item : scope.items()) {
+        if (item.relation() != null
+            && !(item.relation() instanceof ViewEntry)
+            && item.name() != null
+            && item.areColumnsVisible()) {
+          return new Scope.Found(scope, item);
+        }
+      }
+    }
+    return null;
+  }
+
   /** Notes a reference that names no ordinary column: a whole row or a system column. */
   void noteOther(Scope scope, Expression.ColumnRef reference) {
     List<String> names = reference.names();
@@ -128,10 +174,7 @@ final class NotedSources {
     if (names.size() > 1) {
       found = scope.itemOrNull(names.subList(0, names.size() - 1));
     } else {
-      for (Item item : scope.items()) {
-        found =
-            item.relation() == null || item.name() == null ? found : new Scope.Found(scope, item);
-      }
+      found = withSystemColumns(scope);
     }
     if (found != null && !reference.star()) {
       note(scope, reference, found, names.getLast());
@@ -142,7 +185,8 @@ final class NotedSources {
       Scope scope, Expression.ColumnRef reference, Scope.Found found, @Nullable String column) {
     Scope level = levelOf(found.owner());
     for (Entry entry : level == null ? List.<Entry>of() : entries(level)) {
-      if (Objects.equals(entry.item().name(), found.item().name())
+      if (!hidden.contains(entry.written())
+          && Objects.equals(entry.item().name(), found.item().name())
           && Objects.equals(entry.item().schema(), found.item().schema())) {
         uses.put(reference, new Use(entry, column, scope == level));
       }

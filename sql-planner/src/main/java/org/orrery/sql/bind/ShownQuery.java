@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -135,6 +136,11 @@ public final class ShownQuery implements NamesInQuery {
 
   @Override
   public Expression expression(Expression written) {
+    if (written instanceof Expression.ColumnRef row && noted.sources.isListedRow(row)) {
+      // Without a cast, the star would be expanded.
+      return explicit.wholeRow(
+          column(row), Objects.requireNonNullElse(noted.types.of(row), BuiltinTypes.RECORD));
+    }
     return present.expression(explicit.of(noted.sources.spelled(written)));
   }
 

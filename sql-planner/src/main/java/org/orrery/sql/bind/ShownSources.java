@@ -327,7 +327,7 @@ final class ShownSources {
     columns.put(entry, chosen);
     presentColumns.put(join, all);
     List<String> shown = all.stream().map(Present::shown).toList();
-    boolean isListed = given > 0 || !shown.equals(joined.stream().map(Present::shown).toList());
+    boolean isListed = !shown.equals(joined.stream().map(Present::shown).toList());
     return new TableRef.Alias(name(entry), isListed ? shown : List.of(), join.position());
   }
 }

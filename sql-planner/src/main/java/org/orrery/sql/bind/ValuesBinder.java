@@ -50,6 +50,10 @@ final class ValuesBinder {
 
   /** VALUES with columns of common types. */
   QueryDraft bind() {
+    StoredNames stored = analysis.storedNames;
+    if (stored != null) {
+      rows.forEach(row -> row.forEach(stored.sources::noteInList));
+    }
     if (rows.size() == 1) {
       return oneRow(binder.bindFields(rows.getFirst()));
     }
