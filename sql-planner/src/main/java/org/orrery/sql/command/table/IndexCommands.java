@@ -369,7 +369,7 @@ public final class IndexCommands {
     return table.hypertable() == null
         && type != null
         && (index.method().equals(IndexEntry.BTREE)
-            ? ScanOrder.isKept(type)
+            ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
             : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
   }
 
