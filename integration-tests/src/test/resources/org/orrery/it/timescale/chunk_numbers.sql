@@ -62,3 +62,7 @@ SELECT dimension_slice_id IS NULL, regexp_replace(constraint_name, '[0-9]+', 'N'
 --> t | keyed_kind_fkey | keyed_kind_fkey
 --> t | N_keyed_pkey | keyed_pkey
 --> f | constraint_N | null
+
+-- A bound beyond bigint does not wrap around.
+SELECT created FROM _timescaledb_functions.create_chunk('keyed', '{"at": [20, 1e30]}');
+--> ERROR | 22003 | bigint out of range

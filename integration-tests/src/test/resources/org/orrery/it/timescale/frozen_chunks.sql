@@ -71,3 +71,21 @@ SELECT is_compressed FROM timescaledb_information.chunks WHERE hypertable_name =
 --> f
 --> t
 --> t
+
+-- A frozen chunk does not take the rows of its neighbour. Late rows do not count as converted.
+CREATE TABLE cold (at int NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at', tsdb.chunk_interval = 10, tsdb.columnstore = false);
+ALTER TABLE cold SET (tsdb.columnstore, tsdb.compress_chunk_interval = '20');
+INSERT INTO cold VALUES (1), (11);
+--> 2 rows
+SELECT _timescaledb_functions.freeze_chunk(compress_chunk(c)) FROM show_chunks('cold', older_than => 10) AS c;
+--> (freeze_chunk bool)
+--> t
+SELECT compress_chunk(c) = c AS stays FROM show_chunks('cold', newer_than => 10) AS c;
+--> (stays bool)
+--> t
+INSERT INTO cold VALUES (12);
+--> 1 rows
+SELECT numrows_pre_compression FROM show_chunks('cold') AS c JOIN _timescaledb_catalog.compression_chunk_size ON chunk_id = _timescaledb_functions.chunk_id_from_relid(c);
+--> (numrows_pre_compression int8)
+--> 1
+--> 1

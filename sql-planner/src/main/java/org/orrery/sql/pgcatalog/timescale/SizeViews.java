@@ -128,7 +128,10 @@ final class SizeViews {
     if (converted != null) {
       long id = chunk.chunk().info().number();
       rows.row().set("chunk_id", id).set("compressed_chunk_id", id);
-      sizes(chunk, converted, rows).set("numrows_pre_compression", chunk.size().rowCount());
+      sizes(chunk, converted, rows)
+          .set(
+              "numrows_pre_compression",
+              converted.rowCount() < 0 ? chunk.size().rowCount() : converted.rowCount());
     }
   }
 

@@ -143,6 +143,8 @@ public final class ChunkCreation {
 
   private long bound(JsonValue value, SqlType type, String column) {
     return switch (value) {
+      case JsonNumber(var number) when number.value().toBigInteger().bitLength() >= Long.SIZE ->
+          throw OrreryException.of(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "bigint out of range");
       case JsonNumber(var number) -> InternalTime.physical(type, number.value().longValue());
       case JsonString(String text) ->
           WindowBound.of(

@@ -263,8 +263,8 @@ public final class ChunkMerging {
   }
 
   /**
-   * Puts a converted chunk together with the converted one before it, unless both would hold more
-   * time than the columnstore's chunks may.
+   * Puts a converted chunk together with the converted one before it, unless that one is frozen or
+   * both would hold more time than the columnstore's chunks may.
    *
    * @return the chunk that has its rows now
    */
@@ -288,7 +288,10 @@ public final class ChunkMerging {
           each.rangeEnd() == chunk.info().rangeStart() ? session.catalog().chunk(each) : null;
       if (found != null) {
         boolean fits = chunk.info().rangeEnd() - each.rangeStart() <= widest;
-        return fits && session.catalog().compressedChunk(found.oid()) != null ? found : null;
+        boolean isFrozen = chunk.hypertable().frozen().contains(each.chunkId());
+        return fits && !isFrozen && session.catalog().compressedChunk(found.oid()) != null
+            ? found
+            : null;
       }
     }
     return null;
