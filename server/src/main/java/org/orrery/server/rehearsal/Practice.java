@@ -113,7 +113,8 @@ public final class Practice implements Runnable, AutoCloseable {
           };
       SeriesRehearsal.load(session, this::awaitTurn);
       SeriesRehearsal.run(inTurn, shortRounds, longRounds);
-      ApplicationRehearsal.run(inTurn, shortRounds, longRounds);
+      // Each of these statements has paths of its own, which the JVM compiles at its second look.
+      ApplicationRehearsal.run(inTurn, 2 * shortRounds, longRounds);
       RoutineRehearsal.run(inTurn, longRounds);
       ToolRehearsal.run(inTurn, longRounds);
       return count[0];
