@@ -149,3 +149,8 @@ SELECT archived_count, pg_stat_get_db_conflict_lock(1), pg_stat_get_buf_alloc() 
 SELECT count(*) FROM pg_tablespace_databases(1663) d JOIN pg_database ON oid = d WHERE datname = current_database();
 --> (count int8)
 --> 1
+
+-- A recursion without an end still stops with its readers in a statement that writes.
+WITH RECURSIVE r(n) AS (SELECT id FROM keyed UNION ALL SELECT n + 1 FROM r)
+INSERT INTO t (a) (SELECT n FROM r LIMIT 2) UNION ALL (SELECT n FROM r LIMIT 1);
+--> 3 rows

@@ -265,8 +265,8 @@ public final class OperatorFactory implements Operators {
       return Plans.isClosedRecursion(query);
     }
     mayWrite = mayWrite == null ? Plans.mayWrite(whole) : mayWrite;
-    // A scan that stays open would meet the rows that the statement writes.
-    return !mayWrite || !Plans.scansStorage(query);
+    // A scan that stays open may meet the statement's writes. But a recursion may have no end.
+    return !mayWrite || !Plans.scansStorage(query) || Plans.isClosedRecursion(query);
   }
 
   private Operator distinctOn(PhysicalPlan.DistinctOn distinct) {
