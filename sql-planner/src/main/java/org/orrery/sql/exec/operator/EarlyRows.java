@@ -21,7 +21,7 @@ final class EarlyRows implements Operator {
   private static final int CURSOR_ROWS = 128;
 
   /** Beyond the needed rows: for ties, and for rows that others have locked. */
-  private static final int SPARE_ROWS = 4;
+  private static final int SPARE_ROWS = 8;
 
   /** Each further round finds so many times the rows, as for one of many workers of a queue. */
   private static final int GROWTH = 8;
@@ -100,10 +100,13 @@ final class EarlyRows implements Operator {
 
   /** Turns to more rows; false when all are to be sorted. */
   private boolean beginRound() {
-    if (isCursor || byKeys == null || rowCount * GROWTH > Batch.ROWS_MAX) {
+    if (isCursor || rowCount * GROWTH > Batch.ROWS_MAX) {
       return false;
     }
     rowCount *= GROWTH;
+    if (byKeys == null) {
+      return true;
+    }
     byKeys.close();
     byKeys = TopByKeys.ifLikely(sort, rowCount, factory);
     return byKeys != null;
