@@ -25,6 +25,12 @@ WITH x AS MATERIALIZED (SELECT g FROM generate_series(1, 3000) g WHERE g % 7 > 0
 SELECT (SELECT g FROM x LIMIT 1), count(*), sum(r.g) FROM x l JOIN x r ON l.g = r.g + 1;
 --> (g int4, count int8, sum int8)
 --> 1 | 2143 | 3213644
+-- Reading a LATERAL's rows for all keys meets the error first, and tries row by row then.
+CREATE TABLE divisors AS SELECT g AS id, (g <> 1025)::int AS d FROM generate_series(1, 4000) g;
+--> 4000 rows
+WITH x AS MATERIALIZED (SELECT id, 1 / d AS q FROM divisors)
+SELECT count(q) FROM divisors o, LATERAL (SELECT q FROM x WHERE x.id / 2 = o.id LIMIT 2) l;
+--> ERROR | 22012 | division by zero
 WITH x AS MATERIALIZED (SELECT * FROM t) INSERT INTO t (SELECT * FROM x LIMIT 0) UNION ALL SELECT * FROM x WHERE a = 1;
 --> 1 row
 

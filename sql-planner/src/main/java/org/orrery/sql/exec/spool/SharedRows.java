@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -22,6 +23,9 @@ public final class SharedRows implements AutoCloseable {
   private final Function<LongSupplier, Operator> start;
   private @Nullable Operator source;
   private boolean isDone;
+
+  /** What stopped the query. A reader may catch it, but the query cannot go on behind it. */
+  private @Nullable OrreryException failure;
 
   /** How many more rows the reader needs that is reading now. */
   private LongSupplier needed = () -> Long.MAX_VALUE;
@@ -49,17 +53,29 @@ public final class SharedRows implements AutoCloseable {
     while (!isDone && row >= rows.rowCount()) {
       context.checkCancelled();
       needed = wanted;
-      source = source == null ? start.apply(() -> needed.getAsLong()) : source;
-      Batch batch = source.next();
-      if (batch == null) {
-        source.close();
-        source = null;
-        isDone = true;
-      } else {
-        SpoolOperator.append(rows, batch, context.memory(), memory);
+      if (failure != null) {
+        throw failure;
+      }
+      try {
+        readBatch();
+      } catch (OrreryException e) {
+        failure = e;
+        throw e;
       }
     }
     return row < rows.rowCount();
+  }
+
+  private void readBatch() {
+    source = source == null ? start.apply(() -> needed.getAsLong()) : source;
+    Batch batch = source.next();
+    if (batch == null) {
+      source.close();
+      source = null;
+      isDone = true;
+    } else {
+      SpoolOperator.append(rows, batch, context.memory(), memory);
+    }
   }
 
   @Override
