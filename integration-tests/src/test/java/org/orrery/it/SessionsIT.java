@@ -93,6 +93,32 @@ class SessionsIT {
   }
 
   @Test
+  void anOlderSnapshotNeverTakesARewrittenTableForEmpty() throws SQLException {
+    subject()
+        .execute(
+            "CREATE TYPE pair AS (x int, y int)",
+            "CREATE TABLE pairs AS SELECT (1, 2)::pair AS p",
+            "CREATE TABLE words AS SELECT 'A' AS w",
+            "CREATE MATERIALIZED VIEW copied AS TABLE words");
+    try (Connection reader = subject().connect()) {
+      execute(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT 1", "SAVEPOINT s");
+      subject()
+          .execute(
+              "CREATE INDEX ON words (lower(w))",
+              "INSERT INTO words VALUES ('B')",
+              "REFRESH MATERIALIZED VIEW copied",
+              "ALTER TYPE pair DROP ATTRIBUTE x");
+
+      assertThat(RowSet.of(reader, "TABLE copied").rows()).containsExactly(List.of("A"));
+      for (String query : List.of("TABLE pairs", "SELECT w FROM words WHERE lower(w) = 'a'")) {
+        assertThatThrownBy(() -> execute(reader, query))
+            .hasMessageContaining("could not serialize access");
+        execute(reader, "ROLLBACK TO s");
+      }
+    }
+  }
+
+  @Test
   void theAskingSessionIsActiveWithTheTextOfItsQuestion() throws SQLException {
     String question =
         "SELECT state, query, xact_start IS NOT NULL AS x FROM pg_stat_activity"

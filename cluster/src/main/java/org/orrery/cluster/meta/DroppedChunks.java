@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.storage.api.ChunkInfo;
@@ -23,45 +25,60 @@ public final class DroppedChunks {
   /** Chunks that went with the commit at {@code timestamp}. */
   private record Drop(List<ChunkPlace> places, long timestamp) {}
 
-  /** The chunks of a storage whose rows the commit at {@code timestamp} has copied to another. */
-  private record Move(long from, long to, List<ChunkPlace> places, long timestamp) {}
+  /**
+   * The storage that takes the place of a dropped one, and whether the dropped rows may be read.
+   */
+  private record Heir(long storageId, boolean isReadable) {}
+
+  /** The chunks of a storage that the commit at {@code timestamp} has replaced. */
+  private record Move(long from, Heir to, List<ChunkPlace> places, long timestamp) {}
 
   private final List<Drop> drops = new CopyOnWriteArrayList<>();
   private final List<Move> moves = new CopyOnWriteArrayList<>();
 
-  /** The storages whose rows open transactions have copied, each with the storage of the copies. */
-  private final Map<Long, Long> heirs = new ConcurrentHashMap<>();
+  /** The storages that open transactions replace. */
+  private final Map<Long, Heir> heirs = new ConcurrentHashMap<>();
 
   /**
-   * Notes that a transaction has copied the rows of a storage that it drops.
+   * Notes that a transaction replaces a storage.
    *
    * @return what takes the note back
    */
-  public Runnable bequeath(long storageId, long heirId) {
-    heirs.put(storageId, heirId);
-    return () -> heirs.remove(storageId, heirId);
+  public Runnable bequeath(long storageId, long heirId, boolean isReadable) {
+    var heir = new Heir(heirId, isReadable);
+    heirs.put(storageId, heir);
+    return () -> heirs.remove(storageId, heir);
   }
 
   /** Keeps the chunks of a storage if it has an heir; to be called before the storage goes. */
   void addStorage(long storageId, @Nullable ChunkIndex chunks, long timestamp) {
-    Long heirId = heirs.remove(storageId);
-    if (heirId != null) {
+    Heir heir = heirs.remove(storageId);
+    if (heir != null) {
       List<ChunkPlace> places = new ArrayList<>();
       if (chunks != null) {
         chunks.all().forEach(places::add);
       }
-      moves.add(new Move(storageId, heirId, places, timestamp));
+      moves.add(new Move(storageId, heir, places, timestamp));
     }
   }
 
-  /** The chunks that held a storage's rows at a time, if the rows have been copied since. */
+  /**
+   * The chunks that held a table's rows at a time, if its storage has been replaced since.
+   *
+   * @throws OrreryException {@code 40001} when they cannot be read any more
+   */
   public List<ChunkPlace> former(long storageId, long readTimestamp) {
     if (moves.isEmpty()) {
       return List.of();
     }
     List<ChunkPlace> former = new ArrayList<>();
     for (Move move : moves) {
-      if (move.to == storageId && move.timestamp > readTimestamp) {
+      if (move.to.storageId == storageId && move.timestamp > readTimestamp) {
+        if (!move.to.isReadable) {
+          throw OrreryException.of(
+              SqlState.SERIALIZATION_FAILURE,
+              "could not serialize access due to concurrent update");
+        }
         former.addAll(
             seen(
                 move.from,

@@ -483,8 +483,8 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public void bequeath(long storageId, long heirId) {
-    onRollback(context.meta().dropped().bequeath(storageId, heirId));
+  public void bequeath(long storageId, long heirId, boolean isReadable) {
+    onRollback(context.meta().dropped().bequeath(storageId, heirId, isReadable));
   }
 
   private void add(CatalogEdit edit) {

@@ -121,3 +121,42 @@ CREATE FUNCTION fields() RETURNS text LANGUAGE plpgsql AS $$
 SELECT fields(), judged(), to_json(judged()), judged() = judged();
 --> (fields text, judged record, to_json json, ?column? bool)
 --> t 2 f mood[] (sad,"(1,2)",3) | (sad,"(1,2)",3) | {"m":"sad","p":{"x":1,"y":2},"n":3} | t
+
+-- A text references a char(n) whatever its trailing blanks.
+CREATE TABLE codes (k char(3) PRIMARY KEY);
+CREATE TABLE coded (k text REFERENCES codes ON DELETE CASCADE);
+INSERT INTO codes VALUES ('a'), ('b'), ('c');
+--> 3 rows
+INSERT INTO coded VALUES ('a '), ('b '), ('c');
+--> 3 rows
+DELETE FROM codes WHERE k = 'a';
+--> 1 row
+DELETE FROM codes;
+--> 2 rows
+SELECT count(*) FROM coded;
+--> (count int8)
+--> 0
+
+-- Checks and indexes take the operators of a column's new type.
+CREATE EXTENSION citext;
+CREATE TABLE logins (name citext CHECK (name <> 'Root'), other citext CHECK (other <> 'Root'));
+CREATE UNIQUE INDEX by_name ON logins (name) WHERE name > 'a';
+ALTER TABLE logins ALTER name TYPE text;
+INSERT INTO logins VALUES ('root'), ('rOOT');
+--> 2 rows
+INSERT INTO logins VALUES ('root');
+--> ERROR | 23505 | duplicate key value violates unique constraint "by_name"
+--> detail: Key (name)=(root) already exists.
+--> schema: objects_of_odd_types
+--> table: logins
+--> constraint: by_name
+INSERT INTO logins (other) VALUES ('root');
+--> ERROR | 23514 | new row for relation "logins" violates check constraint "logins_other_check"
+--> detail: Failing row contains (null, root).
+--> schema: objects_of_odd_types
+--> table: logins
+--> constraint: logins_other_check
+SELECT pg_get_constraintdef(oid), pg_get_indexdef('by_name'::regclass) FROM pg_constraint WHERE conrelid = 'logins'::regclass ORDER BY 1;
+--> (pg_get_constraintdef text, pg_get_indexdef text)
+--> CHECK ((name <> ('Root'::citext)::text)) | CREATE UNIQUE INDEX by_name ON objects_of_odd_types.logins USING btree (name) WHERE (name > ('a'::citext)::text)
+--> CHECK ((other <> 'Root'::citext)) | CREATE UNIQUE INDEX by_name ON objects_of_odd_types.logins USING btree (name) WHERE (name > ('a'::citext)::text)

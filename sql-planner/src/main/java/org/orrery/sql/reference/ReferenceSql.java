@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -65,7 +66,12 @@ final class ReferenceSql {
   }
 
   private String column(int index) {
-    return "c." + identifier(columns.get(index));
+    ColumnEntry column = columns.get(index);
+    // Keys compare as the referenced type does: text would keep the blanks that char(n) ignores.
+    boolean isPadded =
+        key.referencedColumns().get(index).type() == BuiltinTypes.BPCHAR
+            && column.type() != BuiltinTypes.BPCHAR;
+    return "c." + identifier(column) + (isPadded ? "::pg_catalog.bpchar" : "");
   }
 
   private int width() {

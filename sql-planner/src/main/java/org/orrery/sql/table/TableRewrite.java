@@ -41,16 +41,16 @@ public final class TableRewrite {
    * @param change what else changes with it
    */
   public void run(TableEntry before, TableEntry after, CatalogChange change) {
-    run(before, after, change, (_, value) -> value);
+    TableEntry _ = run(before, after, change, "", (_, value) -> value);
   }
 
-  /** Rewrites the table with what {@code changed} makes of each column's value. */
-  void run(
-      TableEntry before,
-      TableEntry after,
-      CatalogChange change,
-      BiFunction<ColumnEntry, Expr, Expr> changed) {
-    run(before, after, change, "", changed);
+  /**
+   * Rewrites the table with what {@code changed} makes of each column's value, because the values'
+   * type has changed. Older snapshots cannot read the table any more.
+   */
+  void reshape(TableEntry before, TableEntry after, BiFunction<ColumnEntry, Expr, Expr> changed) {
+    TableEntry moved = run(before, after, new CatalogChange(session.catalog()), "", changed);
+    session.transaction().bequeath(before.storageId(), moved.storageId(), false);
   }
 
   /**
@@ -79,7 +79,7 @@ public final class TableRewrite {
 
   private void copy(TableEntry table, CatalogChange change, String orderBy) {
     TableEntry moved = run(table, table, change, orderBy, (_, value) -> value);
-    session.transaction().bequeath(table.storageId(), moved.storageId());
+    session.transaction().bequeath(table.storageId(), moved.storageId(), true);
   }
 
   private TableEntry run(

@@ -220,20 +220,19 @@ public final class TypeChange {
         table.columns().stream().map(each -> each.withMissing(null)).toList();
     if (!columns.equals(table.columns())) {
       new TableRewrite(session)
-          .run(
+          .reshape(
               table,
               table.with(columns, table.lastColumnNumber(), table.checks()),
-              new CatalogChange(session.catalog()));
+              (_, value) -> value);
     }
   }
 
   private void rewrite(TableEntry before) {
     TableEntry now = TableTree.table(session.catalog(), before.oid());
     new TableRewrite(session)
-        .run(
+        .reshape(
             now,
             now,
-            new CatalogChange(session.catalog()),
             (column, value) ->
                 reshaped(before.column(column.number()).type(), column.type(), value));
   }

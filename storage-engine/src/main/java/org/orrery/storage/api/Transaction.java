@@ -205,11 +205,13 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
-   * Says that this transaction copies the rows of a storage, which it drops, unchanged into a new
-   * one. After the commit, older snapshots that scan the new storage read the rows of the dropped
-   * one. They fail with {@code 40001} where only the copies would do.
+   * Says that this transaction puts a new storage in the place of one that it drops. After the
+   * commit, older snapshots that scan the new storage read the rows of the dropped one. They fail
+   * with {@code 40001} where only the new rows would do.
+   *
+   * @param isReadable whether the dropped rows still mean what they did; else all such scans fail
    */
-  default void bequeath(long storageId, long heirId) {}
+  default void bequeath(long storageId, long heirId, boolean isReadable) {}
 
   /**
    * Says which rows of a hypertable a chunk holds: for this transaction from now on, for others

@@ -14,7 +14,9 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Dependencies;
@@ -24,6 +26,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
+import org.orrery.sql.catalog.StoredTexts;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -32,9 +35,11 @@ import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.AlterTableCommand.AlterColumnType;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SequenceOptions;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.routine.event.EventTriggers;
@@ -207,9 +212,11 @@ final class ColumnTypeChange {
       }
     }
     ColumnCommands.requireRowTypeUnused(session.catalog(), table);
+    StoredTexts texts = withOperatorsAnew(changes);
+    changed = (TableEntry) texts.edited(changed);
     List<IndexEntry> indexes = new ArrayList<>();
     for (IndexEntry index : session.catalog().allIndexes(table.oid())) {
-      indexes.add(retyped(changed, index));
+      indexes.add(retyped(changed, (IndexEntry) texts.edited(index)));
     }
     TableEntry after =
         session.planner().typed(changed, WrittenExpressions.NONE, session.planning());
@@ -231,6 +238,27 @@ final class ColumnTypeChange {
           Alteration.Pass.OTHER_CONSTRAINTS,
           () -> new ForeignKeyCommands(session).recheck(after, each.after()));
     }
+  }
+
+  /** Unties the operators in texts from the extensions whose types the columns give up. */
+  private StoredTexts withOperatorsAnew(List<Change> changes) {
+    Set<List<String>> qualifiers = new HashSet<>();
+    for (Change each : changes) {
+      AvailableExtension extension = AvailableExtension.ofType(each.before().type().oid());
+      if (extension != null && each.before().type() != each.after().type()) {
+        qualifiers.add(List.of(CatalogValue.STORED_TYPE_PREFIX + extension.sqlName()));
+      }
+    }
+    var names =
+        new NamesInQuery() {
+          @Override
+          public OperatorName operator(OperatorName written) {
+            return qualifiers.contains(written.schema())
+                ? new OperatorName(List.of(), written.symbol())
+                : written;
+          }
+        };
+    return new StoredTexts(session.catalog(), _ -> names);
   }
 
   private void requireDefaultFits(TableEntry table, ColumnEntry column) {

@@ -155,6 +155,7 @@ public final class MaterializedViewCommands {
             .put(new MaterializedViewEntry(view.oid(), view.sql(), withData))
             .createStorage(storage)
             .dropStorage(table.storageId()));
+    session.transaction().bequeath(table.storageId(), storage, view.isPopulated());
     if (plan != null) {
       fill(fresh, plan.plan());
     }
