@@ -21,8 +21,16 @@ final class CatalogEdits {
   /** Storages made under sub-transactions that were undone. */
   private final Set<Long> abandoned = new LinkedHashSet<>();
 
+  private final Set<Long> droppedStorages = new HashSet<>();
+
   void add(int sub, CatalogEdit edit) {
     edits.add(new Edit(sub, edit));
+    droppedStorages.addAll(edit.droppedStorages());
+  }
+
+  /** Whether the transaction has dropped a storage. */
+  boolean drops(long storageId) {
+    return !droppedStorages.isEmpty() && droppedStorages.contains(storageId);
   }
 
   boolean isEmpty() {
@@ -34,6 +42,7 @@ final class CatalogEdits {
     for (Edit each : edits) {
       if (each.sub >= firstSub) {
         abandoned.addAll(each.edit.createdStorages());
+        each.edit.droppedStorages().forEach(droppedStorages::remove);
       }
     }
     edits.removeIf(each -> each.sub >= firstSub);

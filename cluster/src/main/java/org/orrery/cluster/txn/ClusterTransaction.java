@@ -199,7 +199,7 @@ public final class ClusterTransaction implements Transaction {
   }
 
   private void append(TableSchema schema, Batch rows, boolean areSuccessors) {
-    requireOpen();
+    requireWritable(schema);
     if (rows.size() == 0) {
       return;
     }
@@ -211,6 +211,15 @@ public final class ClusterTransaction implements Transaction {
     isLasting |= !schema.isTemporary();
     router.route(schema, rows, (place, part) -> buffers.add(place, schema, areSuccessors, part));
     buffers.stageLarge();
+  }
+
+  /** A function that a statement calls may have moved the rows of the table that it writes. */
+  private void requireWritable(TableSchema schema) {
+    requireOpen();
+    if (edits.drops(schema.storageId())) {
+      throw OrreryException.of(
+          SqlState.OBJECT_IN_USE, "table was rewritten or dropped while a statement writes it");
+    }
   }
 
   private void stage(int shard, List<OwnerWrite> writes) {
@@ -229,7 +238,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public KeyConflicts insert(
       TableSchema schema, Batch rows, List<UniqueKey> arbiters, @Nullable RowLock lock) {
-    requireOpen();
+    requireWritable(schema);
     var conflicts = new KeyConflicts(rows.size());
     if (rows.size() == 0) {
       return conflicts;
@@ -349,7 +358,7 @@ public final class ClusterTransaction implements Transaction {
 
   private int delete(
       TableSchema schema, Snapshot snapshot, long chunkId, long[] ids, boolean isReplaced) {
-    requireOpen();
+    requireWritable(schema);
     ChunkPlace place = lockedPlace(schema, chunkId);
     isLasting |= !schema.isTemporary();
     participants.add(place.shard());

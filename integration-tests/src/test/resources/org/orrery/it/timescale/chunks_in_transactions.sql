@@ -90,3 +90,7 @@ DELETE FROM ticks WHERE does($$CALL detach_chunk('tick_first')$$);
 CREATE TABLE plain (at int);
 INSERT INTO plain SELECT 1 WHERE does($$SELECT create_hypertable('plain', 'at')$$);
 --> ERROR | 55006 | cannot make a hypertable of "plain" because it is being used by active queries in this session
+INSERT INTO plain SELECT 1 FROM create_hypertable('plain', 'at');
+--> ERROR | 55006 | table was rewritten or dropped while a statement writes it
+WITH unread AS (INSERT INTO plain VALUES (1)) SELECT created FROM create_hypertable('plain', 'at');
+--> ERROR | 55006 | table was rewritten or dropped while a statement writes it

@@ -86,12 +86,12 @@ class BinderTest {
     assertThat(RelOptUtil.toString(bound.rel()))
         .isEqualTo(
             """
-            Limit(offset=[null], fetch=[3()], ties=[false])
+            LimitRel(offset=[null], fetch=[3()], ties=[false])
               LogicalSort(sort0=[$1], dir0=[ASC])
                 LogicalAggregate(group=[{0}], agg#0=[avg($1)])
                   LogicalProject($f0=[$1], $f1=[$2])
                     LogicalFilter(condition=[float8gt($2, 1.0())])
-                      Scan(relation=[20006], rowIds=[true])
+                      ScanRel(relation=[20006], rowIds=[true])
             """);
   }
 
@@ -137,7 +137,7 @@ class BinderTest {
     BoundStatement bound = bind("UPDATE u SET f = 1 FROM t WHERE t.a = u.a RETURNING v, b");
 
     assertThat(RelOptUtil.toString(bound.rel()))
-        .startsWith("Modify(kind=[UPDATE], table=[public.u], returning=[[$1, $6]])")
+        .startsWith("ModifyRel(kind=[UPDATE], table=[public.u], returning=[[$1, $6]])")
         .contains("a=[$0], v=[$1], f=[1.0()], $chunk=[$3], $row=[$4]");
   }
 
