@@ -59,3 +59,17 @@ select x, x <> any (select 1 from a), x = all (select 1 from a), x = all (select
 --> 1 | f | t | NULL | t | t
 --> 2 | t | f | f | t | t
 --> NULL | NULL | NULL | NULL | NULL | t
+
+-- A view's join keeps rows from a key that would fail for them. The settings hold PostgreSQL to the written order.
+set join_collapse_limit = 1;
+set from_collapse_limit = 1;
+create table signed as select g as id, (g - 10)::float8 as v from generate_series(1, 2000) g;
+--> 2000 rows
+create table positive as select g as id from generate_series(11, 2000) g;
+--> 1990 rows
+create table roots as select g::float8 as r from generate_series(2, 3) g;
+--> 2 rows
+analyze signed, positive, roots;
+select count(*) from (select sqrt(v) as r from signed join positive using (id)) s join roots using (r);
+--> (count int8)
+--> 2

@@ -98,8 +98,16 @@ final class LateProjections extends PlanShuttle {
             .toList();
     boolean isMoved =
         risky.isEmpty()
-            ? join.getJoinType() == JoinRelType.INNER && project.getInput() instanceof LogicalJoin
+            ? join.getJoinType() == JoinRelType.INNER
+                && project.getInput() instanceof LogicalJoin
+                && IntStream.range(0, columns.size())
+                    .noneMatch(i -> read.get(first + i) && mayFail(columns.get(i)))
             : risky.stream().anyMatch(i -> !read.get(first + i));
     return isMoved ? project : null;
+  }
+
+  /** In another order of the joins, such a key would meet rows that the view's joins leave out. */
+  private static boolean mayFail(RexNode key) {
+    return Failures.mayFail(key) && !Failures.isTotal(key);
   }
 }
