@@ -106,3 +106,17 @@ ALTER TABLE by_a RENAME COLUMN f TO f;
 SELECT attname FROM pg_attribute WHERE attrelid = 'by_a'::regclass;
 --> (attname name)
 --> f
+
+-- A copy of the table has it as a valid index.
+CREATE TABLE twice AS SELECT 1 AS a FROM generate_series(1, 2);
+--> 2 rows
+CREATE UNIQUE INDEX CONCURRENTLY ON twice (a);
+--> ERROR | 23505 | could not create unique index "twice_a_idx"
+--> detail: Key (a)=(1) is duplicated.
+--> schema: invalid_indexes
+--> table: twice
+--> constraint: twice_a_idx
+CREATE TABLE once (LIKE twice INCLUDING INDEXES);
+SELECT indisunique, indisvalid FROM pg_index WHERE indrelid = 'once'::regclass;
+--> (indisunique bool, indisvalid bool)
+--> t | t

@@ -160,3 +160,10 @@ SELECT count(*) FROM pg_tablespace_databases(1663) d JOIN pg_database ON oid = d
 WITH RECURSIVE r(n) AS (SELECT id FROM keyed UNION ALL SELECT n + 1 FROM r)
 INSERT INTO t (a) (SELECT n FROM r LIMIT 2) UNION ALL (SELECT n FROM r LIMIT 1);
 --> 3 rows
+
+-- A shown write tells its target from another table of that name.
+CREATE TABLE ruled (a int);
+CREATE RULE deletes AS ON UPDATE TO ruled DO ALSO DELETE FROM t USING other.t WHERE b = other.t.a;
+SELECT substring(definition FROM 'USING.*') FROM pg_rules WHERE rulename = 'deletes' AND tablename = 'ruled';
+--> (substring text)
+--> USING other.t t_1¶  WHERE (t.b = t_1.a);

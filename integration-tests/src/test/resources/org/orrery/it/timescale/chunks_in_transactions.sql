@@ -94,3 +94,20 @@ INSERT INTO plain SELECT 1 FROM create_hypertable('plain', 'at');
 --> ERROR | 55006 | table was rewritten or dropped while a statement writes it
 WITH unread AS (INSERT INTO plain VALUES (1)) SELECT created FROM create_hypertable('plain', 'at');
 --> ERROR | 55006 | table was rewritten or dropped while a statement writes it
+
+-- There a conversion leaves the merge out.
+CREATE TABLE rolled (at int NOT NULL);
+SELECT created FROM create_hypertable('rolled', by_range('at', 10));
+--> (created bool)
+--> t
+ALTER TABLE rolled SET (timescaledb.compress, timescaledb.compress_chunk_interval = 30);
+CREATE FUNCTION convert_newest() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM compress_chunk(c) FROM show_chunks('rolled', newer_than => NEW.at) AS c; RETURN NULL; END $$;
+CREATE TRIGGER converts AFTER INSERT ON rolled FOR EACH ROW EXECUTE FUNCTION convert_newest();
+INSERT INTO rolled VALUES (0);
+--> 1 rows
+INSERT INTO rolled VALUES (10);
+--> 1 rows
+SELECT range_start_integer, is_compressed FROM timescaledb_information.chunks WHERE hypertable_name = 'rolled' ORDER BY 1;
+--> (range_start_integer int8, is_compressed bool)
+--> 0 | t
+--> 10 | t

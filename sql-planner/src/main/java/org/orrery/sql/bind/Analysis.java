@@ -110,12 +110,6 @@ final class Analysis {
   /** Views that many places read. */
   final SharedViews sharedViews = new SharedViews(this);
 
-  /**
-   * Whether the text being bound comes from the catalog. There two entries of FROM may have one
-   * name, which then means the first: earlier versions stored such texts.
-   */
-  boolean isOfStoredText;
-
   /** The policies that are being bound. */
   final NestedPolicies policies = new NestedPolicies();
 
@@ -219,6 +213,15 @@ final class Analysis {
   /** Variables of the routine that the text being bound is in, or null. */
   @Nullable Variables variables() {
     return variables;
+  }
+
+  /**
+   * Whether the text being bound comes from the catalog, or from a routine's body that is kept as
+   * it was written. There two entries of FROM may have one name, which then means the first:
+   * earlier versions stored such texts.
+   */
+  boolean isOfStoredText() {
+    return searchPath.isOfCatalog() || (variables != null && storedNames == null);
   }
 
   /** Arguments of a function whose expression is bound in the place of its call. */

@@ -234,7 +234,7 @@ final class FromBinder {
         if (other.isNameVisible()
             && name.equals(other.name())
             && (Objects.equals(item.schema(), other.schema())
-                || !(areBothTables || analysis.isOfStoredText))) {
+                || !(areBothTables || analysis.isOfStoredText()))) {
           throw OrreryException.of(
               SqlState.DUPLICATE_ALIAS, "table name \"%s\" specified more than once", name);
         }

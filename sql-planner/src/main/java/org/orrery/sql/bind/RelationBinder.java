@@ -73,7 +73,6 @@ final class RelationBinder {
       analysis.storedNames.note(reference, relation);
     }
     StoredRelation stored = StoredRelation.of(name);
-    analysis.isOfStoredText |= stored != null;
     if (stored != null && alias != null) {
       Source source = bind(relation, scope, itemName, stored.schema(), null, reference);
       var items = new ArrayList<>(source.items());

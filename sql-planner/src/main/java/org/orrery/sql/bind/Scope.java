@@ -554,7 +554,7 @@ final class Scope {
     Found found = itemOrNull(names);
     if (found != null
         && names.size() == 1
-        && !analysis.isOfStoredText
+        && !analysis.isOfStoredText()
         && found.owner().items.stream()
                 .filter(item -> item.isNameVisible() && names.getLast().equals(item.name()))
                 .count()

@@ -61,16 +61,6 @@ final class SharedViews {
    * @throws OrreryException {@code 42P17} when the view reads itself
    */
   <T> T inside(ViewEntry view, Supplier<T> binding) {
-    boolean wasStored = analysis.isOfStoredText;
-    analysis.isOfStoredText = true;
-    try {
-      return opened(view, binding);
-    } finally {
-      analysis.isOfStoredText = wasStored;
-    }
-  }
-
-  private <T> T opened(ViewEntry view, Supplier<T> binding) {
     if (!open.add(view.oid())) {
       throw OrreryException.of(
           SqlState.INVALID_OBJECT_DEFINITION,

@@ -364,6 +364,11 @@ public final class ShownQuery implements NamesInQuery {
 
   /** An INSERT, UPDATE, DELETE or MERGE as it is shown; other statements stay as they are. */
   Statement write(Statement statement) {
+    // The stored text gives the target an alias where another relation has its name.
+    TableRef.Relation target = RuleActions.target(statement);
+    if (target != null && target.alias() != null) {
+      sources.reserve(target.alias().name());
+    }
     return switch (statement) {
       case InsertStatement i ->
           new InsertStatement(

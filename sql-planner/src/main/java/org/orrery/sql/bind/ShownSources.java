@@ -28,8 +28,8 @@ import org.orrery.sql.parser.deparse.NamesInQuery;
  */
 final class ShownSources {
 
-  /** A view is a rule, whose rows before and after a change have these names. */
-  private static final Set<String> RESERVED = Set.of("old", "new");
+  /** Names that no entry gets. A view is a rule, whose rows have the first two. */
+  private final Set<String> reserved = new HashSet<>(Set.of("old", "new"));
 
   private final Catalog catalog;
   private final NotedSources sources;
@@ -59,6 +59,11 @@ final class ShownSources {
     this.present = present;
   }
 
+  /** Keeps a name from the entries that have not been shown yet. */
+  void reserve(String name) {
+    reserved.add(name);
+  }
+
   /** The name that an entry is shown by. */
   String name(Entry entry) {
     var _ = taken(entry.level());
@@ -73,7 +78,7 @@ final class ShownSources {
   /** Chooses the names of a SELECT's entries; gives them with the names around the SELECT. */
   private Set<String> taken(@Nullable Scope level) {
     if (level == null) {
-      return RESERVED;
+      return reserved;
     }
     Set<String> used = taken.get(level);
     if (used == null) {

@@ -112,8 +112,14 @@ final class AggregateQuery {
   /** A query that the catalog keeps, with the present names that a search path needs. */
   static AggregateQuery ofStored(
       SessionAccess session, SearchPath path, String stored, int sourceOid) {
-    return new AggregateQuery(
-        session, ViewText.parse(ViewText.shown(session.catalog(), path, stored)), sourceOid);
+    var query =
+        new AggregateQuery(
+            session, ViewText.parse(ViewText.shown(session.catalog(), path, stored)), sourceOid);
+    // Stored text calls the first of two such relations by that name, which other text may not.
+    return query.sources.haveOneNameTwice()
+        ? new AggregateQuery(
+            session, ViewText.parse(ViewText.withUniqueNames(session, path, stored)), sourceOid)
+        : query;
   }
 
   /** {@code 0A000}: a query does not group by {@code time_bucket}. */

@@ -139,6 +139,11 @@ final class AggregateSources {
     return aggregate == null ? item.relation().oid() : aggregate.tableOid();
   }
 
+  /** Whether two relations in FROM have one name, as tables of two schemas may. */
+  boolean haveOneNameTwice() {
+    return items.stream().map(Item::alias).distinct().count() < items.size();
+  }
+
   /** All relations in FROM. */
   List<Relation> relations() {
     return items.stream().map(Item::relation).toList();

@@ -48,10 +48,15 @@ public final class PendingWork {
    * @throws OrreryException {@code 55006}
    */
   public static void requireUnwritten(SessionAccess session, Relation table, String command) {
-    EvaluationContext context = session.planning().evaluation();
-    if (context.session(StatementTriggers.Source.class).isWritten(table.oid())) {
+    if (isWritten(session, table)) {
       throw inUse(table, command);
     }
+  }
+
+  /** Whether a statement around the running command writes a table. */
+  public static boolean isWritten(SessionAccess session, Relation table) {
+    EvaluationContext context = session.planning().evaluation();
+    return context.session(StatementTriggers.Source.class).isWritten(table.oid());
   }
 
   private static OrreryException inUse(Relation table, String command) {

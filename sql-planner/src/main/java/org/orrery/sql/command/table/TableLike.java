@@ -128,7 +128,7 @@ final class TableLike {
     }
     for (IndexEntry index :
         including.contains(LikeOption.INDEXES)
-            ? catalog.indexes(sourceOid)
+            ? catalog.allIndexes(sourceOid)
             : List.<IndexEntry>of()) {
       session.run(index.constraintOid() == 0 ? index(index, name) : constraint(index, name));
       comment(ObjectAddress.of(index), ObjectAddress.of(session.catalog().indexes(oid).getLast()));

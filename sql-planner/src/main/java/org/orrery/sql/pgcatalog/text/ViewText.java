@@ -117,6 +117,13 @@ public final class ViewText implements NamesInQuery {
     return names.withTypes(Deparser.query(query, names));
   }
 
+  /** As {@link #shown}, but bound, so that each entry of FROM gets a name of its own. */
+  public static String withUniqueNames(SessionInfo session, SearchPath path, String sql) {
+    var names = new ViewText(session.catalog(), path);
+    return names.withTypes(
+        session.shownQueries().query(parse(sql), List.of(), names, Layout.LINES));
+  }
+
   /** The names that a stored query uses for columns, or that its relations had for theirs. */
   private static Set<String> namesIn(SelectStatement query) {
     var names = new HashSet<String>();

@@ -263,8 +263,9 @@ public final class ChunkMerging {
   }
 
   /**
-   * Puts a converted chunk together with the converted one before it, unless that one is frozen or
-   * both would hold more time than the columnstore's chunks may.
+   * Puts a converted chunk together with the converted one before it, unless that one is frozen,
+   * both would hold more time than the columnstore's chunks may, or a statement is writing the
+   * table.
    *
    * @return the chunk that has its rows now
    */
@@ -275,7 +276,7 @@ public final class ChunkMerging {
     // Chunks that share a range of time keep sharing it, so none of several grows alone.
     ChunkRelation previous =
         widest == 0 || !chunk.hypertable().further().isEmpty() ? null : previous(chunk, widest);
-    if (previous == null) {
+    if (previous == null || PendingWork.isWritten(session, chunk.table())) {
       return chunk;
     }
     merge(locked(chunk, MERGE), List.of(previous, chunk));
