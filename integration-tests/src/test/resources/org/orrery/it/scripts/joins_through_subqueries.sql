@@ -73,3 +73,6 @@ analyze signed, positive, roots;
 select count(*) from (select sqrt(v) as r from signed join positive using (id)) s join roots using (r);
 --> (count int8)
 --> 2
+select count(*) from signed s join roots on s.v > roots.r where (sqrt(s.v), roots.r) in (select r, 5 - r from roots);
+--> (count int8)
+--> 2

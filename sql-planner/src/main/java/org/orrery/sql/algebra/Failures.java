@@ -80,6 +80,11 @@ public final class Failures {
         && call.getOperands().stream().allMatch(Failures::isTotal);
   }
 
+  /** Whether an expression may be computed for rows that the query, as written, keeps from it. */
+  public static boolean isSafe(RexNode expression) {
+    return !mayFail(expression) || isTotal(expression);
+  }
+
   private static boolean isMatch(RexCall call) {
     return call.getOperator() instanceof PgOperator operator
         && operator.function().schema().equals("pg_catalog")

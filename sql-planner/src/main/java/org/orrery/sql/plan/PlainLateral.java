@@ -72,7 +72,6 @@ record PlainLateral(RelNode rows, List<RexNode> conditions, List<RexNode> output
   }
 
   private static boolean isHarmless(RexNode expression) {
-    return Reevaluation.isRepeatable(expression)
-        && (!Failures.mayFail(expression) || Failures.isTotal(expression));
+    return Reevaluation.isRepeatable(expression) && Failures.isSafe(expression);
   }
 }

@@ -96,18 +96,14 @@ final class LateProjections extends PlanShuttle {
             .filter(i -> Failures.needsGuard(columns.get(i)))
             .boxed()
             .toList();
+    // In another order of the joins, a key would meet rows that the view's joins leave out.
     boolean isMoved =
         risky.isEmpty()
             ? join.getJoinType() == JoinRelType.INNER
                 && project.getInput() instanceof LogicalJoin
                 && IntStream.range(0, columns.size())
-                    .noneMatch(i -> read.get(first + i) && mayFail(columns.get(i)))
+                    .noneMatch(i -> read.get(first + i) && !Failures.isSafe(columns.get(i)))
             : risky.stream().anyMatch(i -> !read.get(first + i));
     return isMoved ? project : null;
-  }
-
-  /** In another order of the joins, such a key would meet rows that the view's joins leave out. */
-  private static boolean mayFail(RexNode key) {
-    return Failures.mayFail(key) && !Failures.isTotal(key);
   }
 }

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
@@ -80,7 +81,9 @@ final class LinkedJoins extends PlanShuttle {
       }
       List<RexNode> sides = call.getOperands();
       var key = new Key(call, isWithin(sides.getFirst(), 0, width) ? 1 : 0);
+      // The join's other conditions no longer come before the key.
       if (!isWithin(key.ofOuter(), 0, width)
+          || !Failures.isSafe(key.ofOuter())
           || !isWithin(sides.get(key.inner), width, Integer.MAX_VALUE)
           || !HashKeys.isSame(
               PgRelType.typeOf(sides.getFirst().getType()),
