@@ -261,7 +261,12 @@ public final class Chunk implements AutoCloseable {
     indexes.build(version, schema);
   }
 
-  /** Builds the indexes that scans have missed. */
+  /** Notes that segments lack an index of {@code schema} that is needed. */
+  public void missIndexes(TableSchema schema) {
+    indexes.miss(schema);
+  }
+
+  /** Builds the indexes that scans and probes of keys have missed. */
   public void buildMissedIndexes() {
     indexes.buildMissed(version);
   }
@@ -547,7 +552,9 @@ public final class Chunk implements AutoCloseable {
       seen = version.newerThan(seen);
       cursor = ChunkScan.open(seen, request, lookup, rivals);
     }
-    if (lookup != null && lookup.hasMissed()) {
+    if (lookup != null && lookup.hasMissedKey()) {
+      indexes.miss(request.schema().withKeysIndexed());
+    } else if (lookup != null && lookup.hasMissed()) {
       indexes.miss(request.schema());
     }
     return cursor;

@@ -178,7 +178,7 @@ public final class HypertableSizes {
         || table.hypertable() == null) {
       return null;
     }
-    TableSchema schema = catalog.storageSchema(table);
+    TableSchema schema = catalog.storageSchema(table).withKeysIndexed();
     long bytes = 0;
     for (List<Integer> lookup : IndexLookups.of(table, index)) {
       if (schema.indexes().contains(lookup)) {

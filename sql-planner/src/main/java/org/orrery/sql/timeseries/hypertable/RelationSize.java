@@ -45,7 +45,8 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
   /** The size of some chunks of a table. */
   static RelationSize of(EvaluationContext context, TableEntry table, List<ChunkInfo> chunks) {
     SessionAccess session = SessionAccess.of(context);
-    List<List<Integer>> indexes = session.catalog().storageSchema(table).indexes();
+    List<List<Integer>> indexes =
+        session.catalog().storageSchema(table).withKeysIndexed().indexes();
     long rows = 0;
     long tableBytes = 0;
     long indexBytes = 0;
@@ -62,7 +63,10 @@ public record RelationSize(long rowCount, long tableBytes, long indexBytes) {
   /** The size of a chunk. */
   public static RelationSize of(EvaluationContext context, TableEntry table, ChunkInfo chunk) {
     SessionAccess session = SessionAccess.of(context);
-    return of(session.tables(), session.catalog().storageSchema(table).indexes(), chunk);
+    return of(
+        session.tables(),
+        session.catalog().storageSchema(table).withKeysIndexed().indexes(),
+        chunk);
   }
 
   private static RelationSize of(TableAccess tables, List<List<Integer>> indexes, ChunkInfo chunk) {

@@ -2,6 +2,7 @@ package org.orrery.storage.api.schema;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.kernel.PartitionHash;
 
@@ -130,6 +131,15 @@ public record TableSchema(
         sortColumnIds,
         others,
         hasOwnOrder);
+  }
+
+  /**
+   * This schema with an index for each unique key. A key that begins with a hypertable's time gets
+   * its index only in chunks that have asked for it.
+   */
+  public TableSchema withKeysIndexed() {
+    return indexedBy(
+        Stream.concat(indexes.stream(), uniqueKeys.stream().map(UniqueKey::columnIds)).toList());
   }
 
   /** Whether a chunk with the schema {@code present} becomes another one by this. */

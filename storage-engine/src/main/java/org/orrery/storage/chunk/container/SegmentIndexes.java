@@ -100,6 +100,15 @@ public final class SegmentIndexes {
     return wanted;
   }
 
+  /**
+   * Whether a segment is sorted first by a column that a key lacks. Then each value of that column
+   * has blocks that may hold the key.
+   */
+  public static boolean isScattered(SealedRows rows, List<Integer> key) {
+    List<SortColumn> order = rows.meta().sortColumns();
+    return !order.isEmpty() && !key.contains(order.getFirst().columnId()) && isOf(rows, key);
+  }
+
   /** Whether a segment has what an index is by. */
   public static boolean isOf(SealedRows rows, List<Integer> index) {
     return TermKind.of(index) == null

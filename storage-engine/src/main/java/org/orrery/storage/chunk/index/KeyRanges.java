@@ -13,6 +13,7 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.segment.BlockPruner;
 
 /**
@@ -58,6 +59,19 @@ public record KeyRanges(
       }
     }
     return useful;
+  }
+
+  /** The value of a unique key that a scan asks for, if the schema has no index by that key. */
+  public static @Nullable KeyRanges ofUnindexedKey(ScanRequest request) {
+    List<UniqueKey> keys = request.schema().uniqueKeys();
+    for (int i = 0; i < keys.size(); i++) {
+      List<Integer> key = keys.get(i).columnIds();
+      KeyRanges ranges = request.schema().indexes().contains(key) ? null : of(request, key);
+      if (ranges != null && ranges.columns().size() == key.size() && ranges.isOneKey()) {
+        return ranges;
+      }
+    }
+    return null;
   }
 
   /** What a range asks of the index that has only its column. */

@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.key;
 
+import java.util.Arrays;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
@@ -49,6 +50,9 @@ abstract class KeyBounds {
     return low;
   }
 
+  /** Whether any block may hold the key's value; costs no more than asking one. */
+  abstract boolean mayHold(Vector keys, int row);
+
   /** Whether a block may hold the key's value. */
   final boolean mayHold(int block, Vector keys, int row) {
     return !isAbove(block, keys, row) && compareMax(block, keys, row) >= 0;
@@ -68,11 +72,15 @@ abstract class KeyBounds {
   private static final class Longs extends KeyBounds {
     private final long[] minima;
     private final long[] maxima;
+    private final long least;
+    private final long greatest;
 
     private Longs(long[] minima, long[] maxima, boolean isAscending) {
       super(minima.length, isAscending);
       this.minima = minima;
       this.maxima = maxima;
+      this.least = Arrays.stream(minima).min().orElse(Long.MIN_VALUE);
+      this.greatest = Arrays.stream(maxima).max().orElse(Long.MAX_VALUE);
     }
 
     static Longs of(SealedRows rows, int columnId, int blockCount) {
@@ -88,6 +96,12 @@ abstract class KeyBounds {
                 || (minima[block] >= minima[block - 1] && maxima[block] >= maxima[block - 1]);
       }
       return new Longs(minima, maxima, isAscending);
+    }
+
+    @Override
+    boolean mayHold(Vector keys, int row) {
+      long value = ((LongVector) keys).values()[row];
+      return value >= least && value <= greatest;
     }
 
     @Override
@@ -129,6 +143,11 @@ abstract class KeyBounds {
       return !bounds.isNull(block - 1)
           && !bounds.isNull(block)
           && PlainOrder.compare(bounds, block - 1, bounds, block) <= 0;
+    }
+
+    @Override
+    boolean mayHold(Vector keys, int row) {
+      return true;
     }
 
     @Override

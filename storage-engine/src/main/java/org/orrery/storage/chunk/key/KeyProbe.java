@@ -291,6 +291,9 @@ public final class KeyProbe implements AutoCloseable {
               found.accept(index, ordinal);
             }
           });
+      if (sealed.takeWishForIndex()) {
+        chunk.missIndexes(version.schema().withKeysIndexed());
+      }
     }
 
     private KeyIndex indexOf(HotRows rows) {

@@ -19,6 +19,7 @@ import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
@@ -29,7 +30,8 @@ import org.orrery.storage.kernel.SortKernels;
  * key's columns, by binary search where the segment is sorted by one, and each other block is
  * decoded once for all keys that it may hold, and searched in the same way. Appends in time order
  * meet no block at all. A key that many blocks may hold, as a second key of random values, is
- * looked up in the segment's index instead. One thread.
+ * looked up in the segment's index instead. A key that begins with a hypertable's time has no index
+ * until searching blocks has cost as much as writing one. One thread.
  */
 final class SegmentKeys implements AutoCloseable {
 
@@ -38,6 +40,9 @@ final class SegmentKeys implements AutoCloseable {
 
   /** For so many keys a block's rows are hashed, unless they are sorted by the whole key. */
   private static final int VISITS_TO_HASH = 32;
+
+  /** Writing an index costs about as much as searching each block so many times. */
+  private static final int VISITS_TO_INDEX = 32;
 
   private final SealedRows rows;
   private final List<Integer> columnIds;
@@ -65,6 +70,9 @@ final class SegmentKeys implements AutoCloseable {
   private long[] visits = new long[16];
   private int visitCount;
   private int decoded = -1;
+
+  /** Searches of blocks that an index would have saved. */
+  private long needlessVisits;
 
   /** Keys in {@code rows}, ready for use. */
   SegmentKeys(SealedRows rows, SealedRows.Reader reader, TableSchema schema, UniqueKey key) {
@@ -148,6 +156,7 @@ final class SegmentKeys implements AutoCloseable {
         visitCount = before;
         if (!lookUp(keys, positions[i], i, visitor)) {
           boolean _ = addVisits(keys, positions[i], i, blockCount);
+          needlessVisits += visitCount - before;
         }
       }
     }
@@ -170,6 +179,15 @@ final class SegmentKeys implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** Whether an index would have paid by now; the count then begins again. */
+  boolean takeWishForIndex() {
+    if (needlessVisits < (long) VISITS_TO_INDEX * blockCount) {
+      return false;
+    }
+    needlessVisits = 0;
+    return SegmentIndexes.isScattered(rows, columnIds);
   }
 
   private int blockOf(int visit) {
@@ -211,6 +229,9 @@ final class SegmentKeys implements AutoCloseable {
 
   /** Notes the blocks that may hold a key; false when they are more than {@code most}. */
   private boolean addVisits(Vector[] keys, int row, int index, int most) {
+    if (!mayHold(keys, row)) {
+      return true;
+    }
     int end = visitCount + most;
     boolean isSorted = sortedColumn >= 0 && !keys[sortedColumn].isNull(row);
     KeyBounds sorted = isSorted ? bounds[sortedColumn] : null;
@@ -227,6 +248,16 @@ final class SegmentKeys implements AutoCloseable {
           visits = Arrays.copyOf(visits, visitCount * 2);
         }
         visits[visitCount++] = (long) block << 32 | index;
+      }
+    }
+    return true;
+  }
+
+  private boolean mayHold(Vector[] keys, int row) {
+    for (int i = 0; i < columns.length; i++) {
+      KeyBounds known = bounds[i];
+      if (known != null && !keys[i].isNull(row) && !known.mayHold(keys[i], row)) {
+        return false;
       }
     }
     return true;

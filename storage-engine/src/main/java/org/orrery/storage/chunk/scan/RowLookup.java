@@ -62,19 +62,31 @@ public final class RowLookup {
   /** So many of a transaction's own rows are tested sooner than an index is asked. */
   private static final int LEFT_ROWS_MAX = 32;
 
+  /** Blocks from which on a segment is worth an index that only queries of one key ask for. */
+  private static final int KEY_BLOCKS_MIN = 32;
+
   /** The best index first. The next is asked where one names many rows. */
   private final List<KeyRanges> keys;
 
   /** A wanted row is in one of these; none when that is not known. */
   private final List<KeyRanges> oneOf;
 
+  /** A unique key that has an index only where rows are sorted by something else. */
+  private final @Nullable KeyRanges unindexed;
+
   private final List<TermLookup> terms;
   private final @Nullable List<Object> rowIds;
   private final boolean isPlain;
   private boolean hasMissed;
+  private boolean hasMissedKey;
 
   private RowLookup(
-      List<KeyRanges> keys, List<KeyRanges> oneOf, List<TermLookup> terms, ScanRequest request) {
+      List<KeyRanges> keys,
+      List<KeyRanges> oneOf,
+      @Nullable KeyRanges unindexed,
+      List<TermLookup> terms,
+      ScanRequest request) {
+    this.unindexed = unindexed;
     this.rowIds = request.lookups().rowIds();
     this.isPlain = request.schema().partitioning() == null;
     this.keys = keys;
@@ -91,12 +103,14 @@ public final class RowLookup {
         ranges.isEmpty()
             ? List.of()
             : ranges.stream().map(range -> KeyRanges.of(request.schema(), range)).toList();
+    KeyRanges unindexed = KeyRanges.ofUnindexedKey(request);
     return keys.isEmpty()
+            && unindexed == null
             && oneOf.isEmpty()
             && terms.isEmpty()
             && request.lookups().rowIds() == null
         ? null
-        : new RowLookup(keys, oneOf, terms, request);
+        : new RowLookup(keys, oneOf, unindexed, terms, request);
   }
 
   /** The rows that the scan names by their ids, among some that are numbered from an id on. */
@@ -121,6 +135,9 @@ public final class RowLookup {
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
       found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
     }
+    if (unindexed != null && (found == null || !found.areFew())) {
+      found = WantedRows.both(found, byKey(rows, reader, unindexed));
+    }
     if (!oneOf.isEmpty() && (found == null || !found.areFew())) {
       found = WantedRows.both(found, inOneOf(each -> in(rows, reader, each, true)));
     }
@@ -133,6 +150,17 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  private @Nullable WantedRows byKey(SealedRows rows, SealedRows.Reader reader, KeyRanges key) {
+    if (!SegmentIndexes.isScattered(rows, key.index())) {
+      return null;
+    }
+    if (rows.indexes().by(key.index()) != null) {
+      return in(rows, reader, key, true);
+    }
+    hasMissedKey |= blocks(rows.rowCount()) >= KEY_BLOCKS_MIN;
+    return null;
   }
 
   private static @Nullable WantedRows in(SealedRows rows, SegmentIndex index, TermLookup terms) {
@@ -202,6 +230,11 @@ public final class RowLookup {
   /** Whether a segment that should have the index has it not. */
   public boolean hasMissed() {
     return hasMissed;
+  }
+
+  /** Whether a segment needs the index of a unique key that the schema gives none. */
+  public boolean hasMissedKey() {
+    return hasMissedKey;
   }
 
   /** Whether statistics tell the blocks as well. */
