@@ -32,7 +32,7 @@ class SourceStyleTest {
   private static final int PACKAGE_FILES_MAX = 50;
 
   /** Packages whose classes need each other. Each says why in its {@code package-info.java}. */
-  private static final List<String> LARGE_PACKAGES = List.of("sql/bind", "sql/catalog");
+  private static final List<String> LARGE_PACKAGES = List.of("sql/catalog");
 
   /** Directories of somebody's machine, at the start of a string. */
   private static final Pattern MACHINE_PATH =

@@ -3,8 +3,18 @@ package org.orrery.sql.bind;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.BoundQuery;
+import org.orrery.sql.bind.analysis.Target;
+import org.orrery.sql.bind.query.QueryBinder;
+import org.orrery.sql.bind.query.QueryDraft;
+import org.orrery.sql.bind.write.MergeBinder;
+import org.orrery.sql.bind.write.RuleBinder;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.InsertStatement;
@@ -14,7 +24,9 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UpdateStatement;
 import org.orrery.sql.plan.WithWrites;
 import org.orrery.sql.role.Permissions;
+import org.orrery.sql.routine.RoutineFunctions;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.PlanningContext;
 
 /**
  * Binds plannable statements. Thread: any; each call has its own state, and its own {@code
@@ -25,12 +37,42 @@ public final class Binder {
   private Binder() {}
 
   /**
+   * Begins the analysis of a statement, or of a part of one, whose parameters have no types yet.
+   */
+  public static Analysis analysis(PlanningContext context) {
+    return analysis(List.of(), context);
+  }
+
+  private static Analysis analysis(
+      List<@Nullable SqlType> parameterTypes, PlanningContext context) {
+    return new Analysis(
+        context, parameterTypes, context.variables() == null, NestedBinders.INSTANCE);
+  }
+
+  /** Begins the analysis of a default, a check or a view: it has no parameters and no variables. */
+  public static Analysis withoutParameters(PlanningContext context) {
+    return new Analysis(context.withoutStatement(), List.of(), false, NestedBinders.INSTANCE);
+  }
+
+  /** Begins the analysis of the body of a routine in SQL's own syntax. */
+  public static Analysis inBodyOf(RoutineEntry routine, PlanningContext context) {
+    List<SqlType> types = routine.argumentTypes();
+    return new Analysis(
+        context.withoutStatement().ofCatalog().with(RoutineFunctions.argumentNames(routine, types)),
+        new ArrayList<>(types),
+        false,
+        NestedBinders.INSTANCE);
+  }
+
+  /**
    * Binds a query, INSERT, UPDATE, DELETE or MERGE.
    *
+   * @param parameterTypes the types given for {@code $1} on; null where one is to be inferred
    * @throws OrreryException PostgreSQL's error, at its place in the statement's text
    */
-  public static BoundStatement bind(Statement statement, BindContext context) {
-    var analysis = new Analysis(context);
+  public static BoundStatement bind(
+      Statement statement, List<@Nullable SqlType> parameterTypes, PlanningContext context) {
+    Analysis analysis = analysis(parameterTypes, context);
     try {
       return bind(statement, analysis);
     } catch (OrreryException e) {
@@ -44,7 +86,7 @@ public final class Binder {
     }
   }
 
-  static BoundStatement bind(Statement statement, Analysis analysis) {
+  public static BoundStatement bind(Statement statement, Analysis analysis) {
     return switch (statement) {
       case SelectStatement select -> {
         analysis.cursorQuery = analysis.context.isCursor() ? select.body() : null;

@@ -25,7 +25,7 @@ import org.orrery.storage.api.lock.LockMode;
  * @param privileges what one needs to run it
  * @param rowIds for a cursor's query, the row ids of its tables, which follow {@code columns}
  * @param namesPresent whether it has the value of a literal such as {@code 'now'}
- * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING; else null
+ * @param ruleQuery the last SELECT that a rule runs for a write without RETURNING, or null
  */
 public record BoundStatement(
     Kind kind,

@@ -8,6 +8,9 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.FunctionResolver;
+import org.orrery.sql.bind.analysis.Polymorphism;
 import org.orrery.sql.function.CalledFunction;
 import org.orrery.sql.function.FunctionDef;
 
@@ -22,8 +25,7 @@ public final class FunctionOfTypes {
    * @throws OrreryException {@code 42883} when there is none, {@code 42725} when it is not clear,
    *     {@code 42804} when values would have to be converted
    */
-  public static CalledFunction find(List<String> name, List<SqlType> types, BindContext context) {
-    var analysis = new Analysis(context.withoutParameters());
+  public static CalledFunction find(List<String> name, List<SqlType> types, Analysis analysis) {
     var call = new FunctionResolver.Call(name, types, Collections.nCopies(types.size(), ""), true);
     FunctionResolver.Match match;
     try {

@@ -7,6 +7,14 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.Namespace;
+import org.orrery.sql.bind.analysis.Scope;
+import org.orrery.sql.bind.expression.ExpressionBinder;
+import org.orrery.sql.bind.query.FromBinder;
+import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.bind.stored.StoredExpressions;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.exec.plan.Expr;
@@ -21,7 +29,7 @@ public final class RowConditions {
 
   /** The names of WHEN, over the former row followed by the new one. */
   private static ExpressionBinder ofTrigger(Analysis analysis, Relation table) {
-    Scope scope = CatalogExpressions.over(analysis, table);
+    Scope scope = RelationBinder.scopeOf(analysis, table);
     Namespace.Item row = scope.items().getFirst();
     int width = table.columns().size();
     var items = new ArrayList<Namespace.Item>();
@@ -39,15 +47,14 @@ public final class RowConditions {
    *
    * @throws OrreryException when it is not valid, at its place
    */
-  public static String storedWhen(Relation table, Expression written, BindContext context) {
-    ExpressionBinder binder = ofTrigger(new Analysis(context.withoutParameters()), table);
+  public static String storedWhen(Relation table, Expression written, Analysis analysis) {
+    ExpressionBinder binder = ofTrigger(analysis, table);
     RexNode _ = binder.condition(written, "WHEN");
     return StoredExpressions.ofRows(binder, written);
   }
 
   /** WHEN in a context of the catalog, over the former row followed by the new one. */
-  public static Expr when(Relation table, String sql, BindContext context) {
-    var analysis = new Analysis(context.withoutParameters());
+  public static Expr when(Relation table, String sql, Analysis analysis) {
     return lowered(
         analysis,
         OrreryException.withoutPosition(
@@ -55,9 +62,8 @@ public final class RowConditions {
   }
 
   /** WHERE of COPY FROM, over a row of the relation. */
-  public static Expr ofCopy(Relation table, Expression where, BindContext context) {
-    var analysis = new Analysis(context.withoutParameters());
-    Scope scope = CatalogExpressions.over(analysis, table);
+  public static Expr ofCopy(Relation table, Expression where, Analysis analysis) {
+    Scope scope = RelationBinder.scopeOf(analysis, table);
     RexNode condition = ExpressionBinder.plain(scope, Clause.COPY_WHERE).condition(where, "WHERE");
     for (int index : RelOptUtil.InputFinder.bits(condition)) {
       ColumnEntry column = table.columns().get(index);

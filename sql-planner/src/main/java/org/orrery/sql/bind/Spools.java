@@ -7,6 +7,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.plan.SharedResult;
 
 /** Takes away shared results that only one place reads. */

@@ -5,6 +5,8 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.function.CastDef.Context;
 
 /**
@@ -16,15 +18,12 @@ import org.orrery.sql.function.CastDef.Context;
 public record ValueConversion(RexNode value, RexBuilder rex) {
 
   /** Whether an assignment converts, not only through the text form. */
-  public static boolean isPossible(SqlType source, SqlType target, BindContext context) {
-    return new Analysis(context.withoutParameters())
-        .coercion.isPossible(source.base(), target.base(), Context.ASSIGNMENT);
+  public static boolean isPossible(SqlType source, SqlType target, Analysis analysis) {
+    return analysis.coercion.isPossible(source.base(), target.base(), Context.ASSIGNMENT);
   }
 
   /** As an assignment converts, or through the text form where there is no such way. */
-  public static ValueConversion of(
-      SqlType source, SqlType target, int typmod, BindContext context) {
-    var analysis = new Analysis(context.withoutParameters());
+  public static ValueConversion of(SqlType source, SqlType target, int typmod, Analysis analysis) {
     RexNode input = analysis.rex.makeInputRef(analysis.relType(source), 0);
     Bound.Value converted =
         analysis.coercion.tryConvert(

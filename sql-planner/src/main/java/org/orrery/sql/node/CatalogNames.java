@@ -15,7 +15,7 @@ import org.orrery.data.form.ObjectNames;
 import org.orrery.data.form.QuotedNames;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.bind.TypeResolver;
+import org.orrery.sql.bind.analysis.TypeResolver;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;

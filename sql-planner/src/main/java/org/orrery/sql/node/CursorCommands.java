@@ -11,7 +11,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
-import org.orrery.sql.bind.Positions;
+import org.orrery.sql.bind.expression.Positions;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.operator.OperatorFactory;

@@ -12,7 +12,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.Wire;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.bind.ConstantColumn;
+import org.orrery.sql.bind.analysis.ConstantColumn;
 import org.orrery.sql.exec.rows.VectorCopy;
 import org.orrery.sql.parser.Dialect;
 import org.orrery.sql.parser.ParsedStatement;
@@ -141,7 +141,7 @@ public record PackedValues(
     return sql.substring(0, firstEnd) + (hasRest ? " ".repeat(lastEnd - firstEnd) + rest : "");
   }
 
-  /** See {@link org.orrery.sql.bind.RelayedRows#fill}. */
+  /** See {@link org.orrery.sql.bind.query.RelayedRows#fill}. */
   List<List<Vector.Block>> fill(List<Vector> columns) {
     var blocks = new ArrayList<List<Vector.Block>>();
     for (Vector column : columns) {

@@ -9,7 +9,7 @@ import org.orrery.data.Wire;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.bind.ConstantColumn;
+import org.orrery.sql.bind.analysis.ConstantColumn;
 
 /**
  * All that another node needs to read the rows of an INSERT … VALUES as its session would.

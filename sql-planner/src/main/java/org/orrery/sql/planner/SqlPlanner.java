@@ -7,18 +7,19 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
-import org.orrery.sql.bind.BindContext;
 import org.orrery.sql.bind.Binder;
 import org.orrery.sql.bind.BoundStatement;
 import org.orrery.sql.bind.FunctionOfTypes;
 import org.orrery.sql.bind.RowConditions;
-import org.orrery.sql.bind.RulePlaceholders;
-import org.orrery.sql.bind.ShownQuery;
-import org.orrery.sql.bind.StoredExpressions;
-import org.orrery.sql.bind.StoredNames;
-import org.orrery.sql.bind.TableExpressionBinder;
-import org.orrery.sql.bind.TypeResolver;
 import org.orrery.sql.bind.ValueConversion;
+import org.orrery.sql.bind.analysis.StoredNames;
+import org.orrery.sql.bind.analysis.TypeResolver;
+import org.orrery.sql.bind.query.TableExpressionBinder;
+import org.orrery.sql.bind.stored.StoredExpressions;
+import org.orrery.sql.bind.text.RulePlaceholders;
+import org.orrery.sql.bind.text.ShownQuery;
+import org.orrery.sql.bind.write.ViewTarget;
+import org.orrery.sql.bind.write.WriteTarget;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
@@ -72,7 +73,7 @@ public final class SqlPlanner implements StatementPlanner {
       PreparableStatement statement,
       List<@Nullable SqlType> parameterTypes,
       PlanningContext context) {
-    BoundStatement bound = Binder.bind(statement, BindContext.of(parameterTypes, context));
+    BoundStatement bound = Binder.bind(statement, parameterTypes, context);
     PhysicalPlan plan = planner.plan(bound.rel(), context.catalog());
     List<ResultColumn> columns = null;
     if (bound.kind() == PlannedStatement.Kind.SELECT || !bound.columns().isEmpty()) {
@@ -92,18 +93,19 @@ public final class SqlPlanner implements StatementPlanner {
 
   @Override
   public String storedQuery(SelectStatement query, PlanningContext context) {
-    BindContext bound = BindContext.of(List.of(), context);
-    return StoredNames.text(query, context.variables() == null ? bound.withoutParameters() : bound);
+    return StoredNames.text(
+        query,
+        context.variables() == null ? Binder.withoutParameters(context) : Binder.analysis(context));
   }
 
   @Override
   public String storedWrite(PreparableStatement write, PlanningContext context) {
-    return RulePlaceholders.text(write, BindContext.of(List.of(), context));
+    return RulePlaceholders.text(write, context);
   }
 
   @Override
   public ShownQueries shownQueries(PlanningContext context) {
-    return ShownQuery.in(BindContext.of(List.of(), context));
+    return ShownQuery.in(context);
   }
 
   @Override
@@ -127,13 +129,13 @@ public final class SqlPlanner implements StatementPlanner {
 
   @Override
   public void checkWritable(ViewEntry view, PlanningContext context) {
-    TableExpressionBinder.checkWritable(view, BindContext.of(List.of(), context));
+    ViewTarget.checkWritable(view, Binder.withoutParameters(context));
   }
 
   @Override
   public TableExpressions tableExpressions(TableEntry table, PlanningContext context) {
     TableExpressionBinder.TableRex bound =
-        TableExpressionBinder.bind(table, BindContext.of(List.of(), context));
+        TableExpressionBinder.bind(table, Binder.withoutParameters(context));
     var defaults = new ArrayList<@Nullable Expr>();
     for (RexNode value : bound.defaults()) {
       defaults.add(
@@ -156,98 +158,97 @@ public final class SqlPlanner implements StatementPlanner {
   @Override
   public @Nullable Expr columnDefault(
       TableEntry table, ColumnEntry column, PlanningContext context) {
-    return TableExpressionBinder.loweredDefault(table, column, BindContext.of(List.of(), context));
+    return TableExpressionBinder.loweredDefault(table, column, Binder.withoutParameters(context));
   }
 
   @Override
   public TableTarget insertTarget(
       Relation relation, TableEntry table, List<Integer> given, PlanningContext context) {
-    return TableExpressionBinder.insertTarget(
-        relation, table, given, BindContext.of(List.of(), context));
+    return WriteTarget.ofCopy(Binder.withoutParameters(context), relation, table, given);
   }
 
   @Override
   public String storedWhen(Relation table, Expression written, PlanningContext context) {
-    return RowConditions.storedWhen(table, written, BindContext.of(List.of(), context));
+    return RowConditions.storedWhen(table, written, Binder.withoutParameters(context));
   }
 
   @Override
   public Expr when(Relation table, String sql, PlanningContext context) {
     return RowConditions.when(
-        table, sql, BindContext.of(List.of(), context.ofCatalog(table.schemaOid())));
+        table, sql, Binder.withoutParameters(context.ofCatalog(table.schemaOid())));
   }
 
   @Override
   public Expr copyCondition(Relation table, Expression where, PlanningContext context) {
-    return RowConditions.ofCopy(table, where, BindContext.of(List.of(), context));
+    return RowConditions.ofCopy(table, where, Binder.withoutParameters(context));
   }
 
   @Override
   public void checkWritten(TableEntry table, WrittenExpressions written, PlanningContext context) {
     TableExpressionBinder.checkWritten(
-        table, written.defaults(), written.checks().values(), BindContext.of(List.of(), context));
+        table, written.defaults(), written.checks().values(), Binder.withoutParameters(context));
   }
 
   @Override
   public TableEntry typed(TableEntry table, WrittenExpressions written, PlanningContext context) {
-    return StoredExpressions.typed(table, written, BindContext.of(List.of(), context));
+    return StoredExpressions.typed(table, written, Binder.withoutParameters(context));
   }
 
   @Override
   public IndexExpression indexExpression(
       TableEntry table, Expression written, boolean isPredicate, PlanningContext context) {
     return StoredExpressions.ofIndex(
-        table, written, isPredicate, BindContext.of(List.of(), context));
+        table, written, isPredicate, Binder.withoutParameters(context));
   }
 
   @Override
   public IndexExpression partitionExpression(
       TableEntry table, Expression written, int position, PlanningContext context) {
     return StoredExpressions.ofPartitionKey(
-        table, written, position, BindContext.of(List.of(), context));
+        table, written, position, Binder.withoutParameters(context));
   }
 
   @Override
   public Expr partitionBound(ColumnEntry key, Expression written, PlanningContext context) {
-    return StoredExpressions.ofPartitionBound(key, written, BindContext.of(List.of(), context));
+    return StoredExpressions.ofPartitionBound(key, written, Binder.withoutParameters(context));
   }
 
   @Override
   public void checkPolicy(TableEntry table, Expression written, PlanningContext context) {
-    StoredExpressions.checkPolicy(table, written, BindContext.of(List.of(), context));
+    StoredExpressions.checkPolicy(table, written, Binder.withoutParameters(context));
   }
 
   @Override
   public void checkArgument(Expression written, PlanningContext context) {
-    StoredExpressions.checkArgument(written, BindContext.of(List.of(), context));
+    StoredExpressions.checkArgument(written, Binder.analysis(context));
   }
 
   @Override
   public SqlType transformType(TableEntry table, Expression written, PlanningContext context) {
-    return StoredExpressions.typeOfTransform(table, written, BindContext.of(List.of(), context));
+    return StoredExpressions.typeOfTransform(table, written, Binder.withoutParameters(context));
   }
 
   @Override
   public String parameterDefault(Expression written, SqlType type, PlanningContext context) {
-    return StoredExpressions.ofParameter(written, type, BindContext.of(List.of(), context));
+    return StoredExpressions.ofParameter(written, type, Binder.withoutParameters(context));
   }
 
   @Override
   public Expr conversion(SqlType source, SqlType target, int typmod, PlanningContext context) {
     ValueConversion conversion =
-        ValueConversion.of(source, target, typmod, BindContext.of(List.of(), context));
+        ValueConversion.of(source, target, typmod, Binder.withoutParameters(context));
     return RowExpressions.lower(List.of(conversion.value()), conversion.rex(), context.catalog())
         .getFirst();
   }
 
   @Override
   public boolean isAssignable(SqlType source, SqlType target, PlanningContext context) {
-    return ValueConversion.isPossible(source, target, BindContext.of(List.of(), context));
+    return ValueConversion.isPossible(source, target, Binder.withoutParameters(context));
   }
 
   @Override
   public CalledFunction function(List<String> name, List<SqlType> types, PlanningContext context) {
-    return FunctionOfTypes.find(name, types, BindContext.of(List.of(), context));
+    return FunctionOfTypes.find(name, types, Binder.withoutParameters(context));
   }
 
   @Override

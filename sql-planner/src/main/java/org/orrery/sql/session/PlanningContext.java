@@ -43,6 +43,11 @@ public record PlanningContext(
     return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, names, isCursor);
   }
 
+  /** This context without what the statement brings: its CALL, its variables and its cursor. */
+  public PlanningContext withoutStatement() {
+    return new PlanningContext(catalog, searchPath, reader, evaluation);
+  }
+
   /** This context for another role. */
   public PlanningContext as(RowReader other) {
     return new PlanningContext(

@@ -14,13 +14,14 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.session.PlanningContext;
 
 class BinderTest {
 
-  private static final BindContext CONTEXT = new FakeCatalog().context();
+  private static final PlanningContext CONTEXT = new FakeCatalog().context();
 
   private static BoundStatement bind(String sql) {
-    return Binder.bind(PgParser.parse(sql).getFirst().statement(), CONTEXT);
+    return Binder.bind(PgParser.parse(sql).getFirst().statement(), List.of(), CONTEXT);
   }
 
   /** Columns and parameters, or the error, as the golden file writes them. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.builtin.BuiltinFunctions;
@@ -20,7 +19,9 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.session.PlanningContext;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -217,19 +218,12 @@ public final class FakeCatalog extends CatalogDouble {
         column.number(), column.name(), column.type().kind(), column.isNotNull(), null);
   }
 
-  /** A context for the server's own statements against this catalog, with inferred parameters. */
-  public BindContext context() {
-    return new BindContext(
+  /** A context for the server's own statements against this catalog. */
+  public PlanningContext context() {
+    return new PlanningContext(
         this,
         new SearchPath(List.of(PG_CATALOG, PUBLIC)),
-        List.of(),
-        true,
-        FormatSettings.DEFAULT,
-        "db",
         RowReader.SERVER,
-        -1,
-        null,
-        false,
-        () -> {});
+        StatelessContext.INSTANCE);
   }
 }

@@ -28,7 +28,8 @@ class PlanTest {
       table -> table.name().equals("cpu") ? 1_000_000 : table.name().equals("t") ? 1_000 : 10;
 
   private static PhysicalPlan plan(String sql) {
-    var bound = Binder.bind(PgParser.parse(sql).getFirst().statement(), CATALOG.context());
+    var bound =
+        Binder.bind(PgParser.parse(sql).getFirst().statement(), List.of(), CATALOG.context());
     return new Planner(ROWS).plan(bound.rel(), CATALOG);
   }
 

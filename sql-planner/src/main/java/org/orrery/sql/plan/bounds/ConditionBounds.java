@@ -62,12 +62,13 @@ public final class ConditionBounds {
   /** Adds the bounds of a conjunct that only the start of an execution can tell. */
   public void addOptional(Expr conjunct, List<ScanIndexes.OptionalBounds> optional) {
     ImpliedBounds.switched(conjunct).forEach(or -> addSwitched(or, optional));
-    Prefix prefix = conjunct instanceof Expr.Call call ? Prefix.of(call.function()) : null;
+    PrefixCondition prefix =
+        conjunct instanceof Expr.Call call ? PrefixCondition.of(call.function()) : null;
     if (prefix == null || !isFixed(conjunct)) {
       return;
     }
     List<Expr> sides = Exprs.children(conjunct);
-    if (prefix == Prefix.JSONB_EQUALS) {
+    if (prefix == PrefixCondition.JSONB_EQUALS) {
       addEdges(prefix, sides, optional);
       addEdges(prefix, sides.reversed(), optional);
     } else if (!(sides.getLast() instanceof Expr.Constant)) {
@@ -81,7 +82,7 @@ public final class ConditionBounds {
   }
 
   private void addEdges(
-      Prefix prefix, List<Expr> sides, List<ScanIndexes.OptionalBounds> optional) {
+      PrefixCondition prefix, List<Expr> sides, List<ScanIndexes.OptionalBounds> optional) {
     Expr least = prefix.edge(sides.getLast(), false);
     Expr greatest = prefix.edge(sides.getLast(), true);
     var bounds = new ArrayList<Bound>();
@@ -197,7 +198,7 @@ public final class ConditionBounds {
     }
     String pattern = new String(bytes, StandardCharsets.UTF_8);
     if (function.name().equals("textregexeq") || function.name().equals("nameregexeq")) {
-      byte[] only = Prefix.onlyMatch(pattern);
+      byte[] only = PrefixCondition.onlyMatch(pattern);
       if (only != null) {
         Expr value = new Expr.Constant(only, type);
         addBound(operands.getFirst(), Comparison.EQUAL, value, bounds);
@@ -211,14 +212,15 @@ public final class ConditionBounds {
       addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, operands.get(1), bounds);
       addBound(operands.getFirst(), Comparison.LESS, above, bounds);
     }
-    Prefix prefix = Prefix.of(function);
-    String start = prefix == null || prefix == Prefix.JSONB_EQUALS ? "" : prefix.in(pattern);
+    PrefixCondition prefix = PrefixCondition.of(function);
+    String start =
+        prefix == null || prefix == PrefixCondition.JSONB_EQUALS ? "" : prefix.in(pattern);
     if (!start.isEmpty()) {
-      Expr low = new Expr.Constant(Prefix.utf8(start), type);
+      Expr low = new Expr.Constant(PrefixCondition.utf8(start), type);
       addBound(operands.getFirst(), Comparison.GREATER_OR_EQUAL, low, bounds);
-      String high = Prefix.after(start);
+      String high = PrefixCondition.after(start);
       if (high != null) {
-        Expr above = new Expr.Constant(Prefix.utf8(high), type);
+        Expr above = new Expr.Constant(PrefixCondition.utf8(high), type);
         addBound(operands.getFirst(), Comparison.LESS, above, bounds);
       }
     }
@@ -321,7 +323,7 @@ public final class ConditionBounds {
     boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.ANY;
     boolean isKnown = isEquality ? ScanOrder.isFound(type) : ScanOrder.isRanged(type);
     isKnown |= comparison == Comparison.EQUAL && isPlainArray(type);
-    isKnown |= type == BuiltinTypes.JSONB && Prefix.isEdge(value);
+    isKnown |= type == BuiltinTypes.JSONB && PrefixCondition.isEdge(value);
     Expr comparable = isKnown ? comparable(type, comparison, value) : null;
     if (comparable != null) {
       bounds.add(new Bound(column, comparison, comparable));

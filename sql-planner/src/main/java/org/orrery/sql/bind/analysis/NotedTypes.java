@@ -1,0 +1,178 @@
+package org.orrery.sql.bind.analysis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.RoutineEntry;
+import org.orrery.sql.parser.ast.Expression;
+
+/** The types that the binder has found in a text that is to be stored or shown. */
+public final class NotedTypes {
+
+  private final Analysis analysis;
+  private final IdentityHashMap<Expression, Bound> values = new IdentityHashMap<>();
+  private final IdentityHashMap<Expression.FunctionCall, Arguments> calls = new IdentityHashMap<>();
+
+  /**
+   * The types that strings and NULL are taken for, by place: long lists make their literals anew.
+   */
+  private final Map<Integer, SqlType> literals = new HashMap<>();
+
+  /** The composite types that rows are converted to without a cast, by place. */
+  private final Map<Integer, SqlType> rows = new HashMap<>();
+
+  /**
+   * What a function takes.
+   *
+   * @param types in the order of the call's arguments, with no polymorphic type left
+   * @param variadicFrom the first argument that goes into an array; -1 for none
+   */
+  public record Arguments(List<SqlType> types, int variadicFrom) {}
+
+  NotedTypes(Analysis analysis) {
+    this.analysis = analysis;
+  }
+
+  void note(Expression expression, Bound value) {
+    if (!isLiteral(expression)) {
+      values.put(expression, value);
+    }
+  }
+
+  /** Notes a literal's type, unless a modifier says how to read it. */
+  void note(Bound.Literal literal, SqlType type, int typmod) {
+    if (typmod >= 0 || type == BuiltinTypes.UNKNOWN) {
+      literals.remove(literal.position());
+    } else {
+      literals.put(literal.position(), type);
+    }
+  }
+
+  /** Notes the type that a row is converted to, unless a cast to it could cut a field short. */
+  void note(Bound.Row row, SqlType type) {
+    if (row.position() >= 0 && !hasModifiers(type)) {
+      rows.put(row.position(), type);
+    }
+  }
+
+  private boolean hasModifiers(SqlType type) {
+    return type.attributes().stream()
+        .anyMatch(
+            each ->
+                each.typmod() >= 0
+                    || DomainRules.declared(analysis, each).isConstrained()
+                    || hasModifiers(each.type()));
+  }
+
+  /** The type that a row is converted to; null for a row that stays a record. */
+  @Nullable SqlType converted(Expression.Row row) {
+    return rows.get(row.position());
+  }
+
+  /** Notes a call; {@code inputs} are in the order of the function's parameters. */
+  public void note(
+      Expression.FunctionCall call, FunctionResolver.Match match, List<SqlType> inputs) {
+    int given = (int) match.arguments().stream().filter(i -> i != FunctionResolver.DEFAULT).count();
+    var resolved =
+        new FunctionResolver.Match(
+            match.function(), inputs, match.arguments(), match.variadicFrom());
+    var taken = new ArrayList<>(resolved.givenTypes(given));
+    List<SqlType> declared = match.givenTypes(given);
+    var written = new ArrayList<Expression>();
+    call.arguments().forEach(each -> written.add(each.value()));
+    if (call.withinGroup()) {
+      call.orderBy().forEach(each -> written.add(each.expression()));
+    }
+    List<@Nullable Bound> bound = new ArrayList<>();
+    written.forEach(each -> bound.add(value(each)));
+    boolean keepsDomain = DomainRules.sharedDomain(declared, bound) != null;
+    for (int i = 0; i < Math.min(given, written.size()); i++) {
+      // A value stays of its domain where any element will do, or where that domain is declared.
+      SqlType own = declared(written.get(i));
+      boolean takesAny =
+          declared.get(i) == BuiltinTypes.ANYELEMENT
+              || declared.get(i) == BuiltinTypes.ANYNONARRAY
+              || (keepsDomain && Polymorphism.isPolymorphic(declared.get(i)));
+      if (own != null && own.isConstrained() && (takesAny || isDeclared(match, i, own))) {
+        taken.set(i, own);
+      }
+    }
+    calls.put(call, new Arguments(taken, match.variadicFrom()));
+  }
+
+  /** Whether a routine declares a type for the parameter that an argument of its call goes to. */
+  private boolean isDeclared(FunctionResolver.Match match, int argument, SqlType type) {
+    RoutineEntry routine = analysis.catalog.routine(match.function().oid());
+    int parameter = match.arguments().indexOf(argument);
+    return routine != null
+        && parameter >= 0
+        && parameter < routine.arguments().size()
+        && routine.arguments().get(parameter).type().oid() == type.oid();
+  }
+
+  private static boolean isLiteral(Expression expression) {
+    return expression instanceof Expression.StringLiteral
+        || expression instanceof Expression.NullLiteral
+        || isNumber(expression);
+  }
+
+  /** Whether an expression is a number, with or without a minus. */
+  public static boolean isNumber(Expression expression) {
+    return expression instanceof Expression.IntegerLiteral
+        || expression instanceof Expression.NumericLiteral
+        || (expression instanceof Expression.OperatorCall call && call.isNegativeNumber());
+  }
+
+  /** What an expression was bound to; null when the binder has only looked at its parts. */
+  public @Nullable Bound value(Expression expression) {
+    return isLiteral(expression)
+        ? analysis.binders.expression(Scope.inside(analysis, null), Clause.SELECT, expression)
+        : values.get(expression);
+  }
+
+  /** An expression's own type, which may be {@code unknown}; null when it was not bound. */
+  public @Nullable SqlType of(Expression expression) {
+    Bound value = value(expression);
+    return value == null ? null : value.type();
+  }
+
+  /** An expression's domain, else its type; null when it was not bound. */
+  public @Nullable SqlType declared(Expression expression) {
+    return value(expression) instanceof Bound.Value value ? value.declared() : of(expression);
+  }
+
+  /** The type that a string or NULL is taken for; null when nothing has asked for one. */
+  public @Nullable SqlType taken(Expression literal) {
+    return literals.get(literal.position());
+  }
+
+  /** Leaves a literal without a type. */
+  void forget(Expression literal) {
+    literals.remove(literal.position());
+  }
+
+  /** What a call's function takes; null for a conversion that is written like a call. */
+  public @Nullable Arguments arguments(Expression.FunctionCall call) {
+    return calls.get(call);
+  }
+
+  /** The type in which several expressions meet; null when there is none. */
+  public @Nullable SqlType common(List<Expression> expressions) {
+    var known = new ArrayList<SqlType>();
+    for (Expression each : expressions) {
+      SqlType type = of(each);
+      if (type == null) {
+        return null;
+      }
+      if (type != BuiltinTypes.UNKNOWN) {
+        known.add(type);
+      }
+    }
+    return known.isEmpty() ? BuiltinTypes.TEXT : UnionTypes.commonOrNull(analysis.coercion, known);
+  }
+}

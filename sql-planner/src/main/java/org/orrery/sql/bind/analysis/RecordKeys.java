@@ -1,0 +1,226 @@
+package org.orrery.sql.bind.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.function.FunctionDef.OutputColumn;
+
+/**
+ * Records have no collation, but their fields have: such a record compares as one of sort keys. So
+ * does an anonymous record with an enum or a user's range, of which it holds only the text.
+ */
+public final class RecordKeys {
+
+  private RecordKeys() {}
+
+  /**
+   * What stands for a record, or an array of records, in a comparison; the value itself if its
+   * bytes can.
+   *
+   * @param written the expression that gave the value
+   */
+  static RexNode of(Analysis analysis, RexNode value, RexNode written, SqlKind comparison) {
+    return of(analysis, value, written, comparison, false);
+  }
+
+  /** Whether values of a type are records or arrays of records. */
+  public static boolean holdsRows(SqlType type) {
+    return elementOf(type).isRow();
+  }
+
+  private static SqlType elementOf(SqlType type) {
+    return type.isArray() ? Objects.requireNonNull(type.element()).base() : type;
+  }
+
+  /** A value, with the fields of its records if their order depends on them. */
+  public static RexNode shaped(Analysis analysis, RexNode result, List<OutputColumn> fields) {
+    return needKeys(fields)
+        ? analysis.form(
+            new PgForm.Shaped(fields), PgRelType.typeOf(result.getType()), List.of(result))
+        : result;
+  }
+
+  /** Whether anonymous records of these fields may be ordered otherwise than their bytes say. */
+  static boolean needKeys(List<OutputColumn> fields) {
+    return fields.stream()
+        .anyMatch(
+            each ->
+                each.collationOid() != 0
+                    || placesOf(each.type()) != null
+                    || isUsersRange(each.type())
+                    || elementOf(each.type()).variety() == SqlType.Variety.COMPOSITE
+                    || needKeys(each.fields()));
+  }
+
+  /**
+   * As {@link #of(Analysis, RexNode, RexNode, SqlKind)}.
+   *
+   * @param isField whether the value lies in an anonymous record, which forgets its type
+   */
+  private static RexNode of(
+      Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
+    SqlType type = PgRelType.typeOf(value.getType());
+    if (!holdsRows(type)) {
+      return value;
+    } else if (type.isRow()) {
+      return ofRow(analysis, value, written, comparison, isField);
+    }
+    RexNode element = analysis.rex.makeInputRef(analysis.relType(elementOf(type)), 0);
+    RexNode like =
+        type == BuiltinTypes.RECORD_ARRAY
+            ? ofShape(analysis, Composites.shape(written, analysis.collations))
+            : element;
+    RexNode key = ofRow(analysis, element, like, comparison, isField);
+    return key.equals(element)
+        ? value
+        : analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(value));
+  }
+
+  private static RexNode ofRow(
+      Analysis analysis, RexNode value, RexNode written, SqlKind comparison, boolean isField) {
+    List<RexNode> fields = comparedFields(analysis, written);
+    boolean isAnonymous = isField || PgRelType.typeOf(value.getType()) == BuiltinTypes.RECORD;
+    boolean isOrdered = comparison != SqlKind.EQUALS && comparison != SqlKind.NOT_EQUALS;
+    boolean hasTexts = false;
+    var keys = new ArrayList<RexNode>();
+    boolean hasKeys = false;
+    for (RexNode each : fields) {
+      SqlType type = PgRelType.typeOf(each.getType());
+      RexNode field = analysis.call(Composites.selector(keys.size(), type), type, List.of(value));
+      RexNode key =
+          holdsRows(type)
+              ? of(analysis, field, each, comparison, isAnonymous)
+              : analysis.collations.compared(field, analysis.collations.of(each), comparison);
+      hasKeys |= !key.equals(field);
+      RexNode ordered = isOrdered ? inOrder(analysis, field, type) : null;
+      hasTexts |= ordered != null;
+      keys.add(ordered == null ? key : ordered);
+    }
+    if (hasKeys && !isAnonymous) {
+      // The record of keys is anonymous, so the enums in its inner records need keys too.
+      return ofRow(analysis, value, written, comparison, true);
+    }
+    return hasKeys || (hasTexts && isAnonymous)
+        ? unlessNull(
+            analysis, value, analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, keys))
+        : value;
+  }
+
+  /** What is ordered like a field that an anonymous record holds as a text; else null. */
+  private static @Nullable RexNode inOrder(Analysis analysis, RexNode field, SqlType type) {
+    SqlType places = placesOf(type);
+    if (!isUsersRange(type)) {
+      return places == null ? null : analysis.relabel(field, places);
+    }
+    // An empty range comes first, then one without a lower bound. A missing upper bound is NULL.
+    List<Bound> range = List.of(Bound.Value.of(field));
+    var parts = new ArrayList<RexNode>();
+    for (String name :
+        List.of("isempty", "lower_inf", "lower", "lower_inc", "upper", "upper_inc")) {
+      RexNode part = analysis.binders.call(analysis, List.of("pg_catalog", name), range).rex();
+      boolean isTrueFirst = name.equals("isempty") || name.startsWith("lower_");
+      parts.add(isTrueFirst ? analysis.logic(SqlStdOperatorTable.NOT, List.of(part)) : part);
+    }
+    RexNode row = analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, parts);
+    return unlessNull(analysis, field, of(analysis, row, row, SqlKind.LESS_THAN));
+  }
+
+  private static boolean isUsersRange(SqlType type) {
+    return type.variety() == SqlType.Variety.RANGE && type.isDefined();
+  }
+
+  /** The type that shows an enum, or an array of enums, as places in its order; else null. */
+  private static @Nullable SqlType placesOf(SqlType type) {
+    SqlType element = type.isArray() ? type.element() : null;
+    if ((element == null ? type : element).variety() != SqlType.Variety.ENUM) {
+      return null;
+    }
+    return element == null ? BuiltinTypes.INT8 : BuiltinTypes.INT8_ARRAY;
+  }
+
+  /** A record that is made of the fields of another, and is NULL when the other is. */
+  public static RexNode unlessNull(Analysis analysis, RexNode original, RexNode made) {
+    return analysis.rex.makeCall(
+        analysis.relType(BuiltinTypes.RECORD),
+        SqlStdOperatorTable.CASE,
+        List.of(
+            analysis.rex.makeCall(SqlStdOperatorTable.IS_NOT_NULL, original),
+            made,
+            analysis.constant(BuiltinTypes.RECORD, null)));
+  }
+
+  /**
+   * Whichever of two compared values says what the fields of both are. Null when they hold no
+   * records, or when their fields are known to differ, which the plain comparison reports.
+   */
+  static @Nullable RexNode model(Analysis analysis, RexNode left, RexNode right) {
+    SqlType type = elementOf(PgRelType.typeOf(left.getType()));
+    if (!type.isRow() || elementOf(PgRelType.typeOf(right.getType())).oid() != type.oid()) {
+      return null;
+    } else if (type != BuiltinTypes.RECORD) {
+      return analysis.constant(type, null);
+    }
+    List<OutputColumn> first = Composites.shape(left, analysis.collations);
+    List<OutputColumn> second = Composites.shape(right, analysis.collations);
+    if (!first.isEmpty() && !second.isEmpty() && Composites.common(first, second).isEmpty()) {
+      return null;
+    }
+    return needKeys(first) ? left : right;
+  }
+
+  /** What stands for the expression of a record of which only the fields' types are known. */
+  static RexNode ofShape(Analysis analysis, List<OutputColumn> shape) {
+    List<RexNode> fields =
+        shape.stream()
+            .map(
+                each ->
+                    analysis.collations.field(
+                        analysis.constant(each.type(), null), each, OrreryException.NO_POSITION))
+            .toList();
+    return analysis.form(new PgForm.RowOf(List.of()), BuiltinTypes.RECORD, fields);
+  }
+
+  /**
+   * The {@link #fields}, also of a record that needs keys and that a subquery or a function has
+   * made.
+   */
+  private static List<RexNode> comparedFields(Analysis analysis, RexNode record) {
+    List<RexNode> fields = fields(analysis, record);
+    List<OutputColumn> shape =
+        fields.isEmpty() ? Composites.shape(record, analysis.collations) : List.of();
+    return needKeys(shape) ? fields(analysis, ofShape(analysis, shape)) : fields;
+  }
+
+  private static List<RexNode> selected(Analysis analysis, RexNode record) {
+    int nowhere = OrreryException.NO_POSITION;
+    var whole = new Bound.Value(record, PgRelType.typeOf(record.getType()), -1, nowhere);
+    return Composites.expand(analysis, whole, nowhere).stream()
+        .map(field -> analysis.coercion.value(field.value()).rex())
+        .toList();
+  }
+
+  /** The list is empty unless the value is a record with known fields. */
+  public static List<RexNode> fields(Analysis analysis, RexNode record) {
+    if (!(record.getType() instanceof PgRelType type)) {
+      return List.of();
+    }
+    if (type.type().variety() == SqlType.Variety.COMPOSITE) {
+      return selected(analysis, record);
+    }
+    return record instanceof RexCall call
+            && call.getOperator() instanceof PgForm form
+            && form.form() instanceof PgForm.RowOf
+        ? call.getOperands()
+        : List.of();
+  }
+}

@@ -1,0 +1,252 @@
+package org.orrery.sql.bind.analysis;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.bind.analysis.Namespace.Column;
+import org.orrery.sql.bind.analysis.Namespace.Item;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.ast.SelectStatement.LockStrength;
+import org.orrery.sql.parser.ast.SelectStatement.LockWait;
+import org.orrery.sql.parser.ast.SelectStatement.LockingClause;
+import org.orrery.sql.privilege.Privilege;
+import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.RowWait;
+import org.orrery.storage.api.lock.LockMode;
+
+/**
+ * FOR UPDATE and its relatives of one SELECT: which tables of FROM are locked, and how. A locked
+ * table is scanned with the names of its rows, which are an item of FROM that no query can name.
+ */
+public final class RowLocking {
+
+  /** How the rows of a table of FROM are locked. */
+  private record Locked(TableEntry table, RowLock lock, RowWait policy) {}
+
+  private final Analysis analysis;
+  private final List<LockingClause> clauses;
+  private final List<Locked> tables = new ArrayList<>();
+  private final Set<String> names = new HashSet<>();
+
+  public RowLocking(Analysis analysis, List<LockingClause> clauses) {
+    this.analysis = analysis;
+    this.clauses = clauses;
+  }
+
+  /** {@code FOR UPDATE} or the like, as the first clause has it. */
+  private static String shown(LockingClause clause) {
+    return RowLock.valueOf(clause.strength().name()).sql();
+  }
+
+  /** Refuses the clauses beside something that has no rows of a table. */
+  public static void refuse(List<LockingClause> clauses, String beside) {
+    if (!clauses.isEmpty()) {
+      throw OrreryException.notSupported(
+          "%s is not allowed with %s", shown(clauses.getFirst()), beside);
+    }
+  }
+
+  /** The clause that holds for an item of FROM: the strictest of all; null for none. */
+  public @Nullable LockingClause of(@Nullable String name) {
+    LockingClause strictest = null;
+    if (name != null) {
+      names.add(name);
+    }
+    for (LockingClause clause : clauses) {
+      if (!clause.of().isEmpty() && clause.of().stream().noneMatch(of -> of.name().equals(name))) {
+        continue;
+      }
+      strictest =
+          strictest == null
+              ? new LockingClause(
+                  clause.strength(), List.of(), clause.lockWait(), clause.position())
+              : new LockingClause(
+                  stronger(strictest.strength(), clause.strength()),
+                  List.of(),
+                  stricter(strictest.lockWait(), clause.lockWait()),
+                  clause.position());
+    }
+    return strictest;
+  }
+
+  /** Whether the rows of a table of FROM are locked; it is scanned with their names then. */
+  public boolean covers(String name, TableEntry table) {
+    LockingClause clause = of(name);
+    if (clause == null) {
+      return false;
+    }
+    if (analysis.catalog.materializedView(table.oid()) != null) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE, "cannot lock rows in materialized view \"%s\"", table.name());
+    }
+    analysis.depend(table.oid(), LockMode.ROW_SHARE);
+    analysis.accesses.needs(table, Privilege.UPDATE);
+    RowLock lock = RowLock.valueOf(clause.strength().name());
+    tables.add(new Locked(table, lock, RowWait.valueOf(clause.lockWait().name())));
+    return true;
+  }
+
+  /**
+   * Takes over the locks of a query in FROM, so that only rows are locked which this query finds.
+   *
+   * @param rel the query
+   * @param locks the tables, and where the names of their rows are among the query's columns
+   * @return items with these names
+   */
+  public List<Item> take(RelNode rel, List<LockRowsRel.Table> locks) {
+    var items = new ArrayList<Item>();
+    for (LockRowsRel.Table each : locks) {
+      if (analysis.catalog.relation(each.schema().tableOid()) instanceof TableEntry table) {
+        tables.add(new Locked(table, each.lock(), each.policy()));
+        items.add(
+            rowIds(
+                table,
+                analysis.rex.makeInputRef(rel, each.column()),
+                analysis.rex.makeInputRef(rel, each.column() + 1)));
+      }
+    }
+    return items;
+  }
+
+  /**
+   * Whether the clause covers a table that stands for several, whose rows lie in {@code tables}.
+   */
+  public boolean covers(String name, TableEntry root, List<TableEntry> all) {
+    if (!covers(name, root)) {
+      return false;
+    }
+    Locked locked = tables.removeLast();
+    for (TableEntry each : all) {
+      analysis.depend(each.oid(), LockMode.ROW_SHARE);
+      tables.add(new Locked(each, locked.lock(), locked.policy()));
+    }
+    return true;
+  }
+
+  private static LockStrength stronger(LockStrength a, LockStrength b) {
+    return a.compareTo(b) < 0 ? b : a;
+  }
+
+  /** When several clauses name a table, NOWAIT wins, then SKIP LOCKED. */
+  private static LockWait stricter(LockWait a, LockWait b) {
+    if (a == LockWait.NOWAIT || b == LockWait.NOWAIT) {
+      return LockWait.NOWAIT;
+    }
+    return a == LockWait.SKIP_LOCKED ? a : b;
+  }
+
+  /** Refuses a clause that names an item of FROM which has no rows to lock. */
+  public void refuseNamed(@Nullable String name, String kind) {
+    if (name == null) {
+      return;
+    }
+    names.add(name);
+    for (LockingClause clause : clauses) {
+      for (QualifiedName of : clause.of()) {
+        if (of.name().equals(name)) {
+          throw OrreryException.notSupported("%s cannot be applied to %s", shown(clause), kind)
+              .at(of.position());
+        }
+      }
+    }
+  }
+
+  /** Whether an item holds the names of locked rows. */
+  public static boolean isRowIds(Item item) {
+    return !item.isNameVisible()
+        && !item.columns().isEmpty()
+        && item.columns().getFirst().name().equals(Rels.CHUNK_COLUMN);
+  }
+
+  /** The item of FROM that holds the names of a scanned table's rows. */
+  public static Item rowIds(Analysis analysis, TableEntry table, RelNode scan) {
+    int width = table.columns().size();
+    return rowIds(
+        table, analysis.rex.makeInputRef(scan, width), analysis.rex.makeInputRef(scan, width + 1));
+  }
+
+  /**
+   * An item of FROM that holds row ids.
+   *
+   * @param chunk NULL for rows of other tables
+   */
+  public static Item rowIds(TableEntry table, RexNode chunk, RexNode row) {
+    var columns =
+        List.of(
+            new Column(Rels.CHUNK_COLUMN, chunk, BuiltinTypes.INT8, -1, 0, 0),
+            new Column(Rels.ROW_COLUMN, row, BuiltinTypes.INT8, -1, 0, 0));
+    return new Item(null, null, table, columns, false, false);
+  }
+
+  /** Refuses to lock rows that an outer join may lack. */
+  public void requireNone(List<Item> nullable) {
+    if (nullable.stream().anyMatch(RowLocking::isRowIds)) {
+      throw OrreryException.notSupported(
+          "%s cannot be applied to the nullable side of an outer join", shown(clauses.getFirst()));
+    }
+  }
+
+  /**
+   * Adds the names of locked rows to the columns of the query.
+   *
+   * @param items what FROM has
+   * @param targets the query's columns, to which two are added for each locked table
+   */
+  public List<LockRowsRel.Table> addRowIds(List<Item> items, List<Target> targets) {
+    requireKnownNames();
+    List<Item> found = items.stream().filter(RowLocking::isRowIds).toList();
+
+    var locks = new ArrayList<LockRowsRel.Table>();
+    for (int i = 0; i < found.size(); i++) {
+      Locked locked = tables.get(i);
+      locks.add(
+          new LockRowsRel.Table(
+              analysis.catalog.storageSchema(locked.table()),
+              targets.size(),
+              locked.lock(),
+              locked.policy()));
+      for (Column column : found.get(i).columns()) {
+        var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
+        targets.add(Target.of(column.name(), value));
+      }
+    }
+    return locks;
+  }
+
+  private void requireKnownNames() {
+    for (LockingClause clause : clauses) {
+      for (QualifiedName of : clause.of()) {
+        if (of.parts().size() > 1) {
+          throw OrreryException.of(
+                  SqlState.SYNTAX_ERROR,
+                  "%s must specify unqualified relation names",
+                  shown(clause))
+              .at(of.position());
+        }
+        if (!names.contains(of.name())) {
+          throw unknown(clause, of);
+        }
+      }
+    }
+  }
+
+  private static OrreryException unknown(LockingClause clause, @Nullable QualifiedName of) {
+    String name = of == null ? "" : of.name();
+    return OrreryException.of(
+            SqlState.UNDEFINED_TABLE,
+            "relation \"%s\" in %s clause not found in FROM clause",
+            name,
+            shown(clause))
+        .at(of == null ? clause.position() : of.position());
+  }
+}

@@ -1,0 +1,438 @@
+package org.orrery.sql.bind.analysis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.bind.analysis.Namespace.Column;
+import org.orrery.sql.bind.analysis.Namespace.Item;
+import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.ClusterNames;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ExtensionEntry;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.StoredFunction;
+import org.orrery.sql.catalog.StoredRelation;
+import org.orrery.sql.catalog.SystemRelation;
+import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.OperatorDef;
+import org.orrery.sql.parser.ColumnNames;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.OperatorName;
+import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.ast.QueryBody;
+import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.TargetItem;
+import org.orrery.sql.parser.ast.TypeName;
+import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
+
+/**
+ * What the names in a query mean, noted while it is bound, to write it as the catalog keeps it:
+ * relations as {@link StoredRelation}, functions with their schema, columns with their relation's
+ * name, stars as columns.
+ */
+public final class StoredNames implements NamesInQuery {
+
+  public final Analysis analysis;
+  private final IdentityHashMap<TableRef.Relation, Relation> relations = new IdentityHashMap<>();
+  private final IdentityHashMap<Expression.ColumnRef, List<List<String>>> columns =
+      new IdentityHashMap<>();
+
+  private final IdentityHashMap<Expression.FunctionCall, FunctionDef> functions =
+      new IdentityHashMap<>();
+
+  /** Conversions that are written like functions. */
+  private final IdentityHashMap<Expression.FunctionCall, SqlType> conversions =
+      new IdentityHashMap<>();
+
+  private final IdentityHashMap<Expression, OperatorDef> operators = new IdentityHashMap<>();
+
+  /** Calls that are written like columns: {@code t.f} for {@code f(t)}. */
+  private final IdentityHashMap<Expression, Expression.FunctionCall> columnCalls =
+      new IdentityHashMap<>();
+
+  /** Stars that are written like selections of fields: {@code (t).*} for {@code t.*}. */
+  private final IdentityHashMap<Expression, Expression.ColumnRef> stars = new IdentityHashMap<>();
+
+  /** Rows that have a cast. */
+  private final Set<Expression> castRows = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** Whether the names stand in a query, not in a table's expression. */
+  private boolean isOfQuery;
+
+  public final NotedTypes types;
+  public final NotedSources sources = new NotedSources();
+
+  public StoredNames(Analysis analysis) {
+    this.analysis = analysis;
+    this.types = new NotedTypes(analysis);
+  }
+
+  /**
+   * A query as the catalog keeps it.
+   *
+   * @throws org.orrery.base.error.OrreryException when it is not valid
+   */
+  public static String text(SelectStatement query, Analysis analysis) {
+    return Deparser.query(query, of(query, analysis));
+  }
+
+  /** Binds a query and notes what its names mean. */
+  public static StoredNames of(SelectStatement query, Analysis analysis) {
+    var names = new StoredNames(analysis);
+    names.isOfQuery = true;
+    analysis.storedNames = names;
+    var _ = analysis.binders.query(analysis, query, null);
+    return names;
+  }
+
+  /** Notes a literal's type. */
+  void note(Bound.Literal literal, SqlType type, int typmod) {
+    types.note(literal, type, typmod);
+  }
+
+  /** Notes what an expression is bound to. */
+  public void note(Scope scope, Expression expression, Bound value) {
+    types.note(expression, value);
+    if (expression instanceof Expression.ColumnRef reference && !columns.containsKey(reference)) {
+      sources.noteOther(scope, reference);
+    }
+    sources.noteRows(scope, expression);
+  }
+
+  /** Notes that what is written like a column is a call. */
+  public void noteCall(Expression written, Expression.FunctionCall call) {
+    if (!isOfQuery) {
+      throw OrreryException.notSupported(
+              "functions in column notation are not supported in stored expressions")
+          .at(written.position());
+    }
+    columnCalls.put(written, call);
+  }
+
+  /** Notes that what is written like a selection of fields is a star. */
+  public void noteStar(Expression written, Expression.ColumnRef star) {
+    stars.put(written, star);
+  }
+
+  public void note(TableRef.Relation reference, Relation relation) {
+    relations.put(reference, relation);
+  }
+
+  public void note(Expression.FunctionCall call, FunctionDef function) {
+    functions.put(call, function);
+  }
+
+  public void note(Expression.FunctionCall call, SqlType converted) {
+    conversions.put(call, converted);
+  }
+
+  /** The type that a call converts to; null for the call of a function. */
+  public @Nullable SqlType conversion(Expression.FunctionCall call) {
+    return conversions.get(call);
+  }
+
+  public void note(Expression call, OperatorDef operator) {
+    operators.put(call, operator);
+  }
+
+  /** Whether an operator is a user's or an extension's, so that the text must tell which it is. */
+  public static boolean isDroppable(OperatorDef operator) {
+    return operator.isUsers() || AvailableExtension.ofBuiltIn(operator.oid()) != null;
+  }
+
+  /** Users' operators are named by OID, extensions' operators with their schema. */
+  public OperatorName name(OperatorDef operator, OperatorName written) {
+    if (operator.isUsers()) {
+      return StoredFunction.name(operator);
+    }
+    AvailableExtension extension = AvailableExtension.ofBuiltIn(operator.oid());
+    ExtensionEntry created =
+        extension == null ? null : analysis.catalog.extension(extension.sqlName());
+    return created == null ? written : StoredFunction.name(created, operator);
+  }
+
+  /** The select list that names the results of a query; empty for VALUES. */
+  public static List<TargetItem> firstTargets(QueryBody body) {
+    QueryBody first = body;
+    while (true) {
+      switch (first) {
+        case QueryBody.Select select -> {
+          return select.targets();
+        }
+        case QueryBody.Values _ -> {
+          return List.of();
+        }
+        case QueryBody.SetOperation operation -> first = operation.left();
+        case QueryBody.Nested nested -> first = nested.query().body();
+      }
+    }
+  }
+
+  /** The type of one of a SELECT's {@code width} results; null where that is not known. */
+  public @Nullable SqlType columnType(SelectStatement query, int index, int width) {
+    SqlType type =
+        query.body() instanceof QueryBody.Select select && select.targets().size() == width
+            ? types.of(select.targets().get(index).expression())
+            : null;
+    return type == BuiltinTypes.UNKNOWN ? BuiltinTypes.TEXT : type;
+  }
+
+  /** Notes what a reference gives: one column, or all columns of a star. */
+  void note(Scope scope, Expression.ColumnRef reference, Item item, List<Column> given) {
+    List<List<String>> names = columns.computeIfAbsent(reference, _ -> new ArrayList<>());
+    if (!reference.star()) {
+      names.clear();
+      sources.note(scope, reference, item, given.getFirst());
+    } else {
+      sources.noteOther(scope, reference);
+    }
+    List<String> prefix = prefix(scope, item);
+    for (Column column : given) {
+      var name = new ArrayList<>(prefix);
+      name.add(column.name());
+      names.add(name);
+    }
+  }
+
+  /** The shortest name that means an item; none when only its columns have names. */
+  private static List<String> prefix(Scope scope, Item item) {
+    String name = item.name();
+    if (name == null || !item.isNameVisible()) {
+      return List.of();
+    }
+    String schema = item.schema();
+    for (List<String> each :
+        schema == null ? List.of(List.of(name)) : List.of(List.of(name), List.of(schema, name))) {
+      Scope.Found found = scope.itemOrNull(each);
+      if (found != null && found.item().equals(item)) {
+        return each;
+      }
+    }
+    return List.of();
+  }
+
+  @Override
+  public TableRef.Relation relation(TableRef.Relation written) {
+    Relation relation = relations.get(written);
+    SchemaEntry schema = relation == null ? null : analysis.catalog.schema(relation.schemaOid());
+    if (relation == null || schema == null) {
+      return written;
+    }
+    TableRef.Alias alias = written.alias();
+    int position = written.position();
+    if (relation instanceof SystemRelation
+        && AvailableExtension.ofBuiltIn(relation.oid()) == null) {
+      var name = new QualifiedName(List.of(schema.name(), relation.name()), position);
+      if (alias == null && !relation.name().equals(written.name().name())) {
+        // Columns are qualified by the name that was written, as for orrery.cluster.
+        alias = new TableRef.Alias(written.name().name(), List.of(), position);
+      }
+      return new TableRef.Relation(name, written.only(), alias, written.sample(), position);
+    }
+    var stored =
+        new StoredRelation(
+            relation.oid(),
+            relation.columns().stream().map(ColumnEntry::number).toList(),
+            alias == null ? schema.name() : null,
+            alias == null ? 0 : alias.columns().size());
+    var names = new ArrayList<String>(alias == null ? List.of() : alias.columns());
+    for (int i = names.size(); i < relation.columns().size(); i++) {
+      names.add(relation.columns().get(i).name());
+    }
+    return new TableRef.Relation(
+        stored.name(position),
+        written.only(),
+        new TableRef.Alias(alias == null ? relation.name() : alias.name(), names, position),
+        written.sample(),
+        position);
+  }
+
+  @Override
+  public Write inWith(Statement written) {
+    throw OrreryException.notSupported("views must not contain data-modifying statements in WITH");
+  }
+
+  /** With its type, so that it means the same in any session. */
+  @Override
+  public Expression literal(Expression.StringLiteral written) {
+    SqlType type = types.taken(written);
+    return type == null ? written : new StoredConstants(analysis).cast(written, type);
+  }
+
+  @Override
+  public Expression expression(Expression written) {
+    if (columnCalls.containsKey(written)) {
+      return columnCalls.get(written);
+    }
+    if (written instanceof Expression.TypeCast cast
+        && cast.operand() instanceof Expression.Row row) {
+      castRows.add(row);
+    }
+    SqlType composite = written instanceof Expression.Row row ? types.converted(row) : null;
+    if (composite != null && !castRows.contains(written)) {
+      // With its type, the row follows when the type gains or loses a field.
+      var row = (Expression.Row) written;
+      var copy = new Expression.Row(row.fields(), row.explicit(), row.position());
+      castRows.add(copy);
+      return new StoredConstants(analysis).cast(copy, composite);
+    }
+    List<Expression> untyped =
+        switch (written) {
+          case Expression.InList in -> in.values();
+          case Expression.Row row -> row.fields();
+          case Expression.NullTest test -> List.of(test.operand());
+          default -> List.of();
+        };
+    // Such strings are text by default, and PostgreSQL shows them with other types or none.
+    for (Expression value : untyped) {
+      if (value instanceof Expression.StringLiteral && types.taken(value) == BuiltinTypes.TEXT) {
+        types.forget(value);
+      }
+    }
+    if (written instanceof Expression.OperatorCall call && operators.containsKey(call)) {
+      return new Expression.OperatorCall(
+          name(operators.get(call), call.operator()), call.left(), call.right(), call.position());
+    }
+    OperatorDef operator = operators.get(written);
+    if (operator != null && written instanceof Expression.QuantifiedArray test) {
+      return new Expression.QuantifiedArray(
+          test.left(), name(operator, test.operator()), test.all(), test.array(), test.position());
+    } else if (operator != null && written instanceof Expression.QuantifiedSubquery test) {
+      return new Expression.QuantifiedSubquery(
+          test.left(), name(operator, test.operator()), test.all(), test.query(), test.position());
+    }
+    return written;
+  }
+
+  /** Users' collations are named by OID. */
+  @Override
+  public List<String> collation(List<String> written) {
+    return TextObjects.COLLATIONS.storedName(
+        TextObjects.COLLATIONS.require(analysis.catalog, analysis.searchPath(), written));
+  }
+
+  /** Users' functions are named by OID, extensions' functions with their schema. */
+  @Override
+  public List<String> function(Expression.FunctionCall written) {
+    FunctionDef function = functions.get(written);
+    List<String> stored = function == null ? null : StoredFunction.name(function);
+    if (stored != null) {
+      return stored;
+    }
+    SqlType converted = conversions.get(written);
+    if (converted != null && StoredConstants.isInAnySchema(converted)) {
+      return List.of(StoredConstants.typeName(converted));
+    }
+    return function == null || (function.schema().equals("pg_catalog") && !hasShortName(written))
+        ? written.name()
+        : List.of(function.schema(), function.name());
+  }
+
+  /** Whether a call names a built-in function as {@code orrery.x}, which a user may take later. */
+  private boolean hasShortName(Expression.FunctionCall written) {
+    FunctionDef function = functions.get(written);
+    return function != null
+        && function.name().equals(ClusterNames.PREFIX + written.name().getLast());
+  }
+
+  /** Users' types are named by OID. */
+  @Override
+  public TypeName type(TypeName written) {
+    SqlType type = new TypeResolver(analysis).find(written.names());
+    return type == null || !StoredConstants.isInAnySchema(type)
+        ? written
+        : new TypeName(
+            List.of("pg_catalog", StoredConstants.typeName(type)),
+            written.modifiers(),
+            written.arrayBounds(),
+            written.setOf(),
+            written.intervalFields(),
+            written.percentType(),
+            written.position());
+  }
+
+  private @Nullable List<List<String>> noted(Expression expression) {
+    return expression instanceof Expression.ColumnRef column ? columns.get(column) : null;
+  }
+
+  @Override
+  public Expression.ColumnRef column(Expression.ColumnRef written) {
+    List<List<String>> names = written.star() ? null : noted(written);
+    return names == null
+        ? written
+        : new Expression.ColumnRef(names.getFirst(), false, written.position());
+  }
+
+  @Override
+  public List<TargetItem> targets(TargetItem written) {
+    if (written.alias() == null && columnCalls.containsKey(written.expression())) {
+      return List.of(
+          new TargetItem(written.expression(), ColumnNames.of(written), written.position()));
+    }
+    boolean isRenamable =
+        written.alias() == null
+            && written.expression() instanceof Expression.FunctionCall call
+            && (StoredFunction.oid(function(call)) != 0 || hasShortName(call));
+    Expression bare =
+        written.expression() instanceof Expression.Collate collate
+            ? collate.operand()
+            : written.expression();
+    // A string gets a cast, which would give the result the name of a type.
+    if (isRenamable || (written.alias() == null && bare instanceof Expression.StringLiteral)) {
+      return List.of(
+          new TargetItem(written.expression(), ColumnNames.of(written), written.position()));
+    }
+    Expression.ColumnRef star = stars.get(written.expression());
+    if (star != null) {
+      return targets(new TargetItem(star, null, written.position()));
+    }
+    if (written.expression() instanceof Expression.FieldSelection all && all.isStar()) {
+      SqlType row = types.of(all.operand());
+      // Fields that the type gets later are not meant.
+      if (row != null && row.variety() == SqlType.Variety.COMPOSITE) {
+        return row.attributes().stream()
+            .map(each -> new Expression.FieldSelection(all.operand(), each.name(), all.position()))
+            .map(each -> new TargetItem(each, null, written.position()))
+            .toList();
+      }
+    }
+    boolean isStar = written.expression() instanceof Expression.ColumnRef column && column.star();
+    List<List<String>> names = isStar ? noted(written.expression()) : null;
+    return names == null || areAmbiguous(names)
+        ? List.of(written)
+        : names.stream()
+            .map(
+                name ->
+                    new TargetItem(
+                        new Expression.ColumnRef(name, false, written.position()),
+                        null,
+                        written.position()))
+            .toList();
+  }
+
+  /**
+   * Whether the columns of a star cannot be told apart by their names. Such a star stays: relations
+   * of a stored query show only the columns that they had.
+   */
+  private static boolean areAmbiguous(List<List<String>> names) {
+    Map<String, Long> counts =
+        names.stream().collect(Collectors.groupingBy(List::getLast, Collectors.counting()));
+    return new HashSet<>(names).size() < names.size()
+        || names.stream()
+            .anyMatch(name -> name.size() == 1 && counts.getOrDefault(name.getFirst(), 0L) > 1);
+  }
+}

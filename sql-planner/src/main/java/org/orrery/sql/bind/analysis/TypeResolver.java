@@ -1,0 +1,302 @@
+package org.orrery.sql.bind.analysis;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.LongVector;
+import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.Typmods;
+import org.orrery.data.time.IntervalTypmods;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.TypeName;
+
+/** Types as written to types with modifiers, in queries and in DDL. */
+public final class TypeResolver {
+
+  private static final int LENGTH_MAX = 10_485_760;
+  private static final int BITS_MAX = 83_886_080;
+
+  private final Catalog catalog;
+  private final SearchPath searchPath;
+
+  public TypeResolver(Analysis analysis) {
+    this(analysis.catalog, analysis.searchPath());
+  }
+
+  /** A resolver against a catalog and search path. */
+  public TypeResolver(Catalog catalog, SearchPath searchPath) {
+    this.catalog = catalog;
+    this.searchPath = searchPath;
+  }
+
+  /** A type with its modifier, -1 for none. */
+  public record TypeReference(SqlType type, int typmod) {}
+
+  /**
+   * The type a name means.
+   *
+   * @throws OrreryException {@code 42704} for an unknown type, {@code 22023} for a bad modifier, at
+   *     their places
+   */
+  public TypeReference resolve(TypeName name) {
+    if (name.percentType()) {
+      return ofColumn(name);
+    }
+    SqlType type = find(name.names());
+    if (type == null) {
+      requireSchemaOf(name.names(), catalog, name.position());
+      throw OrreryException.of(
+              SqlState.UNDEFINED_OBJECT,
+              "type \"%s%s\" does not exist",
+              String.join(".", name.names()),
+              "[]".repeat(name.arrayBounds().size()))
+          .at(name.position());
+    }
+    if (type.isShell()) {
+      throw OrreryException.of(
+              SqlState.UNDEFINED_OBJECT, "type \"%s\" is only a shell", type.name())
+          .at(name.position());
+    }
+    int typmod = typmod(type, name);
+    if (!name.arrayBounds().isEmpty()) {
+      type = Polymorphism.arrayOf(type, name.position());
+    }
+    return new TypeReference(type, typmod);
+  }
+
+  /** {@code [schema.]table.column%TYPE}. */
+  private TypeReference ofColumn(TypeName name) {
+    List<String> names = name.names();
+    if (names.size() < 2) {
+      throw OrreryException.of(
+              SqlState.SYNTAX_ERROR,
+              "improper %%TYPE reference (too few dotted names): %s",
+              name.name())
+          .at(name.position());
+    }
+    List<String> table = names.subList(0, names.size() - 1);
+    SchemaEntry.requireSchemaOf(table, catalog);
+    SchemaEntry schema =
+        table.size() < 2 ? null : searchPath.schema(catalog, table.get(table.size() - 2));
+    Relation relation =
+        schema == null
+            ? searchPath.relation(catalog, table.getLast())
+            : catalog.relation(schema.oid(), table.getLast());
+    if (relation == null) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_TABLE, "relation \"%s\" does not exist", String.join(".", table));
+    }
+    for (ColumnEntry column : relation.columns()) {
+      if (column.name().equals(name.name())) {
+        SqlType declared = catalog.type(column.declaredOid());
+        return new TypeReference(declared == null ? column.type() : declared, column.typmod());
+      }
+    }
+    throw ColumnErrors.undefined(name.name(), relation.name());
+  }
+
+  /** {@code 3F000}, at a place, when a name is qualified by a schema that is not there. */
+  static void requireSchemaOf(List<String> names, Catalog catalog, int position) {
+    try {
+      SchemaEntry.requireSchemaOf(names, catalog);
+    } catch (OrreryException e) {
+      throw e.at(position);
+    }
+  }
+
+  /** The type of a possibly qualified name, or null. */
+  public @Nullable SqlType find(List<String> names) {
+    String last = names.getLast();
+    if (last.startsWith(CatalogValue.STORED_TYPE_PREFIX)
+        && last.length() > 1
+        && last.chars().skip(1).allMatch(c -> c >= '0' && c <= '9')) {
+      return catalog.type(Integer.parseUnsignedInt(last.substring(1)));
+    }
+    if (names.size() > 1) {
+      SchemaEntry schema = searchPath.schema(catalog, names.get(names.size() - 2));
+      return schema == null ? null : catalog.type(schema.name(), last);
+    }
+    return searchPath.type(catalog, last);
+  }
+
+  private static int typmod(SqlType type, TypeName name) {
+    if (type == BuiltinTypes.INTERVAL) {
+      return interval(name);
+    }
+    if (name.modifiers().isEmpty()) {
+      return Typmods.NONE;
+    }
+    List<Integer> modifiers = integers(name);
+    return switch (type.name()) {
+      case "varchar" -> length(modifiers, "varchar", name.position());
+      case "bpchar" -> length(modifiers, "char", name.position());
+      case "bit", "varbit" -> bits(modifiers, type.name(), name.position());
+      case "numeric" -> numeric(modifiers, name.position());
+      case "time", "timetz" -> precision(modifiers, "TIME", name);
+      case "timestamp", "timestamptz" -> precision(modifiers, "TIMESTAMP", name);
+      default ->
+          throw OrreryException.of(
+                  SqlState.SYNTAX_ERROR,
+                  "type modifier is not allowed for type \"%s\"",
+                  TypeNames.format(type, -1))
+              .at(name.position());
+    };
+  }
+
+  private static int integer(String text, TypeName name) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    var value = new LongVector(1);
+    try {
+      BuiltinTypes.INT4
+          .codec()
+          .parseText(bytes, 0, bytes.length, Typmods.NONE, FormatSettings.DEFAULT, value, 0);
+    } catch (OrreryException e) {
+      throw e.at(name.position());
+    }
+    return (int) value.getLong(0);
+  }
+
+  private static List<Integer> integers(TypeName name) {
+    var values = new ArrayList<Integer>();
+    for (Expression modifier : name.modifiers()) {
+      String text =
+          switch (modifier) {
+            case Expression.StringLiteral literal -> literal.value();
+            case Expression.ColumnRef word when word.names().size() == 1 -> word.names().getFirst();
+            default -> null;
+          };
+      if (text != null) {
+        values.add(integer(text, name));
+        continue;
+      }
+      boolean isNegative = modifier instanceof Expression.OperatorCall;
+      Expression digits =
+          modifier instanceof Expression.OperatorCall(var operator, var left, var right, _)
+                  && left == null
+                  && operator.symbol().equals("-")
+              ? right
+              : modifier;
+      if (!(digits instanceof Expression.IntegerLiteral(int value, _))) {
+        throw OrreryException.of(
+                SqlState.SYNTAX_ERROR, "type modifiers must be simple constants or identifiers")
+            .at(name.position());
+      }
+      values.add(isNegative ? -value : value);
+    }
+    return values;
+  }
+
+  private static OrreryException invalid(String message, int position) {
+    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message).at(position);
+  }
+
+  private static int bits(List<Integer> modifiers, String spelling, int position) {
+    int length = modifiers.size() == 1 ? modifiers.getFirst() : 0;
+    if (length < 1) {
+      throw invalid("length for type " + spelling + " must be at least 1", position);
+    }
+    if (length > BITS_MAX) {
+      throw invalid("length for type " + spelling + " cannot exceed " + BITS_MAX, position);
+    }
+    return length;
+  }
+
+  private static int length(List<Integer> modifiers, String spelling, int position) {
+    if (modifiers.size() != 1) {
+      throw invalid("invalid type modifier", position);
+    }
+    int length = modifiers.getFirst();
+    if (length < 1) {
+      throw invalid("length for type " + spelling + " must be at least 1", position);
+    }
+    if (length > LENGTH_MAX) {
+      throw invalid("length for type " + spelling + " cannot exceed " + LENGTH_MAX, position);
+    }
+    return Typmods.length(length);
+  }
+
+  private static int numeric(List<Integer> modifiers, int position) {
+    if (modifiers.size() > 2) {
+      throw invalid("invalid NUMERIC type modifier", position);
+    }
+    int precision = modifiers.getFirst();
+    int scale = modifiers.size() > 1 ? modifiers.get(1) : 0;
+    if (precision < 1 || precision > Typmods.NUMERIC_PRECISION_MAX) {
+      throw invalid(
+          "NUMERIC precision "
+              + precision
+              + " must be between 1 and "
+              + Typmods.NUMERIC_PRECISION_MAX,
+          position);
+    }
+    if (Math.abs(scale) > Typmods.NUMERIC_PRECISION_MAX) {
+      throw invalid("NUMERIC scale " + scale + " must be between -1000 and 1000", position);
+    }
+    return Typmods.numeric(precision, scale);
+  }
+
+  private static int precision(List<Integer> modifiers, String spelling, TypeName name) {
+    if (modifiers.size() != 1) {
+      throw invalid("invalid type modifier", name.position());
+    }
+    if (modifiers.getFirst() < 0) {
+      throw invalid(
+          spelling
+              + "("
+              + modifiers.getFirst()
+              + ")"
+              + (name.name().endsWith("tz") ? " WITH TIME ZONE" : "")
+              + " precision must not be negative",
+          name.position());
+    }
+    return Math.min(modifiers.getFirst(), Typmods.TIME_PRECISION_MAX);
+  }
+
+  private static int interval(TypeName name) {
+    TypeName.IntervalFields fields = name.intervalFields();
+    if (fields == null && name.modifiers().isEmpty()) {
+      return Typmods.NONE;
+    }
+    int precision = IntervalTypmods.FULL_PRECISION;
+    if (!name.modifiers().isEmpty()) {
+      precision = precision(integers(name), "INTERVAL", name);
+    }
+    return IntervalTypmods.encode(
+        fields == null ? IntervalTypmods.FULL_RANGE : range(fields), precision);
+  }
+
+  private static int range(TypeName.IntervalFields fields) {
+    return switch (fields) {
+      case YEAR -> IntervalTypmods.YEAR;
+      case MONTH -> IntervalTypmods.MONTH;
+      case DAY -> IntervalTypmods.DAY;
+      case HOUR -> IntervalTypmods.HOUR;
+      case MINUTE -> IntervalTypmods.MINUTE;
+      case SECOND -> IntervalTypmods.SECOND;
+      case YEAR_TO_MONTH -> IntervalTypmods.YEAR | IntervalTypmods.MONTH;
+      case DAY_TO_HOUR -> IntervalTypmods.DAY | IntervalTypmods.HOUR;
+      case DAY_TO_MINUTE -> IntervalTypmods.DAY | IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
+      case DAY_TO_SECOND ->
+          IntervalTypmods.DAY
+              | IntervalTypmods.HOUR
+              | IntervalTypmods.MINUTE
+              | IntervalTypmods.SECOND;
+      case HOUR_TO_MINUTE -> IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
+      case HOUR_TO_SECOND -> IntervalTypmods.HOUR | IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
+      case MINUTE_TO_SECOND -> IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
+    };
+  }
+}

@@ -1,0 +1,507 @@
+package org.orrery.sql.bind.expression;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.HashKeys;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.Composites;
+import org.orrery.sql.bind.analysis.Folding;
+import org.orrery.sql.bind.analysis.HeldValues;
+import org.orrery.sql.bind.analysis.OperatorResolver;
+import org.orrery.sql.bind.analysis.ParameterTypes;
+import org.orrery.sql.bind.analysis.Polymorphism;
+import org.orrery.sql.bind.analysis.RecordKeys;
+import org.orrery.sql.bind.analysis.StoredNames;
+import org.orrery.sql.bind.analysis.UnionTypes;
+import org.orrery.sql.bind.analysis.Volatility;
+import org.orrery.sql.function.CastDef;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.OperatorName;
+
+/** IS, IN, BETWEEN, LIKE, ANY and ALL over arrays, and comparisons of rows. */
+final class ComparisonBinder {
+
+  private static final OperatorName EQUAL = OperatorName.of("=");
+
+  private final ExpressionBinder binder;
+  private final Analysis analysis;
+
+  ComparisonBinder(ExpressionBinder binder) {
+    this.binder = binder;
+    this.analysis = binder.analysis;
+  }
+
+  private RexNode not(RexNode condition) {
+    return analysis.logic(SqlStdOperatorTable.NOT, List.of(condition));
+  }
+
+  private RexNode all(List<RexNode> conditions) {
+    return conditions.size() == 1
+        ? conditions.getFirst()
+        : analysis.logic(SqlStdOperatorTable.AND, conditions);
+  }
+
+  private RexNode any(List<RexNode> conditions) {
+    return conditions.size() == 1
+        ? conditions.getFirst()
+        : analysis.logic(SqlStdOperatorTable.OR, conditions);
+  }
+
+  /** IS [NOT] NULL; of a row, that all its fields are. */
+  Bound nullTest(Expression.NullTest test) {
+    Bound operand = binder.bind(test.operand());
+    if (operand instanceof Bound.Parameter parameter) {
+      throw ParameterTypes.undetermined(parameter).at(OrreryException.NO_POSITION);
+    }
+    SqlOperator operator =
+        test.negated() ? SqlStdOperatorTable.IS_NOT_NULL : SqlStdOperatorTable.IS_NULL;
+    int position = ExpressionBinder.leftmost(test.position(), operand);
+    var tests = new ArrayList<RexNode>();
+    RexNode rex = analysis.coercion.value(operand).rex();
+    SqlType type = operand.type().base();
+    if (rex instanceof RexCall call
+        && call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.RowOf) {
+      call.getOperands().forEach(field -> tests.add(isNull(operator, field)));
+      RexNode ofWhole = Composites.nullTest(analysis, rex, test.negated());
+      tests.forEach(each -> analysis.rowTests.put(each, (RexCall) ofWhole));
+    } else if (type == BuiltinTypes.RECORD || type.variety() == SqlType.Variety.COMPOSITE) {
+      tests.add(Composites.nullTest(analysis, rex, test.negated()));
+    } else {
+      tests.add(isNull(operator, rex));
+    }
+    return ExpressionBinder.bool(tests.isEmpty() ? analysis.bool(true) : all(tests), position);
+  }
+
+  private RexNode isNull(SqlOperator operator, RexNode operand) {
+    return analysis.rex.makeCall(operator, operand);
+  }
+
+  Bound booleanTest(Expression.BooleanTest test) {
+    String words =
+        (test.negated() ? "IS NOT " : "IS ")
+            + switch (test.value()) {
+              case TRUE -> "TRUE";
+              case FALSE -> "FALSE";
+              case UNKNOWN -> "UNKNOWN";
+            };
+    Bound operand = binder.bind(test.operand());
+    RexNode condition = analysis.coercion.condition(operand, words);
+    SqlOperator operator =
+        switch (test.value()) {
+          case TRUE ->
+              test.negated() ? SqlStdOperatorTable.IS_NOT_TRUE : SqlStdOperatorTable.IS_TRUE;
+          case FALSE ->
+              test.negated() ? SqlStdOperatorTable.IS_NOT_FALSE : SqlStdOperatorTable.IS_FALSE;
+          case UNKNOWN ->
+              test.negated() ? SqlStdOperatorTable.IS_NOT_NULL : SqlStdOperatorTable.IS_NULL;
+        };
+    return ExpressionBinder.bool(
+        analysis.rex.makeCall(operator, condition),
+        ExpressionBinder.leftmost(test.position(), operand));
+  }
+
+  Bound distinctTest(Expression.DistinctTest test) {
+    Bound left = binder.bind(test.left());
+    Bound right = binder.bind(test.right());
+    int position = ExpressionBinder.leftmost(test.position(), left);
+    Bound.Row leftRow = fields(left);
+    Bound.Row rightRow = fields(right);
+    if (leftRow != null && rightRow != null) {
+      checkSameSize(leftRow, rightRow, test.position());
+      var fields = new ArrayList<RexNode>();
+      for (int i = 0; i < leftRow.fields().size(); i++) {
+        Bound leftField = leftRow.fields().get(i);
+        Bound rightField = rightRow.fields().get(i);
+        fields.add(distinct(leftField, rightField, test.negated(), test.position()));
+      }
+      return ExpressionBinder.bool(test.negated() ? all(fields) : any(fields), position);
+    }
+    return ExpressionBinder.bool(distinct(left, right, test.negated(), test.position()), position);
+  }
+
+  /** A row whose fields are known apart, or null. */
+  private static Bound.@Nullable Row fields(Bound bound) {
+    return switch (bound) {
+      case Bound.Row row -> row;
+      case Bound.Composite(var _, var fields, int position) ->
+          new Bound.Row(List.copyOf(fields), position);
+      default -> null;
+    };
+  }
+
+  private RexNode distinct(Bound left, Bound right, boolean negated, int position) {
+    SqlOperator test = negated ? SqlStdOperatorTable.IS_NULL : SqlStdOperatorTable.IS_NOT_NULL;
+    if (isNullLiteral(right) && !(left instanceof Bound.Parameter)) {
+      return isNull(test, analysis.coercion.value(left).rex());
+    }
+    if (isNullLiteral(left) && !(right instanceof Bound.Parameter)) {
+      return isNull(test, analysis.coercion.value(right).rex());
+    }
+    OperatorResolver.Match match =
+        binder.operators.resolve(EQUAL, left.type(), right.type(), position);
+    SqlType leftType = match.left();
+    return analysis.form(
+        new PgForm.IsDistinct(match.operator().function(), negated),
+        BuiltinTypes.BOOL,
+        List.of(
+            analysis.coercion.argument(left, leftType == null ? match.right() : leftType),
+            analysis.coercion.argument(right, match.right())));
+  }
+
+  private static boolean isNullLiteral(Bound bound) {
+    return bound instanceof Bound.Literal(String text, int _) && text == null;
+  }
+
+  Bound between(Expression.Between between) {
+    Bound operand = binder.bind(between.operand());
+    Bound low = bound(operand, between.low(), between.position());
+    Bound high = bound(operand, between.high(), between.position());
+    RexNode rex = range(operand, low, high, between.negated(), between.position());
+    if (between.symmetric()) {
+      RexNode swapped = range(operand, high, low, between.negated(), between.position());
+      rex = between.negated() ? all(List.of(rex, swapped)) : any(List.of(rex, swapped));
+    }
+    return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(between.position(), operand));
+  }
+
+  private Bound bound(Bound operand, Expression limit, int position) {
+    return operand instanceof Bound.Row row && limit instanceof Expression.ScalarSubquery subquery
+        ? binder.subqueries().rowBound(subquery, row.fields().size(), position)
+        : binder.bind(limit);
+  }
+
+  private RexNode range(Bound operand, Bound low, Bound high, boolean negated, int position) {
+    RexNode first = compare(negated ? "<" : ">=", operand, low, position);
+    RexNode second = compare(negated ? ">" : "<=", operand, high, position);
+    return negated ? any(List.of(first, second)) : all(List.of(first, second));
+  }
+
+  private RexNode compare(String symbol, Bound left, Bound right, int position) {
+    if (left instanceof Bound.Row leftRow && right instanceof Bound.Row rightRow) {
+      return rows(OperatorName.of(symbol), leftRow, rightRow, position).rex();
+    }
+    return compareValues(OperatorName.of(symbol), left, right, position);
+  }
+
+  /** Compares two values; rows among them as records, in which NULLs are equal. */
+  private RexNode compareValues(OperatorName operator, Bound left, Bound right, int position) {
+    Bound operand = analysis.parameters.again(left);
+    return analysis.coercion.condition(
+        binder.operators.call(operator, operand, right, position), operator.symbol());
+  }
+
+  /** {@code a IN (…)}: one test for several constants, else a chain of comparisons. */
+  Bound inList(Expression.InList in) {
+    Bound operand = binder.bind(in.operand());
+    int position = ExpressionBinder.leftmost(in.position(), operand);
+    RexNode ofArray = inLiterals(operand, in);
+    if (ofArray != null) {
+      return ExpressionBinder.bool(in.negated() ? not(ofArray) : ofArray, position);
+    }
+    List<Bound> values = binder.bindAll(in.values());
+    boolean hasRows = RecordKeys.holdsRows(operand.type());
+    if (hasRows && values.size() > 1 && !Composites.isAnonymous(operand.type())) {
+      // Beside = alone, a literal would be read as an anonymous record.
+      values =
+          values.stream()
+              .map(
+                  each ->
+                      each.isUnknown()
+                          ? analysis.coercion.convertOrFail(
+                              each, operand.type(), -1, CastDef.Context.IMPLICIT, each.position())
+                          : each)
+              .toList();
+    }
+    RexNode together =
+        hasRows || values.size() < 2
+            ? null
+            : inConstants(operand, values, in.negated(), in.position());
+    if (together != null) {
+      return ExpressionBinder.bool(together, position);
+    }
+    var held = new HeldValues(analysis);
+    Bound compared =
+        values.size() > 1
+                && operand instanceof Bound.Value known
+                && Volatility.isVolatile(known.rex())
+            ? held.hold(operand)
+            : operand;
+    var tests = new ArrayList<RexNode>();
+    for (Bound value : values) {
+      tests.add(compare(in.negated() ? "<>" : "=", compared, value, in.position()));
+    }
+    return ExpressionBinder.bool(held.around(in.negated() ? all(tests) : any(tests)), position);
+  }
+
+  /** A long list of plain literals as {@code = ANY} of one constant; null for other lists. */
+  private @Nullable RexNode inLiterals(Bound operand, Expression.InList in) {
+    SqlType type = operand instanceof Bound.Value ? LiteralLists.typeBeside(operand.type()) : null;
+    RexNode array = type == null ? null : LiteralLists.array(analysis, type, in.values());
+    if (type == null || array == null) {
+      return null;
+    }
+    OperatorResolver.Match match = binder.operators.resolve(EQUAL, type, type, in.position());
+    return analysis.form(
+        new PgForm.Quantified(match.operator().function(), false),
+        BuiltinTypes.BOOL,
+        List.of(analysis.coercion.implicit(operand, type), array));
+  }
+
+  /** The test against constants of one type; null when they are not. */
+  private @Nullable RexNode inConstants(
+      Bound operand, List<Bound> written, boolean negated, int position) {
+    var all = new ArrayList<Bound>();
+    all.add(operand);
+    all.addAll(written);
+    SqlType type = commonType(all);
+    if (type == null || type == BuiltinTypes.RECORD || HashKeys.isGeometric(type)) {
+      return null;
+    }
+    OperatorResolver.Match match = binder.operators.resolve(EQUAL, type, type, position);
+    if (match.left() != match.right()) {
+      return null;
+    }
+    // A literal is read as the common type, as a regclass for example, not as the operator's
+    // argument type.
+    List<Bound> values =
+        written.stream()
+            .map(
+                each ->
+                    each instanceof Bound.Literal
+                            && type != match.right()
+                            && type.kind() == PhysicalKind.LONG
+                        ? analysis.coercion.convertOrFail(
+                            each, type, -1, CastDef.Context.IMPLICIT, each.position())
+                        : each)
+            .toList();
+    var constants = new ArrayList<RexNode>();
+    for (Bound value : values) {
+      if (value instanceof Bound.Row) {
+        return null;
+      }
+      if (!(value instanceof Bound.Parameter)
+          && !Folding.isConstant(analysis.fold(analysis.coercion.implicit(value, match.right())))) {
+        return null;
+      }
+    }
+    boolean hasParameters = false;
+    for (Bound value : values) {
+      RexNode rex = analysis.fold(analysis.coercion.implicit(value, match.right()));
+      hasParameters |= !Folding.isConstant(rex);
+      constants.add(rex);
+    }
+    RexNode left = analysis.coercion.implicit(operand, match.right());
+    RexNode test;
+    if (hasParameters) {
+      SqlType array = BuiltinTypes.arrayOf(match.right());
+      if (array == null) {
+        return null;
+      }
+      test =
+          analysis.form(
+              new PgForm.Quantified(match.operator().function(), false),
+              BuiltinTypes.BOOL,
+              List.of(left, analysis.form(new PgForm.ArrayOf(false), array, constants)));
+    } else {
+      var operands = new ArrayList<RexNode>();
+      operands.add(left);
+      operands.addAll(constants);
+      test = analysis.form(new PgForm.In(match.operator().function()), BuiltinTypes.BOOL, operands);
+    }
+    return negated ? not(test) : test;
+  }
+
+  private @Nullable SqlType commonType(List<Bound> values) {
+    var known = new ArrayList<SqlType>();
+    for (Bound value : values) {
+      if (!value.isUnknown()) {
+        known.add(value.type());
+      }
+    }
+    SqlType common =
+        known.isEmpty() ? BuiltinTypes.TEXT : UnionTypes.commonOrNull(analysis.coercion, known);
+    return common != null
+            && analysis.coercion.isPossible(
+                known, Collections.nCopies(known.size(), common), CastDef.Context.IMPLICIT)
+        ? common
+        : null;
+  }
+
+  /** LIKE and its kin are operators; ESCAPE rewrites the pattern. */
+  Bound patternMatch(Expression.PatternMatch match) {
+    Expression pattern = match.pattern();
+    Expression escape = match.escape();
+    int position = match.position();
+    if (match.kind() == Expression.PatternKind.SIMILAR_TO) {
+      pattern =
+          Expression.FunctionCall.of(
+              List.of("pg_catalog", "similar_to_escape"),
+              escape == null ? List.of(pattern) : List.of(pattern, escape),
+              position);
+    } else if (escape != null) {
+      pattern =
+          Expression.FunctionCall.of(
+              List.of("pg_catalog", "like_escape"), List.of(pattern, escape), position);
+    }
+    String symbol =
+        switch (match.kind()) {
+          case LIKE -> match.negated() ? "!~~" : "~~";
+          case ILIKE -> match.negated() ? "!~~*" : "~~*";
+          case SIMILAR_TO -> match.negated() ? "!~" : "~";
+        };
+    Bound operand = binder.bind(match.operand());
+    Bound bound = binder.bind(pattern);
+    var name = OperatorName.of(symbol);
+    if (binder.analysis.storedNames != null
+        && binder
+            .operators
+            .resolve(name, operand.type(), bound.type(), position)
+            .operator()
+            .isUsers()) {
+      throw OrreryException.notSupported(
+              "%s for an operator of a user is not supported in stored expressions", match.kind())
+          .withHint("Write the operator: OPERATOR(schema." + symbol + ").")
+          .at(position);
+    }
+    Bound.Value value = binder.operators.call(name, operand, bound, position);
+    return new Bound.Value(
+        value.rex(), value.type(), -1, ExpressionBinder.leftmost(position, operand));
+  }
+
+  /** {@code a op ANY (array)}. */
+  Bound quantifiedArray(Expression.QuantifiedArray quantified) {
+    Bound left = binder.bind(quantified.left());
+    Bound array = binder.bind(quantified.array());
+    SqlType element = array.type().element();
+    if (!array.isUnknown() && element == null) {
+      throw OrreryException.of(
+              SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires array on right side")
+          .at(quantified.position());
+    }
+    OperatorResolver.Match match =
+        binder.operators.resolve(
+            quantified.operator(),
+            left.type(),
+            element == null ? BuiltinTypes.UNKNOWN : element.base(),
+            quantified.position());
+    if (match.result() != BuiltinTypes.BOOL) {
+      throw OrreryException.of(
+              SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires operator to yield boolean")
+          .at(quantified.position());
+    }
+    if (analysis.storedNames != null && StoredNames.isDroppable(match.operator())) {
+      analysis.storedNames.note(quantified, match.operator());
+    }
+    SqlType leftType = match.left();
+    // Rows of one type keep it: it says how their fields are ordered.
+    boolean isOfRows = match.right() == BuiltinTypes.RECORD && left.type() == element;
+    RexNode operand =
+        analysis.coercion.implicit(
+            left, isOfRows ? left.type() : leftType == null ? match.right() : leftType);
+    SqlType arrayType =
+        isOfRows || (element != null && element.base() == match.right())
+            ? array.type()
+            : Polymorphism.arrayOf(match.right(), quantified.position());
+    RexNode rex =
+        analysis.form(
+            new PgForm.Quantified(match.operator().function(), quantified.all()),
+            BuiltinTypes.BOOL,
+            List.of(operand, analysis.coercion.implicit(array, arrayType)));
+    return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(quantified.position(), left));
+  }
+
+  private static void checkSameSize(Bound.Row left, Bound.Row right, int position) {
+    if (left.fields().size() != right.fields().size()) {
+      throw OrreryException.of(
+              SqlState.SYNTAX_ERROR, "unequal number of entries in row expressions")
+          .at(position);
+    }
+    if (left.fields().isEmpty()) {
+      throw OrreryException.of(SqlState.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length")
+          .at(position);
+    }
+  }
+
+  /** Comparison of rows, field by field. */
+  Bound.Value rows(OperatorName operator, Bound.Row left, Bound.Row right, int position) {
+    checkSameSize(left, right, position);
+    var fields = new ArrayList<RexNode>();
+    int start = ExpressionBinder.leftmost(position, left);
+    String symbol = operator.symbol();
+    checkOperator(operator, left, right, position);
+    if (left.fields().size() == 1 || symbol.equals("=") || symbol.equals("<>")) {
+      for (int i = 0; i < left.fields().size(); i++) {
+        fields.add(compareValues(operator, left.fields().get(i), right.fields().get(i), position));
+      }
+      return ExpressionBinder.bool(symbol.equals("=") ? all(fields) : any(fields), start);
+    }
+    if (!List.of("<", "<=", ">", ">=", "~<~", "~<=~", "~>~", "~>=~").contains(symbol)) {
+      throw OrreryException.of(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "could not determine interpretation of row comparison operator %s",
+              symbol)
+          .withHint("Row comparison operators must be associated with btree operator families.")
+          .at(position);
+    }
+    var held = new HeldValues(analysis);
+    RexNode test = ordered(symbol, once(left, held), once(right, held), 0, position);
+    return ExpressionBinder.bool(held.around(test), start);
+  }
+
+  /** A row whose volatile fields are computed once; all but the last field are compared twice. */
+  private static Bound.Row once(Bound.Row row, HeldValues held) {
+    var fields = new ArrayList<>(row.fields());
+    for (int i = 0; i < fields.size() - 1; i++) {
+      if (fields.get(i) instanceof Bound.Value value && Volatility.isVolatile(value.rex())) {
+        fields.set(i, held.hold(value));
+      }
+    }
+    return new Bound.Row(fields, row.position());
+  }
+
+  private void checkOperator(OperatorName operator, Bound.Row left, Bound.Row right, int position) {
+    for (int i = 0; i < left.fields().size(); i++) {
+      SqlType result =
+          binder
+              .operators
+              .resolve(
+                  operator, left.fields().get(i).type(), right.fields().get(i).type(), position)
+              .result();
+      if (result != BuiltinTypes.BOOL) {
+        throw OrreryException.of(
+                SqlState.DATATYPE_MISMATCH,
+                "row comparison operator must yield type boolean, not type %s",
+                TypeNames.format(result, -1))
+            .at(position);
+      }
+    }
+  }
+
+  /** {@code a < x OR a = x AND (b, …) < (y, …)}. */
+  private RexNode ordered(String symbol, Bound.Row left, Bound.Row right, int at, int position) {
+    Bound a = left.fields().get(at);
+    Bound b = right.fields().get(at);
+    if (at == left.fields().size() - 1) {
+      return compareValues(OperatorName.of(symbol), a, b, position);
+    }
+    RexNode strictly = compareValues(OperatorName.of(symbol.replace("=", "")), a, b, position);
+    RexNode equal = compareValues(EQUAL, a, b, position);
+    RexNode rest = ordered(symbol, left, right, at + 1, position);
+    return any(List.of(strictly, all(List.of(equal, rest))));
+  }
+}

@@ -1,0 +1,196 @@
+package org.orrery.sql.bind.expression;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.Composites;
+import org.orrery.sql.bind.analysis.Scope;
+import org.orrery.sql.bind.analysis.Target;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.session.Variables;
+import org.orrery.sql.session.Variables.Variable;
+
+/** Names that are a column, or a variable of the routine that a statement belongs to. */
+public final class VariableBinder {
+
+  private VariableBinder() {}
+
+  /** A column or variable by name. */
+  static Bound bind(Scope scope, Expression.ColumnRef reference) {
+    Variables variables = scope.analysis.variables();
+    if (variables == null) {
+      return scope.column(reference);
+    }
+    Variable variable = variables.find(reference.names());
+    if (variable != null && variables.hideColumns()) {
+      return value(scope.analysis, variable, reference.position());
+    }
+    Bound column;
+    try {
+      column = scope.column(reference);
+    } catch (OrreryException e) {
+      boolean isMissing =
+          e.state() == SqlState.UNDEFINED_COLUMN || e.state() == SqlState.UNDEFINED_TABLE;
+      if (!isMissing) {
+        throw e;
+      }
+      if (variable == null) {
+        variables.refuse(reference.names());
+        Bound field = field(scope.analysis, variables, reference);
+        if (field != null) {
+          return field;
+        }
+        throw e;
+      }
+      return value(scope.analysis, variable, reference.position());
+    }
+    if (variable != null && !variables.yieldToColumns()) {
+      throw OrreryException.of(
+              SqlState.AMBIGUOUS_COLUMN,
+              "column reference \"%s\" is ambiguous",
+              String.join(".", reference.names()))
+          .withDetail("It could refer to either a PL/pgSQL variable or a table column.")
+          .at(reference.position());
+    }
+    return column;
+  }
+
+  /** {@code name.field} of a variable of a composite type; null for others. */
+  private static @Nullable Bound field(
+      Analysis analysis, Variables variables, Expression.ColumnRef reference) {
+    List<String> names = reference.names();
+    Variable whole = names.size() < 2 ? null : variables.find(names.subList(0, names.size() - 1));
+    return whole instanceof Variable.Value value && !value.type().attributes().isEmpty()
+        ? Composites.field(
+            analysis,
+            value(analysis, value, reference.position()),
+            names.getLast(),
+            reference.position())
+        : null;
+  }
+
+  /** {@code $1}, which is a variable's other name in a routine. */
+  static Bound parameter(Analysis analysis, int number, int position) {
+    Variables variables = analysis.variables();
+    Variable variable = variables == null ? null : variables.find(List.of("$" + number));
+    return variable == null
+        ? analysis.parameters.reference(number, position)
+        : value(analysis, variable, position);
+  }
+
+  /**
+   * The row that {@code name.*} means, unless it is one of FROM; null when the name is not a
+   * variable.
+   */
+  public static @Nullable Bound row(Scope scope, List<String> names, int position) {
+    Variables variables = scope.analysis.variables();
+    if (variables == null || scope.itemOrNull(names) != null) {
+      return null;
+    }
+    Variable variable = variables.find(names);
+    return switch (variable) {
+      case null -> null;
+      case Variable.Row row -> fields(scope.analysis, row, position);
+      case Variable.Value value -> value(scope.analysis, value, position);
+    };
+  }
+
+  /** As {@link #row}, but as one value of the variable's type. */
+  static @Nullable Bound whole(Scope scope, List<String> names, int position) {
+    return row(scope, names, position) == null
+        ? null
+        : bind(
+            Scope.inside(scope.analysis, null), new Expression.ColumnRef(names, false, position));
+  }
+
+  /** Expressions with each {@code name.*} among them as its columns, as rows have it. */
+  public static List<Expression> expanded(Scope scope, List<Expression> expressions) {
+    boolean hasStar = false;
+    for (Expression expression : expressions) {
+      hasStar |= isStar(expression);
+    }
+    if (!hasStar) {
+      return expressions;
+    }
+    var all = new ArrayList<Expression>();
+    for (Expression expression : expressions) {
+      if (expression instanceof Expression.ColumnRef(var names, boolean _, int position)
+          && isStar(expression)) {
+        for (String field : fields(scope, names, position)) {
+          var parts = new ArrayList<>(names);
+          parts.add(field);
+          all.add(new Expression.ColumnRef(parts, false, position));
+        }
+      } else if (expression instanceof Expression.FieldSelection star && star.isStar()) {
+        Bound row = ExpressionBinder.plain(scope, Clause.SELECT).bind(star.operand());
+        for (Target field : Composites.expand(scope.analysis, row, star.position())) {
+          all.add(new Expression.FieldSelection(star.operand(), field.name(), star.position()));
+        }
+      } else {
+        all.add(expression);
+      }
+    }
+    return all;
+  }
+
+  private static boolean isStar(Expression expression) {
+    return (expression instanceof Expression.FieldSelection selection && selection.isStar())
+        || (expression instanceof Expression.ColumnRef reference
+            && reference.star()
+            && !reference.names().isEmpty());
+  }
+
+  private static List<String> fields(Scope scope, List<String> names, int position) {
+    Bound row = row(scope, names, position);
+    List<Target> fields =
+        row == null
+            ? scope.expand(scope.item(names, position), position)
+            : Composites.expand(scope.analysis, row, position);
+    return fields.stream().map(Target::name).toList();
+  }
+
+  private static Bound value(Analysis analysis, Variable variable, int position) {
+    return switch (variable) {
+      case Variable.Value value -> {
+        Analysis.Arguments arguments = analysis.arguments();
+        yield arguments == null
+            ? parameter(analysis, value, position)
+            : new Bound.Value(
+                arguments.use(value.parameter()), value.type(), value.typmod(), position);
+      }
+      case Variable.Row row -> {
+        Bound.Composite fields = fields(analysis, row, position);
+        if (row.type() == BuiltinTypes.RECORD) {
+          yield fields;
+        }
+        List<RexNode> values = fields.fields().stream().map(Bound.Value::rex).toList();
+        yield new Bound.Value(
+            analysis.form(new PgForm.RowOf(row.names()), row.type(), values),
+            row.type(),
+            -1,
+            position);
+      }
+    };
+  }
+
+  private static Bound.Composite fields(Analysis analysis, Variable.Row row, int position) {
+    var fields = new ArrayList<Bound.Value>();
+    row.fields().forEach(each -> fields.add(parameter(analysis, each, position)));
+    return new Bound.Composite(row.names(), fields, position);
+  }
+
+  private static Bound.Value parameter(Analysis analysis, Variable.Value variable, int position) {
+    Bound.Value value = analysis.parameters.variable(variable, position);
+    analysis.collations.column(
+        value.rex(), analysis.collations.declared(variable.collationOid()), position);
+    return value;
+  }
+}

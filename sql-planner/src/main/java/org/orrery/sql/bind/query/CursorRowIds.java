@@ -1,0 +1,78 @@
+package org.orrery.sql.bind.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.orrery.base.error.OrreryException;
+import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.Namespace.Column;
+import org.orrery.sql.bind.analysis.Namespace.Item;
+import org.orrery.sql.bind.analysis.RowLocking;
+import org.orrery.sql.bind.analysis.Target;
+import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.RowIdColumns;
+import org.orrery.sql.inheritance.TableTree;
+
+/**
+ * The row ids that a cursor remembers for WHERE CURRENT OF: the ids of locked rows, or without FOR
+ * UPDATE the id in the one table that its query reads.
+ */
+final class CursorRowIds {
+
+  private CursorRowIds() {}
+
+  /**
+   * Adds the names to a query's columns where they are not there already.
+   *
+   * @param items what FROM has
+   * @param from the rows of FROM
+   * @param locks the tables that are locked, whose names are there
+   * @param targets the query's columns
+   */
+  static List<RowIdColumns> of(
+      Analysis analysis,
+      List<Item> items,
+      RelNode from,
+      List<LockRowsRel.Table> locks,
+      List<Target> targets) {
+    if (!locks.isEmpty()) {
+      return locks.stream()
+          .map(lock -> new RowIdColumns(lock.schema().tableOid(), lock.column()))
+          .toList();
+    }
+    if (items.size() != 1 || items.getFirst().rowName() == null) {
+      return List.of();
+    }
+    Relation relation = items.getFirst().relation();
+    TableEntry table = relation instanceof ChunkRelation chunk ? chunk.table() : null;
+    if (relation instanceof TableEntry self) {
+      table = self;
+    }
+    return table == null ? List.of() : ofTable(analysis, table, from, targets);
+  }
+
+  private static List<RowIdColumns> ofTable(
+      Analysis analysis, TableEntry table, RelNode from, List<Target> targets) {
+    boolean isTree = TreeBinder.isTree(from, table.columns().size());
+    List<TableEntry> tables = isTree ? TableTree.withRows(analysis.catalog, table) : List.of(table);
+    List<Item> names =
+        isTree
+            ? new TreeBinder(analysis, table).rowIds(from, tables)
+            : List.of(RowLocking.rowIds(analysis, table, from));
+    var added = new ArrayList<RowIdColumns>();
+    for (int i = 0; i < tables.size(); i++) {
+      added.add(
+          new RowIdColumns(
+              analysis.catalog.storageSchema(tables.get(i)).tableOid(), targets.size()));
+      for (Column column : names.get(i).columns()) {
+        var value = new Bound.Value(column.rex(), column.type(), -1, OrreryException.NO_POSITION);
+        targets.add(Target.of(column.name(), value));
+      }
+    }
+    return added;
+  }
+}

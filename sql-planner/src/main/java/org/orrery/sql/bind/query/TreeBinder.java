@@ -1,0 +1,148 @@
+package org.orrery.sql.bind.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.CatalogExpressions;
+import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.DomainRules;
+import org.orrery.sql.bind.analysis.Namespace;
+import org.orrery.sql.bind.analysis.OperatorResolver;
+import org.orrery.sql.bind.analysis.Relations;
+import org.orrery.sql.bind.analysis.RowLocking;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.inheritance.PartitionOrder;
+import org.orrery.sql.inheritance.Partitions;
+import org.orrery.sql.parser.ast.OperatorName;
+import org.orrery.sql.plan.RowExpressions;
+import org.orrery.storage.api.lock.LockMode;
+
+/** Binds a table that stands for several, which is read as their union. */
+public final class TreeBinder {
+
+  /** A column behind the others: the OID of a row's table. */
+  private static final String TABLE_COLUMN = "$table";
+
+  private final Analysis analysis;
+  private final TableEntry root;
+
+  public TreeBinder(Analysis analysis, TableEntry root) {
+    this.analysis = analysis;
+    this.root = root;
+  }
+
+  /** Whether rows come from several tables, each with its table's OID. */
+  public static boolean isTree(RelNode rows, int width) {
+    List<String> names = rows.getRowType().getFieldNames();
+    return names.size() > width + 2 && names.get(width + 2).equals(TABLE_COLUMN);
+  }
+
+  /**
+   * The rows of all tables with the columns of the named one, then the rows' names, then the OIDs
+   * of their tables.
+   */
+  public RelNode read() {
+    var relations = new RelationBinder(analysis);
+    var inputs = new ArrayList<RelNode>();
+    List<String> names = new ArrayList<>(root.columns().stream().map(ColumnEntry::name).toList());
+    names.addAll(List.of(Rels.CHUNK_COLUMN, Rels.ROW_COLUMN, TABLE_COLUMN));
+    for (TableEntry table : PartitionOrder.withRows(analysis.catalog, root)) {
+      analysis.depend(table, LockMode.ACCESS_SHARE);
+      RelNode scan = relations.read(table, true);
+      var expressions = new ArrayList<RexNode>();
+      for (int column : columns(table, root)) {
+        expressions.add(analysis.rex.makeInputRef(scan, column));
+      }
+      for (int i = table.columns().size(); i < scan.getRowType().getFieldCount(); i++) {
+        expressions.add(analysis.rex.makeInputRef(scan, i));
+      }
+      expressions.add(analysis.constant(BuiltinTypes.OID, Integer.toUnsignedLong(table.oid())));
+      inputs.add(Relations.project(scan, expressions, names));
+    }
+    if (inputs.isEmpty()) {
+      return Relations.noRows(analysis, rowType(names));
+    }
+    return inputs.size() == 1 ? inputs.getFirst() : LogicalUnion.create(inputs, true);
+  }
+
+  /** Items with the row ids of each table, NULL in the rows of other tables. */
+  List<Namespace.Item> rowIds(RelNode rows, List<TableEntry> tables) {
+    int width = root.columns().size();
+    var place =
+        new Bound.Value(analysis.rex.makeInputRef(rows, width + 2), BuiltinTypes.OID, -1, -1);
+    var items = new ArrayList<Namespace.Item>();
+    for (TableEntry table : tables) {
+      var oid =
+          new Bound.Value(
+              analysis.constant(BuiltinTypes.OID, Integer.toUnsignedLong(table.oid())),
+              BuiltinTypes.OID,
+              -1,
+              -1);
+      RexNode isOfTable =
+          new OperatorResolver(analysis).call(OperatorName.of("="), place, oid, -1).rex();
+      RexNode chunk =
+          analysis.rex.makeCall(
+              analysis.relType(BuiltinTypes.INT8),
+              SqlStdOperatorTable.CASE,
+              List.of(
+                  isOfTable,
+                  analysis.rex.makeInputRef(rows, width),
+                  analysis.constant(BuiltinTypes.INT8, null)));
+      items.add(RowLocking.rowIds(table, chunk, analysis.rex.makeInputRef(rows, width + 1)));
+    }
+    return items;
+  }
+
+  private RelDataType rowType(List<String> names) {
+    var types = new ArrayList<RelDataType>();
+    root.columns().forEach(column -> types.add(analysis.relType(column.type())));
+    types.add(analysis.relType(BuiltinTypes.INT8));
+    types.add(analysis.relType(BuiltinTypes.INT8));
+    types.add(analysis.relType(BuiltinTypes.OID));
+    return Rels.rowType(analysis.types, names, types);
+  }
+
+  /** Where the columns of {@code wanted} are in {@code table}, by name; -1 for none. */
+  public static List<Integer> columns(TableEntry table, TableEntry wanted) {
+    List<String> names = table.columns().stream().map(ColumnEntry::name).toList();
+    return wanted.columns().stream().map(column -> names.indexOf(column.name())).toList();
+  }
+
+  /** A stored condition over a row of a table. */
+  public static Expr condition(Analysis analysis, TableEntry table, String sql) {
+    RexNode condition =
+        analysis.coercion.condition(
+            CatalogExpressions.bind(RelationBinder.scopeOf(analysis, table), Clause.CHECK, sql),
+            "CHECK");
+    return RowExpressions.lower(List.of(condition), analysis.rex, analysis.catalog).getFirst();
+  }
+
+  /**
+   * What rows of a table meet beside its own constraints: to be of its domains, and of it.
+   *
+   * @param isChanged whether an update may change the column at a place
+   * @param isInBounds whether the rows go by a parent's name, so that its bounds have dealt them
+   *     out
+   */
+  public static List<TableTarget.Check> rules(
+      Analysis analysis, TableEntry table, IntPredicate isChanged, boolean isInBounds) {
+    var rules = new ArrayList<>(DomainRules.ofColumns(analysis, table, isChanged));
+    String condition = isInBounds ? null : Partitions.condition(analysis.catalog, table);
+    if (condition != null) {
+      rules.add(TableTarget.Check.ofPartition(condition(analysis, table, condition)));
+    }
+    return rules;
+  }
+}

@@ -1,0 +1,312 @@
+package org.orrery.sql.bind.stored;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.CatalogExpressions;
+import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.Polymorphism;
+import org.orrery.sql.bind.analysis.Scope;
+import org.orrery.sql.bind.analysis.StoredConstants;
+import org.orrery.sql.bind.analysis.StoredNames;
+import org.orrery.sql.bind.analysis.Volatility;
+import org.orrery.sql.bind.expression.ExpressionBinder;
+import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.function.CastDef;
+import org.orrery.sql.parser.ExpressionSql;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
+import org.orrery.sql.pgcatalog.text.ColumnReferences;
+import org.orrery.sql.plan.RowExpressions;
+import org.orrery.sql.session.StatementPlanner.IndexExpression;
+import org.orrery.sql.session.StatementPlanner.WrittenExpressions;
+
+/**
+ * Writes out the conversions in expressions that the catalog keeps as text, as PostgreSQL shows
+ * them: {@code a > 'x'} becomes {@code a > 'x'::text}.
+ */
+public final class StoredExpressions {
+
+  private final ExpressionBinder binder;
+
+  private StoredExpressions(ExpressionBinder binder) {
+    this.binder = binder;
+  }
+
+  /**
+   * Binds an expression and gives its text.
+   *
+   * @param type what a literal is taken for; any other conversion of the whole is implied
+   */
+  private String text(Expression written, @Nullable SqlType type) {
+    return text(written, type, false);
+  }
+
+  /** An expression over one row as the catalog keeps it. */
+  public static String ofRow(ExpressionBinder binder, Expression written) {
+    return new StoredExpressions(binder).text(written, null);
+  }
+
+  /** A condition over several rows as the catalog keeps it: its columns keep their qualifiers. */
+  public static String ofRows(ExpressionBinder binder, Expression written) {
+    return new StoredExpressions(binder).text(written, BuiltinTypes.BOOL, true);
+  }
+
+  private String text(Expression written, @Nullable SqlType type, boolean isQualified) {
+    Analysis analysis = binder.analysis;
+    StoredNames around = analysis.storedNames;
+    var names = new StoredNames(analysis);
+    analysis.storedNames = names;
+    try {
+      Bound _ = binder.bind(written);
+      var explicit = new ExplicitExpressions(analysis, names, new StoredConstants(analysis));
+      if (analysis.searchPath().isOfCatalog()) {
+        explicit.keepShapes();
+      }
+      return Deparser.expression(
+          explicit.constantAs(written, type), ofTable(names, explicit, isQualified));
+    } finally {
+      analysis.storedNames = around;
+    }
+  }
+
+  /**
+   * A table whose expressions are valid, with their conversions written out.
+   *
+   * @param written expressions of a statement, whose names the session's search path leads to; what
+   *     else the table has is of the catalog
+   */
+  public static TableEntry typed(TableEntry table, WrittenExpressions written, Analysis analysis) {
+    var defaults =
+        new StoredExpressions(ExpressionBinder.plain(Scope.inside(analysis, null), Clause.DEFAULT));
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    var generated = new StoredExpressions(ExpressionBinder.plain(scope, Clause.GENERATED));
+    var columns = new ArrayList<ColumnEntry>();
+    for (ColumnEntry column : table.columns()) {
+      StoredExpressions own = column.isGenerated() ? generated : defaults;
+      boolean isWritten = written.defaults().containsKey(column.name());
+      columns.add(own.named(isWritten, () -> column.withDefault(own.ofDefault(column))));
+    }
+    var conditions = new StoredExpressions(ExpressionBinder.plain(scope, Clause.CHECK));
+    var checks = new ArrayList<TableEntry.CheckEntry>();
+    for (TableEntry.CheckEntry check : table.checks()) {
+      boolean isWritten = written.checks().containsKey(check.name());
+      checks.add(
+          conditions.named(
+              isWritten, () -> check.withCondition(conditions.ofCheck(check.conditionSql()))));
+    }
+    return table.with(columns, table.lastColumnNumber(), checks);
+  }
+
+  /**
+   * Binds an expression whose names are as a statement wrote them, or as the catalog keeps them.
+   */
+  private <T> T named(boolean isWritten, Supplier<T> binding) {
+    return isWritten
+        ? OrreryException.withoutPosition(binding)
+        : CatalogExpressions.ofCatalog(binder.analysis, binding);
+  }
+
+  private String ofCheck(String sql) {
+    return text(ExpressionSql.parse(sql), BuiltinTypes.BOOL);
+  }
+
+  /**
+   * An expression or, where {@code isPredicate}, the condition of an index as the catalog keeps it.
+   *
+   * @throws OrreryException when it is not valid, at its place
+   */
+  public static IndexExpression ofIndex(
+      TableEntry table, Expression written, boolean isPredicate, Analysis analysis) {
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    Clause clause = isPredicate ? Clause.INDEX_PREDICATE : Clause.INDEX;
+    ExpressionBinder binder = ExpressionBinder.plain(scope, clause);
+    var stored = new StoredExpressions(binder);
+    Bound bound = binder.bind(written);
+    RexNode value =
+        isPredicate
+            ? analysis.coercion.condition(bound, "WHERE")
+            : analysis.coercion.value(bound).rex();
+    if (Volatility.isMutable(value)) {
+      throw OrreryException.of(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "functions in index %s must be marked IMMUTABLE",
+          isPredicate ? "predicate" : "expression");
+    }
+    return new IndexExpression(
+        stored.text(written, isPredicate ? BuiltinTypes.BOOL : null),
+        PgRelType.typeOf(value.getType()));
+  }
+
+  /**
+   * An expression that a table is partitioned by, as the catalog keeps it.
+   *
+   * @throws OrreryException when it is not valid
+   */
+  public static IndexExpression ofPartitionKey(
+      TableEntry table, Expression written, int position, Analysis analysis) {
+    ExpressionBinder binder =
+        ExpressionBinder.plain(RelationBinder.scopeOf(analysis, table), Clause.PARTITION_KEY);
+    var stored = new StoredExpressions(binder);
+    RexNode value =
+        OrreryException.withoutPosition(() -> analysis.coercion.value(binder.bind(written)).rex());
+    for (int column : RelOptUtil.InputFinder.bits(value)) {
+      ColumnEntry read = table.columns().get(column);
+      if (read.isGenerated()) {
+        throw invalidKey("cannot use generated column in partition key")
+            .withDetail("Column \"" + read.name() + "\" is a generated column.")
+            .at(position);
+      }
+    }
+    if (Volatility.isMutable(value)) {
+      throw invalidKey("functions in partition key expression must be marked IMMUTABLE");
+    }
+    if (RelOptUtil.InputFinder.bits(value).isEmpty()) {
+      throw invalidKey("cannot use constant expression as partition key");
+    }
+    return new IndexExpression(stored.text(written, null), PgRelType.typeOf(value.getType()));
+  }
+
+  /**
+   * A value of a partition's bound, converted to the key's type.
+   *
+   * @param key stands for the part of the key
+   */
+  public static Expr ofPartitionBound(ColumnEntry key, Expression written, Analysis analysis) {
+    ColumnReferences.visit(
+        written,
+        column -> {
+          throw OrreryException.notSupported(
+                  "cannot use column reference in partition bound expression")
+              .at(column.position());
+        });
+    Bound bound =
+        ExpressionBinder.plain(Scope.inside(analysis, null), Clause.PARTITION_BOUND).bind(written);
+    SqlType type = Objects.requireNonNullElse(analysis.catalog.type(key.declaredOid()), key.type());
+    Bound.Value value =
+        analysis.coercion.tryConvert(bound, type, key.typmod(), CastDef.Context.ASSIGNMENT);
+    if (value == null) {
+      throw OrreryException.of(
+              SqlState.DATATYPE_MISMATCH,
+              "specified value cannot be cast to type %s for column \"%s\"",
+              TypeNames.format(type, -1),
+              key.name())
+          .at(written.position());
+    }
+    return RowExpressions.lower(List.of(value.rex()), analysis.rex, analysis.catalog).getFirst();
+  }
+
+  /** Refuses what may not be the condition of a policy. */
+  public static void checkPolicy(TableEntry table, Expression written, Analysis analysis) {
+    var _ =
+        ExpressionBinder.plain(RelationBinder.scopeOf(analysis, table), Clause.POLICY)
+            .condition(written, "POLICY");
+  }
+
+  /** Refuses what may not be an argument of EXECUTE. */
+  public static void checkArgument(Expression written, Analysis analysis) {
+    var _ =
+        ExpressionBinder.plain(Scope.inside(analysis, null), Clause.EXECUTE_PARAMETER)
+            .bind(written);
+  }
+
+  /** The type of USING in ALTER COLUMN … TYPE; unknown for a literal without a type. */
+  public static SqlType typeOfTransform(TableEntry table, Expression written, Analysis analysis) {
+    return ExpressionBinder.plain(RelationBinder.scopeOf(analysis, table), Clause.TRANSFORM)
+        .bind(written)
+        .type();
+  }
+
+  private static OrreryException invalidKey(String message) {
+    return OrreryException.of(SqlState.INVALID_OBJECT_DEFINITION, "%s", message);
+  }
+
+  /**
+   * The default of a routine's parameter as the catalog keeps it.
+   *
+   * @throws OrreryException when it is not valid, at its place
+   */
+  public static String ofParameter(Expression written, SqlType type, Analysis analysis) {
+    ExpressionBinder binder =
+        ExpressionBinder.plain(Scope.inside(analysis, null), Clause.PARAMETER_DEFAULT);
+    var stored = new StoredExpressions(binder);
+    Bound bound = binder.bind(written);
+    if (!Polymorphism.isPolymorphic(type)) {
+      RexNode _ = analysis.coercion.required(bound, type, "DEFAULT");
+    }
+    return stored.text(written, type.base());
+  }
+
+  private @Nullable String ofDefault(ColumnEntry column) {
+    String sql = column.defaultSql();
+    if (sql == null) {
+      return null;
+    }
+    Expression value = ExpressionSql.parse(sql);
+    if (value instanceof Expression.StringLiteral && column.type() == BuiltinTypes.INTERVAL) {
+      // The column's fields say what a bare number means: '2' is two hours for INTERVAL HOUR.
+      value = ExpressionSql.parse(sql + "::" + TypeNames.format(column.type(), column.typmod()));
+    }
+    if (!isNull(value)) {
+      return text(value, column.type());
+    }
+    Bound _ = binder.bind(value);
+    // PostgreSQL keeps NULL only where a modifier is applied to it.
+    boolean isKept =
+        column.domainOid() != 0 || (column.typmod() >= 0 && column.type() != BuiltinTypes.INTERVAL);
+    return isKept ? text(new Expression.NullLiteral(-1), column.type()) : null;
+  }
+
+  private static boolean isNull(Expression value) {
+    return value instanceof Expression.NullLiteral
+        || (value instanceof Expression.TypeCast cast && isNull(cast.operand()));
+  }
+
+  /**
+   * The names for an expression of a table. Columns stand alone, since the table may be renamed.
+   */
+  private static NamesInQuery ofTable(
+      StoredNames names, ExplicitExpressions explicit, boolean isQualified) {
+    return new NamesInQuery() {
+      @Override
+      public List<String> collation(List<String> written) {
+        return names.collation(written);
+      }
+
+      @Override
+      public Expression expression(Expression written) {
+        return explicit.of(written);
+      }
+
+      @Override
+      public Expression.ColumnRef column(Expression.ColumnRef written) {
+        if (isQualified) {
+          // A name without a qualifier is a whole row there.
+          return written.names().size() == 1
+              ? new Expression.ColumnRef(written.names(), true, written.position())
+              : written;
+        }
+        return written.star() || written.names().size() == 1
+            ? written
+            : new Expression.ColumnRef(
+                List.of(written.names().getLast()), false, written.position());
+      }
+    };
+  }
+}

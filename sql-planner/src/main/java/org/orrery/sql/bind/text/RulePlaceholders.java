@@ -1,0 +1,367 @@
+package org.orrery.sql.bind.text;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.sql.bind.Binder;
+import org.orrery.sql.bind.analysis.StoredNames;
+import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.bind.write.RuleActions;
+import org.orrery.sql.bind.write.RuleRows;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RuleEntry;
+import org.orrery.sql.catalog.StoredRelation;
+import org.orrery.sql.parser.ColumnNames;
+import org.orrery.sql.parser.ast.Assignment;
+import org.orrery.sql.parser.ast.AssignmentTarget;
+import org.orrery.sql.parser.ast.DeleteStatement;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.IndexElement;
+import org.orrery.sql.parser.ast.InsertStatement;
+import org.orrery.sql.parser.ast.MergeStatement;
+import org.orrery.sql.parser.ast.MergeStatement.MergeAction;
+import org.orrery.sql.parser.ast.MergeStatement.MergeWhen;
+import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.ast.QueryBody;
+import org.orrery.sql.parser.ast.SelectStatement;
+import org.orrery.sql.parser.ast.Statement;
+import org.orrery.sql.parser.ast.TableRef;
+import org.orrery.sql.parser.ast.TargetItem;
+import org.orrery.sql.parser.ast.TypeName;
+import org.orrery.sql.parser.ast.UpdateStatement;
+import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.Layout;
+import org.orrery.sql.parser.deparse.NamesInQuery;
+import org.orrery.sql.session.PlanningContext;
+
+/**
+ * The names in the stored text of a rule or of a routine's write. They are as in a view's text,
+ * with {@link RuleEntry#placeholder}s for the columns of OLD and NEW and for the relation that an
+ * action writes.
+ */
+public final class RulePlaceholders implements NamesInQuery {
+
+  private static final int NOWHERE = OrreryException.NO_POSITION;
+
+  private final StoredNames noted;
+
+  /** The relations whose columns get placeholders, by the names that qualify those. */
+  private final Map<String, Relation> qualifiers = new HashMap<>();
+
+  /** The written relation, if it has no alias; its name as a qualifier is a placeholder too. */
+  private @Nullable Relation unaliased;
+
+  RulePlaceholders(StoredNames noted, Relation ruled) {
+    this.noted = noted;
+    qualifiers.put(RuleRows.OLD, ruled);
+    qualifiers.put(RuleRows.NEW, ruled);
+  }
+
+  private RulePlaceholders(StoredNames noted) {
+    this.noted = noted;
+  }
+
+  /**
+   * A statement of a routine's body that writes, as the catalog keeps it.
+   *
+   * @throws OrreryException when it is not valid
+   */
+  public static String text(Statement write, PlanningContext context) {
+    var analysis = Binder.analysis(context);
+    var noted = new StoredNames(analysis);
+    analysis.storedNames = noted;
+    var _ = Binder.bind(write, analysis);
+    Write stored = new RulePlaceholders(noted).inWith(write);
+    return Deparser.statement(stored.statement(), stored.names(), Layout.ONE_LINE);
+  }
+
+  /** Each write has placeholders of its own. */
+  @Override
+  public Write inWith(Statement written) {
+    var names = new RulePlaceholders(noted);
+    TableRef.Relation named = RuleActions.target(written);
+    Relation target = named == null ? null : new RelationBinder(noted.analysis).find(named.name());
+    return new Write(target == null ? written : names.writing(written, target), names);
+  }
+
+  /** A write with placeholders for its target and the assigned columns, which it lists in full. */
+  Statement writing(Statement write, Relation target) {
+    TableRef.Relation written = Objects.requireNonNull(RuleActions.target(write));
+    TableRef.Alias alias = written.alias();
+    String qualifier = alias == null ? target.name() : alias.name();
+    qualifiers.put("excluded", target);
+    if (!isOfAnother(write, qualifier, target)) {
+      qualifiers.put(qualifier, target);
+      unaliased = alias == null ? target : null;
+    } else if (alias == null) {
+      alias = new TableRef.Alias(qualifier, List.of(), NOWHERE);
+    }
+    var table = new TableRef.Relation(name(target), written.only(), alias, null, NOWHERE);
+    return switch (write) {
+      case UpdateStatement u ->
+          new UpdateStatement(
+              u.with(),
+              table,
+              assignments(u.assignments(), target),
+              u.from(),
+              u.where(),
+              u.returning(),
+              NOWHERE);
+      case DeleteStatement d ->
+          new DeleteStatement(d.with(), table, d.using(), d.where(), d.returning(), NOWHERE);
+      case MergeStatement m ->
+          new MergeStatement(
+              m.with(),
+              table,
+              m.source(),
+              m.condition(),
+              m.whens().stream().map(each -> when(each, target)).toList(),
+              NOWHERE);
+      default -> insert((InsertStatement) write, table, target);
+    };
+  }
+
+  /** Whether a FROM in a statement gives a name to anything but a relation as it is. */
+  private boolean isOfAnother(Statement write, String qualifier, Relation target) {
+    var others = new ArrayList<TableRef.Relation>();
+    String _ =
+        Deparser.statement(
+            write,
+            new NamesInQuery() {
+              @Override
+              public TableRef.Relation relation(TableRef.Relation written) {
+                TableRef.Relation stored = noted.relation(written);
+                StoredRelation read = StoredRelation.of(stored.name());
+                TableRef.Alias alias = stored.alias();
+                if (read != null
+                    && alias != null
+                    && alias.name().equals(qualifier)
+                    && (read.oid() != target.oid() || read.aliasCount() > 0)) {
+                  others.add(written);
+                }
+                return written;
+              }
+            },
+            Layout.ONE_LINE);
+    return !others.isEmpty();
+  }
+
+  private static QualifiedName name(Relation relation) {
+    return new QualifiedName(
+        List.of(RuleEntry.placeholder(relation, RuleEntry.QUALIFIED_NAME)), NOWHERE);
+  }
+
+  private static String column(Relation relation, String name) {
+    return relation.columns().stream()
+        .filter(each -> each.name().equals(name))
+        .map(each -> RuleEntry.placeholder(relation, each.number()))
+        .findAny()
+        .orElse(name);
+  }
+
+  private static List<AssignmentTarget> columns(List<AssignmentTarget> written, Relation target) {
+    return written.stream()
+        .map(
+            each ->
+                new AssignmentTarget(column(target, each.column()), each.indirection(), NOWHERE))
+        .toList();
+  }
+
+  private static List<Assignment> assignments(List<Assignment> written, Relation target) {
+    return written.stream()
+        .map(
+            each ->
+                new Assignment(
+                    columns(each.targets(), target), each.multiple(), each.value(), NOWHERE))
+        .toList();
+  }
+
+  /** The columns that get values: the listed ones, or else the first {@code width}. */
+  private static List<AssignmentTarget> filled(
+      List<AssignmentTarget> listed, int width, Relation target) {
+    return columns(
+        listed.isEmpty()
+            ? target.columns().stream()
+                .limit(width)
+                .map(each -> new AssignmentTarget(each.name(), List.of(), NOWHERE))
+                .toList()
+            : listed,
+        target);
+  }
+
+  private MergeWhen when(MergeWhen when, Relation target) {
+    MergeAction action =
+        switch (when.action()) {
+          case MergeAction.Update update ->
+              new MergeAction.Update(assignments(update.assignments(), target), NOWHERE);
+          case MergeAction.Insert(var columns, var overriding, List<Expression> written, int _)
+              when written != null -> {
+            List<Expression> values = expanded(written);
+            yield new MergeAction.Insert(
+                filled(columns, width(new QueryBody.Values(List.of(written), NOWHERE)), target),
+                overriding,
+                values,
+                NOWHERE);
+          }
+          default -> when.action();
+        };
+    return new MergeWhen(when.matched(), when.condition(), action, NOWHERE);
+  }
+
+  private InsertStatement insert(InsertStatement insert, TableRef.Relation table, Relation target) {
+    SelectStatement source = insert.source();
+    int width = source == null ? 0 : width(source.body());
+    source = source == null ? null : withoutStars(source);
+    TableRef.Alias alias = table.alias();
+    InsertStatement.OnConflict conflict = insert.onConflict();
+    return new InsertStatement(
+        insert.with(),
+        table.name(),
+        alias == null ? null : alias.name(),
+        filled(insert.columns(), width, target),
+        insert.overriding(),
+        source,
+        conflict == null ? null : conflict(conflict, target),
+        insert.returning(),
+        NOWHERE);
+  }
+
+  private static InsertStatement.OnConflict conflict(
+      InsertStatement.OnConflict conflict, Relation target) {
+    InsertStatement.ConflictTarget key = conflict.target();
+    if (key != null) {
+      List<IndexElement> elements =
+          key.elements().stream()
+              .map(
+                  e ->
+                      new IndexElement(
+                          e.column() == null ? null : column(target, e.column()),
+                          e.expression(),
+                          e.collation(),
+                          e.operatorClass(),
+                          e.operatorClassOptions(),
+                          e.direction(),
+                          e.nulls(),
+                          NOWHERE))
+              .toList();
+      key = new InsertStatement.ConflictTarget(elements, key.where(), key.constraint(), NOWHERE);
+    }
+    return new InsertStatement.OnConflict(
+        key,
+        conflict.update(),
+        assignments(conflict.assignments(), target),
+        conflict.where(),
+        NOWHERE);
+  }
+
+  /** The number of a query's columns; 0 when a star hides it. */
+  private int width(QueryBody body) {
+    List<Expression> first =
+        expanded(
+            body instanceof QueryBody.Values values
+                ? values.rows().getFirst()
+                : StoredNames.firstTargets(body).stream().map(TargetItem::expression).toList());
+    boolean hasStar =
+        first.stream()
+            .anyMatch(each -> each instanceof Expression.FieldSelection all && all.isStar());
+    return hasStar ? 0 : first.size();
+  }
+
+  /** VALUES with its stars expanded; another query as it is. */
+  SelectStatement withoutStars(SelectStatement query) {
+    return query.isBare() && query.body() instanceof QueryBody.Values values
+        ? SelectStatement.of(
+            new QueryBody.Values(values.rows().stream().map(this::expanded).toList(), NOWHERE))
+        : query;
+  }
+
+  private List<Expression> expanded(List<Expression> row) {
+    return row.stream()
+        .flatMap(each -> noted.targets(new TargetItem(each, null, NOWHERE)).stream())
+        .map(TargetItem::expression)
+        .toList();
+  }
+
+  @Override
+  public TableRef.Relation relation(TableRef.Relation written) {
+    TableRef.Relation stored = noted.relation(written);
+    StoredRelation read = StoredRelation.of(stored.name());
+    TableRef.Alias alias = stored.alias();
+    Relation same = alias == null ? null : qualifiers.get(alias.name());
+    if (read == null || alias == null || same == null || same.oid() != read.oid()) {
+      return stored;
+    }
+    // Its columns are qualified as the target's are, so they get the same placeholders.
+    return new TableRef.Relation(
+        name(same),
+        written.only(),
+        isUnaliased(alias.name()) ? null : written.alias(),
+        written.sample(),
+        NOWHERE);
+  }
+
+  private boolean isUnaliased(String qualifier) {
+    return unaliased != null && unaliased.name().equals(qualifier);
+  }
+
+  @Override
+  public Expression.ColumnRef column(Expression.ColumnRef written) {
+    Expression.ColumnRef qualified = noted.column(written);
+    List<String> names = qualified.names();
+    Relation relation =
+        names.size() == (qualified.star() ? 1 : 2) ? qualifiers.get(names.getFirst()) : null;
+    if (relation == null) {
+      return qualified;
+    }
+    String qualifier =
+        isUnaliased(names.getFirst())
+            ? RuleEntry.placeholder(relation, RuleEntry.BARE_NAME)
+            : names.getFirst();
+    return new Expression.ColumnRef(
+        qualified.star()
+            ? List.of(qualifier)
+            : List.of(qualifier, column(relation, names.getLast())),
+        qualified.star(),
+        written.position());
+  }
+
+  @Override
+  public Expression expression(Expression written) {
+    return noted.expression(written);
+  }
+
+  @Override
+  public List<String> function(Expression.FunctionCall written) {
+    return noted.function(written);
+  }
+
+  @Override
+  public TypeName type(TypeName written) {
+    return noted.type(written);
+  }
+
+  @Override
+  public Expression literal(Expression.StringLiteral written) {
+    return noted.literal(written);
+  }
+
+  /** A column with a placeholder keeps its name as a result, whatever it is called later. */
+  @Override
+  public List<TargetItem> targets(TargetItem written) {
+    var targets = new ArrayList<TargetItem>();
+    for (TargetItem each : noted.targets(written)) {
+      boolean isRenamable =
+          each.alias() == null
+              && each.expression() instanceof Expression.ColumnRef column
+              && !column.star()
+              && !column(column).names().getLast().equals(column.names().getLast());
+      targets.add(
+          isRenamable ? new TargetItem(each.expression(), ColumnNames.of(each), NOWHERE) : each);
+    }
+    return targets;
+  }
+}

@@ -1,0 +1,372 @@
+package org.orrery.sql.bind.write;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.ErrorSubject;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.ConflictRule;
+import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
+import org.orrery.sql.bind.analysis.CatalogExpressions;
+import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.Namespace;
+import org.orrery.sql.bind.analysis.Scope;
+import org.orrery.sql.bind.expression.ExpressionBinder;
+import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.bind.stored.StoredExpressions;
+import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.InheritanceEntry;
+import org.orrery.sql.catalog.OperatorClasses;
+import org.orrery.sql.catalog.RowExclusion;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.inheritance.TableTree;
+import org.orrery.sql.parser.ExpressionSql;
+import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.IndexElement;
+import org.orrery.sql.parser.ast.InsertStatement.ConflictTarget;
+import org.orrery.sql.parser.ast.InsertStatement.OnConflict;
+import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.ast.SortItem;
+import org.orrery.sql.privilege.Privilege;
+import org.orrery.storage.api.schema.UniqueKey;
+
+/**
+ * Binds ON CONFLICT: finds the unique indexes that decide, and binds DO UPDATE over the row that is
+ * there and {@code excluded}, the row that cannot be inserted.
+ */
+final class OnConflictBinder {
+
+  private static final String EXCLUDED = "excluded";
+  private static final String BTREE = "btree";
+  private static final OperatorClasses CLASSES = new OperatorClasses();
+
+  private final Analysis analysis;
+  private final WriteTarget target;
+  private final String name;
+  private final Scope outer;
+  private final List<UniqueKey> keys;
+  private Set<CorrelationId> correlations = Set.of();
+
+  /**
+   * A binder for an INSERT into {@code target}, which is called {@code name} in it.
+   *
+   * @param outer has the common tables of the statement
+   */
+  OnConflictBinder(Analysis analysis, WriteTarget target, String name, Scope outer) {
+    this.outer = outer;
+    this.analysis = analysis;
+    this.target = target;
+    this.name = name;
+    this.keys = analysis.catalog.storageSchema(target.table()).uniqueKeys();
+  }
+
+  /** Binds the clause to the action for a conflict. */
+  ConflictRule bind(OnConflict conflict) {
+    ConflictTarget written = conflict.target();
+    if (written == null && conflict.update()) {
+      throw OrreryException.of(
+              SqlState.SYNTAX_ERROR,
+              "ON CONFLICT DO UPDATE requires inference specification or constraint name")
+          .withHint("For example, ON CONFLICT (column_name).")
+          .at(conflict.position());
+    }
+    List<Integer> exclusions = exclusions(written);
+    List<UniqueKey> arbiters =
+        written == null ? keys : exclusions.isEmpty() ? arbiters(written) : List.of();
+    List<Integer> deciding = arbiters.stream().map(UniqueKey::indexOid).toList();
+    target.onConflict(oid -> decides(oid, written == null ? null : deciding));
+    if (!conflict.update()) {
+      return new ConflictRule(arbiters, List.of(), null, exclusions);
+    }
+    if (!exclusions.isEmpty()) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE,
+          "ON CONFLICT DO UPDATE not supported with exclusion constraints");
+    }
+    Scope scope = Scope.inside(analysis, outer);
+    RelDataType rowType = setBothRows(scope);
+    List<RexNode> row =
+        new Assignments(analysis, target, scope, false).bind(conflict.assignments(), rowType);
+    Expression where = conflict.where();
+    RexNode condition =
+        where == null
+            ? null
+            : ExpressionBinder.plain(scope, Clause.WHERE).condition(where, "WHERE");
+    correlations = scope.takeCorrelations();
+    return new ConflictRule(arbiters, row, condition, List.of());
+  }
+
+  /**
+   * Whether an index of a partition decides.
+   *
+   * @param named the indexes of the named table that do; null for all
+   */
+  private boolean decides(int indexOid, @Nullable List<Integer> named) {
+    if (named == null) {
+      requireEnforced(Objects.requireNonNull(analysis.catalog.index(indexOid)));
+      return true;
+    }
+    InheritanceEntry part = analysis.catalog.inheritance(indexOid);
+    return named.contains(indexOid) || (part != null && decides(part.parents().getFirst(), named));
+  }
+
+  /** What the subqueries of what was bound call its rows. */
+  Set<CorrelationId> correlations() {
+    return correlations;
+  }
+
+  /** A scope around RETURNING's, whose names it must not use but which its errors know. */
+  Scope aroundReturning(OnConflict conflict) {
+    if (!conflict.update()) {
+      return outer;
+    }
+    Scope scope = Scope.inside(analysis, null);
+    RelDataType rowType = setBothRows(scope);
+    return Scope.inside(analysis, outer).beside(scope.items(), rowType, false);
+  }
+
+  /** Names of the row that is there, then of the one that cannot be inserted. */
+  private RelDataType setBothRows(Scope scope) {
+    var relations = new RelationBinder(analysis);
+    TableEntry table = target.table();
+    RelNode rows = relations.scan(table, false);
+    Namespace.Item present = target.item(rows, name, null);
+    Namespace.Item moved = present.shifted(target.columns().size());
+    var excluded =
+        new Namespace.Item(EXCLUDED, null, moved.relation(), moved.columns(), true, true);
+    var names = new ArrayList<String>();
+    var types = new ArrayList<RelDataType>();
+    for (String prefix : List.of("", EXCLUDED + ".")) {
+      for (RelDataTypeField field : rows.getRowType().getFieldList()) {
+        names.add(prefix + field.getName());
+        types.add(field.getType());
+      }
+    }
+    RelDataType rowType = Rels.rowType(analysis.types, names, types);
+    scope.setItems(List.of(present, excluded), rowType);
+    return rowType;
+  }
+
+  private List<UniqueKey> arbiters(ConflictTarget written) {
+    String constraint = written.constraint();
+    return constraint == null ? inferred(written) : List.of(keyOf(constraint));
+  }
+
+  /** OIDs of the indexes of the exclusion constraints that decide. */
+  private List<Integer> exclusions(@Nullable ConflictTarget written) {
+    var found = new ArrayList<Integer>();
+    for (IndexEntry index : analysis.catalog.indexes(target.table().oid())) {
+      if (index.exclusion() != null
+          && (written == null || index.name().equals(written.constraint()))) {
+        requireEnforced(index);
+        found.add(index.oid());
+      }
+    }
+    return found;
+  }
+
+  /** Refuses to look for conflicts by a constraint whose check may wait. */
+  private void requireEnforced(IndexEntry index) {
+    RowExclusion exclusion = index.exclusion();
+    if (exclusion != null && exclusion.isDeferrable()) {
+      throw OrreryException.of(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
+                  + " arbiters")
+          .about(
+              ErrorSubject.constraint(
+                  analysis.catalog.storageSchema(target.table()).schemaName(),
+                  target.table().name(),
+                  index.name()));
+    }
+  }
+
+  /** A statement that asks whether a key exists reads the key's columns. */
+  private void reads(Collection<Integer> columns) {
+    columns.forEach(
+        column -> analysis.accesses.needs(target.relation().oid(), column, Privilege.SELECT));
+  }
+
+  private UniqueKey keyOf(String constraint) {
+    TableEntry table = target.table();
+    for (IndexEntry index : analysis.catalog.indexes(table.oid())) {
+      if (index.constraintOid() != 0 && index.name().equals(constraint)) {
+        requireEnforced(index);
+        reads(index.columns());
+        for (UniqueKey key : keys) {
+          if (key.indexOid() == index.oid()) {
+            return key;
+          }
+        }
+      }
+    }
+    if (table.checks().stream().anyMatch(check -> check.name().equals(constraint))) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE, "constraint in ON CONFLICT clause has no associated index");
+    }
+    throw OrreryException.of(
+        SqlState.UNDEFINED_OBJECT,
+        "constraint \"%s\" for table \"%s\" does not exist",
+        constraint,
+        table.name());
+  }
+
+  /**
+   * An element of the conflict target.
+   *
+   * @param column its attribute number; 0 for an expression
+   * @param value the expression over a row of the table; null for a column
+   */
+  private record Element(int column, @Nullable RexNode value, IndexElement written) {}
+
+  /** The unique indexes of exactly the columns and expressions written, in any order. */
+  private List<UniqueKey> inferred(ConflictTarget written) {
+    RelNode all = new RelationBinder(analysis).scan(target.table(), false);
+    Scope names = Scope.inside(analysis, null);
+    names.setItems(List.of(target.item(all, name, null)), all.getRowType());
+    List<Element> elements =
+        written.elements().stream().map(each -> element(each, names, written.position())).toList();
+    Expression where = written.where();
+    RexNode given = where == null ? null : condition(names, where);
+    Scope rows = RelationBinder.scopeOf(analysis, target.table());
+    var found = new ArrayList<UniqueKey>();
+    for (IndexEntry index : analysis.catalog.indexes(target.table().oid())) {
+      if (index.isUnique()
+          && TableTree.isComplete(analysis.catalog, index)
+          && hasElements(index, elements, rows)
+          && coversRows(index, rows, given)) {
+        requireEnforced(index);
+        keys.stream().filter(key -> key.indexOid() == index.oid()).forEach(found::add);
+      }
+    }
+    // A statement that is only stored or shown needs no index yet: dumps make routines first.
+    if (found.isEmpty() && analysis.storedNames == null) {
+      throw OrreryException.of(
+          SqlState.INVALID_COLUMN_REFERENCE,
+          "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+    }
+    return found;
+  }
+
+  private Element element(IndexElement element, Scope names, int position) {
+    checkPlain(element, position);
+    Expression expression =
+        Objects.requireNonNullElseGet(
+            element.expression(),
+            () ->
+                new Expression.ColumnRef(
+                    List.of(String.valueOf(element.column())), false, position));
+    if (expression instanceof Expression.ColumnRef reference
+        && Scope.SYSTEM_COLUMNS.contains(reference.names().getLast())) {
+      return new Element(-1, null, element);
+    }
+    RexNode value = value(names, expression);
+    if (!(expression instanceof Expression.ColumnRef)) {
+      // The catalog writes some forms in another way, such as IN as ANY.
+      String sql = StoredExpressions.ofRow(ExpressionBinder.plain(names, Clause.INDEX), expression);
+      return new Element(0, stored(names, sql), element);
+    }
+    if (value instanceof RexInputRef column) {
+      return new Element(target.columns().get(column.getIndex()).number(), null, element);
+    }
+    throw OrreryException.notSupported(
+        "whole row unique index inference specifications are not supported");
+  }
+
+  /** Whether each key of an index is among the elements, and each element among its keys. */
+  private boolean hasElements(IndexEntry index, List<Element> elements, Scope rows) {
+    return index.keys().stream()
+            .allMatch(key -> elements.stream().anyMatch(each -> isOf(key, each, rows)))
+        && elements.stream()
+            .allMatch(
+                each ->
+                    index.keys().stream()
+                        .anyMatch(key -> isOf(key, each, rows) && isAlike(key, each)));
+  }
+
+  private boolean isOf(IndexEntry.Key key, Element element, Scope rows) {
+    String sql = key.expressionSql();
+    return key.column() == element.column
+        && (sql == null || stored(rows, sql).equals(element.value));
+  }
+
+  private RexNode stored(Scope rows, String sql) {
+    return CatalogExpressions.ofCatalog(analysis, () -> value(rows, ExpressionSql.parse(sql)));
+  }
+
+  private RexNode value(Scope rows, Expression expression) {
+    return analysis
+        .coercion
+        .value(ExpressionBinder.plain(rows, Clause.INDEX).bind(expression))
+        .rex();
+  }
+
+  /** Whether a key has the collation and the operator class that an element names. */
+  private boolean isAlike(IndexEntry.Key key, Element element) {
+    QualifiedName collation = element.written.collation();
+    QualifiedName operators = element.written.operatorClass();
+    SqlType type =
+        Objects.requireNonNullElseGet(key.type(), () -> target.table().column(key.column()).type());
+    return (collation == null
+            || ColumnCollations.entry(
+                    analysis.catalog, key.collationOid(analysis.catalog, target.table()))
+                .equals(
+                    TextObjects.COLLATIONS.require(
+                        analysis.catalog, analysis.searchPath(), collation.parts())))
+        && (operators == null
+            || CLASSES.find(BTREE, operators.name(), type)
+                == CLASSES.find(BTREE, key.operatorClass(), type));
+  }
+
+  /** Whether an index has all rows that a condition leaves; null for all of the table. */
+  private boolean coversRows(IndexEntry index, Scope rows, @Nullable RexNode given) {
+    String sql = index.predicateSql();
+    return sql == null
+        || (given != null
+            && new Implication(analysis)
+                .holds(
+                    given,
+                    CatalogExpressions.ofCatalog(
+                        analysis, () -> condition(rows, ExpressionSql.parse(sql)))));
+  }
+
+  private RexNode condition(Scope rows, Expression condition) {
+    Bound bound = ExpressionBinder.plain(rows, Clause.INDEX_PREDICATE).bind(condition);
+    return analysis.coercion.value(bound).rex();
+  }
+
+  private static void checkPlain(IndexElement element, int position) {
+    if (element.direction() != SortItem.Direction.DEFAULT) {
+      throw invalid("ASC/DESC is not allowed in ON CONFLICT clause", position);
+    }
+    if (element.nulls() != SortItem.Nulls.DEFAULT) {
+      throw invalid("NULLS FIRST/LAST is not allowed in ON CONFLICT clause", position);
+    }
+    QualifiedName operators = element.operatorClass();
+    if (operators != null && !CLASSES.exists(BTREE, operators.name())) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_OBJECT,
+          "operator class \"%s\" does not exist for access method \"btree\"",
+          operators.display());
+    }
+  }
+
+  private static OrreryException invalid(String message, int position) {
+    return OrreryException.of(SqlState.INVALID_COLUMN_REFERENCE, "%s", message).at(position);
+  }
+}
