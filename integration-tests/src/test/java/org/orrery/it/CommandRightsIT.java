@@ -57,7 +57,7 @@ class CommandRightsIT {
       SELECT nspname || '.' || proname
       FROM pg_proc AS p JOIN pg_namespace AS n ON n.oid = pronamespace
       WHERE p.oid < 16384 AND provolatile = 'v' AND prorettype <> 'trigger'::regtype
-        AND prorettype::regtype::text NOT LIKE '%_handler' AND proname NOT LIKE 'plpgsql%'\
+        AND prorettype::regtype::text NOT LIKE '%_handler' AND proname !~ '^(plpgsql|dsnowball)'\
       """;
 
   /** What of the system an ordinary role may not use. */

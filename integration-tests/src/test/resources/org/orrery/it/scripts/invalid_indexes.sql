@@ -120,3 +120,21 @@ CREATE TABLE once (LIKE twice INCLUDING INDEXES);
 SELECT indisunique, indisvalid FROM pg_index WHERE indrelid = 'once'::regclass;
 --> (indisunique bool, indisvalid bool)
 --> t | t
+
+-- VACUUM FULL and TRUNCATE build it, unless it is unique.
+CREATE INDEX CONCURRENTLY ON twice ((1 / (a - 1)));
+--> ERROR | 22012 | division by zero
+DELETE FROM twice;
+--> 2 rows
+VACUUM FULL twice;
+SELECT indisunique, indisvalid FROM pg_index WHERE indrelid = 'twice'::regclass ORDER BY 1;
+--> (indisunique bool, indisvalid bool)
+--> f | t
+--> t | f
+INSERT INTO twice VALUES (2);
+--> 1 row
+CREATE INDEX CONCURRENTLY ON twice ((1 / (a - 2)));
+--> ERROR | 22012 | division by zero
+TRUNCATE twice;
+INSERT INTO twice VALUES (2);
+--> ERROR | 22012 | division by zero

@@ -376,9 +376,7 @@ final class EntryEdges {
       members.add(ObjectAddress.of(SystemClasses.PG_LANGUAGE, PLPGSQL_LANGUAGE));
     }
     if (available == AvailableExtension.UNACCENT) {
-      members.add(
-          ObjectAddress.of(
-              SearchDictionaryEntry.TEMPLATES_OID, SearchDictionaryEntry.Template.UNACCENT.oid()));
+      members.add(TextObjects.TEMPLATES.address(SearchDictionaryEntry.Template.UNACCENT.oid()));
       members.add(TextObjects.DICTIONARIES.address(SearchDictionaryEntry.UNACCENT_OID));
     }
     if (available == AvailableExtension.TIMESCALEDB_TOOLKIT

@@ -8,6 +8,7 @@ public sealed interface NamedEntry extends ObjectEntry
         WrapperEntry,
         ServerEntry,
         TablespaceEntry,
+        AccessMethodEntry,
         OperatorGroupEntry,
         TextObjectEntry {
 

@@ -16,7 +16,7 @@ import org.orrery.sql.parser.ast.QualifiedName;
 public final class OperatorClasses {
 
   /** The classes of PostgreSQL and of the extensions, whether or not those were created. */
-  static final OperatorClasses BUILT_IN = new OperatorClasses();
+  public static final OperatorClasses BUILT_IN = new OperatorClasses();
 
   private static final int ANYARRAY = 2277;
 

@@ -8,6 +8,7 @@ public sealed interface RelationFact extends ObjectEntry
     permits ForeignTableEntry,
         RelationStorageEntry,
         TypedTableEntry,
+        TableMethodEntry,
         AttachedTablespaceEntry,
         DistributionEntry {
 

@@ -7,12 +7,18 @@ import org.orrery.sql.function.search.Configuration;
 import org.orrery.sql.function.search.StandardSearch;
 
 /**
- * A text search configuration of the parser {@code default}.
+ * A text search configuration.
  *
+ * @param ownParserOid a user's parser; 0 for {@code default}
  * @param mappings the OIDs of the dictionaries that tokens go through, by the number of their kind
  */
 public record SearchConfigurationEntry(
-    int oid, int schemaOid, String name, int ownerOid, Map<Integer, List<Integer>> mappings)
+    int oid,
+    int schemaOid,
+    String name,
+    int ownerOid,
+    int ownParserOid,
+    Map<Integer, List<Integer>> mappings)
     implements TextObjectEntry {
 
   public SearchConfigurationEntry {
@@ -21,7 +27,13 @@ public record SearchConfigurationEntry(
 
   @Override
   public SearchConfigurationEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
-    return new SearchConfigurationEntry(oid, newSchemaOid, newName, newOwnerOid, mappings);
+    return new SearchConfigurationEntry(
+        oid, newSchemaOid, newName, newOwnerOid, ownParserOid, mappings);
+  }
+
+  /** {@code pg_ts_config.cfgparser}. */
+  public int parserOid() {
+    return ownParserOid == 0 ? StandardSearch.PARSER_OID : ownParserOid;
   }
 
   @Override
@@ -31,6 +43,7 @@ public record SearchConfigurationEntry(
 
   @Override
   public void declare(Edges edges) {
+    edges.on(TextObjects.PARSERS.address(parserOid()), Dependency.Kind.NORMAL);
     mappings.values().stream()
         .flatMap(List::stream)
         .distinct()
@@ -56,6 +69,7 @@ public record SearchConfigurationEntry(
         SystemSchemas.PG_CATALOG,
         search.name(),
         SystemSchemas.POSTGRES_ROLE,
+        0,
         mappings);
   }
 }

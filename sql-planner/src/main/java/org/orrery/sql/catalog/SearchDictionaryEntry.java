@@ -7,9 +7,19 @@ import org.orrery.sql.function.search.Language;
 import org.orrery.sql.function.search.SearchDictionary;
 import org.orrery.sql.function.search.StandardSearch;
 
-/** A text search dictionary: a template with options. */
+/**
+ * A text search dictionary: a template with options.
+ *
+ * @param ownTemplateOid a user's template with the functions of {@code template}; 0 for none
+ */
 public record SearchDictionaryEntry(
-    int oid, int schemaOid, String name, int ownerOid, Template template, List<Option> options)
+    int oid,
+    int schemaOid,
+    String name,
+    int ownerOid,
+    Template template,
+    int ownTemplateOid,
+    List<Option> options)
     implements TextObjectEntry {
 
   /** OID of the dictionary that the extension {@code unaccent} brings. */
@@ -17,9 +27,6 @@ public record SearchDictionaryEntry(
 
   /** OID of {@code pg_ts_dict}. */
   public static final int CLASS_OID = 3600;
-
-  /** OID of {@code pg_ts_template}. */
-  static final int TEMPLATES_OID = 3764;
 
   public SearchDictionaryEntry {
     options = List.copyOf(options);
@@ -51,6 +58,11 @@ public record SearchDictionaryEntry(
           : extension == null ? 0 : extension.schemaOid();
     }
 
+    /** The name of its function {@code init} or {@code lexize}. */
+    public String function(String role) {
+      return (this == UNACCENT ? "" : "d") + sqlName() + "_" + role;
+    }
+
     /** Its name in SQL. */
     public String sqlName() {
       return name().toLowerCase(Locale.ROOT);
@@ -62,7 +74,19 @@ public record SearchDictionaryEntry(
 
   @Override
   public SearchDictionaryEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
-    return new SearchDictionaryEntry(oid, newSchemaOid, newName, newOwnerOid, template, options);
+    return new SearchDictionaryEntry(
+        oid, newSchemaOid, newName, newOwnerOid, template, ownTemplateOid, options);
+  }
+
+  /** A copy with other options. */
+  public SearchDictionaryEntry withOptions(List<Option> newOptions) {
+    return new SearchDictionaryEntry(
+        oid, schemaOid, name, ownerOid, template, ownTemplateOid, newOptions);
+  }
+
+  /** {@code pg_ts_dict.dicttemplate}. */
+  public int templateOid() {
+    return ownTemplateOid == 0 ? template.oid() : ownTemplateOid;
   }
 
   @Override
@@ -77,9 +101,7 @@ public record SearchDictionaryEntry(
 
   @Override
   public void declare(Edges edges) {
-    if (template == Template.UNACCENT) {
-      edges.on(ObjectAddress.of(TEMPLATES_OID, template.oid()), Dependency.Kind.NORMAL);
-    }
+    edges.on(TextObjects.TEMPLATES.address(templateOid()), Dependency.Kind.NORMAL);
   }
 
   static Optional<SearchDictionaryEntry> unaccent(Catalog catalog) {
@@ -94,6 +116,7 @@ public record SearchDictionaryEntry(
                 name,
                 SystemSchemas.POSTGRES_ROLE,
                 Template.UNACCENT,
+                0,
                 List.of(new Option("rules", name))));
   }
 
@@ -107,6 +130,7 @@ public record SearchDictionaryEntry(
                     each.dictionaryName(),
                     SystemSchemas.POSTGRES_ROLE,
                     each.language() == null ? Template.SIMPLE : Template.SNOWBALL,
+                    0,
                     options(each)))
         .toList();
   }

@@ -23,6 +23,9 @@ public final class SystemClasses {
   /** Databases. */
   public static final int PG_DATABASE = 1262;
 
+  /** Access methods. */
+  public static final int PG_AM = 2601;
+
   /** Languages. */
   public static final int PG_LANGUAGE = 2612;
 

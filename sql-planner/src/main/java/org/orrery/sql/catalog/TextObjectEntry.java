@@ -3,10 +3,15 @@ package org.orrery.sql.catalog;
 import org.orrery.data.type.Oids;
 
 /**
- * A collation, or an object of text search: it has a schema and an owner, and some are built in.
+ * A collation, a conversion or an object of text search: it has a schema, and some are built in.
  */
 public sealed interface TextObjectEntry extends NamedEntry
-    permits CollationEntry, SearchConfigurationEntry, SearchDictionaryEntry {
+    permits CollationEntry,
+        ConversionEntry,
+        SearchParserEntry,
+        SearchTemplateEntry,
+        SearchConfigurationEntry,
+        SearchDictionaryEntry {
 
   /** Its schema. */
   int schemaOid();

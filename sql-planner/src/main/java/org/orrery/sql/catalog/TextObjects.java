@@ -15,7 +15,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.sql.parser.deparse.Deparser;
 
 /**
- * Finds the collations, the text search configurations or the dictionaries of a database: the
+ * Finds the collations, the conversions or one sort of objects of text search in a database: the
  * built-in objects, and the entries of its catalog. Thread: any.
  */
 public final class TextObjects<T extends TextObjectEntry> {
@@ -39,6 +39,20 @@ public final class TextObjects<T extends TextObjectEntry> {
           "text search dictionary",
           SearchDictionaryEntry.CLASS_OID,
           SearchDictionaryEntry::builtIn);
+
+  /** Text search parsers. */
+  public static final TextObjects<SearchParserEntry> PARSERS =
+      new TextObjects<>(
+          SearchParserEntry.class, "text search parser", 3601, SearchParserEntry::builtIn);
+
+  /** Text search templates. */
+  public static final TextObjects<SearchTemplateEntry> TEMPLATES =
+      new TextObjects<>(
+          SearchTemplateEntry.class, "text search template", 3764, SearchTemplateEntry::builtIn);
+
+  /** Conversions between encodings. */
+  public static final TextObjects<ConversionEntry> CONVERSIONS =
+      new TextObjects<>(ConversionEntry.class, "conversion", 2607, ConversionEntry::builtIn);
 
   private final Class<T> sort;
   private final String noun;
@@ -94,6 +108,9 @@ public final class TextObjects<T extends TextObjectEntry> {
   }
 
   private Optional<T> ofExtension(Catalog catalog) {
+    if (sort == SearchTemplateEntry.class) {
+      return SearchTemplateEntry.unaccent(catalog).map(sort::cast);
+    }
     return sort == SearchDictionaryEntry.class
         ? SearchDictionaryEntry.unaccent(catalog).map(sort::cast)
         : Optional.empty();

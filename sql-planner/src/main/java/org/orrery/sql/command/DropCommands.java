@@ -31,16 +31,13 @@ import org.orrery.sql.parser.ast.DdlStatement.Drop;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
-import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
-import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
-import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableRemoval;
 import org.orrery.storage.api.lock.LockMode;
@@ -141,39 +138,19 @@ final class DropCommands {
         yield ObjectAddress.of(extension);
       }
       case TYPE, DOMAIN -> findType(drop, reference);
-      case ACCESS_METHOD -> builtIn(drop, name, "pg_am", "amname");
-
-      case CONVERSION -> {
-        // pg_conversion is empty here, so it cannot tell PostgreSQL's conversions from unknown
-        // names.
-        if (!drop.ifExists()) {
-          throw drop.unsupported("DROP CONVERSION");
-        }
-        yield builtIn(drop, name, "pg_conversion", "conname");
-      }
-      case LANGUAGE -> builtIn(drop, name, "pg_language", "lanname");
-      case TEXT_SEARCH_PARSER -> builtIn(drop, name, "pg_ts_parser", "prsname");
-      case TEXT_SEARCH_TEMPLATE -> builtIn(drop, name, "pg_ts_template", "tmplname");
+      case LANGUAGE -> findLanguage(drop, name);
       default -> throw drop.unsupported("DROP " + drop.kind().sql());
     };
   }
 
-  /** An object of a sort that users cannot make: it is missing, or the system needs it. */
-  private @Nullable ObjectAddress builtIn(
-      Drop drop, QualifiedName name, String catalog, String column) {
-    String noun = drop.kind().display();
-    String condition =
-        "EXISTS (SELECT FROM pg_catalog.%s WHERE %s = %s)"
-            .formatted(catalog, column, Deparser.literal(name.name()));
-    if (new RowChecks(session).holds(condition)) {
-      if (!session.currentRole().isSuperuser()) {
-        boolean hasOwner = drop.kind() == ObjectKind.LANGUAGE;
-        throw Roles.denied(
-            hasOwner ? "must be owner of " + noun + " " + name.name() : "must be superuser");
-      }
-      throw Cascade.builtIn(noun + " " + name.name());
+  /** A language is missing, or the system needs it. */
+  private @Nullable ObjectAddress findLanguage(Drop drop, QualifiedName name) {
+    SecuredObject language = SecuredObject.ofLanguage(name.name());
+    if (language != null) {
+      session.permissions().requireOwner(language);
+      throw Cascade.builtIn("language " + name.name());
     }
-    skipOrFail(drop, SqlState.UNDEFINED_OBJECT, noun, name);
+    skipOrFail(drop, SqlState.UNDEFINED_OBJECT, "language", name);
     return null;
   }
 

@@ -64,6 +64,7 @@ import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.session.StatementRunner;
 import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.Variables;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.sql.table.TableRows;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
@@ -621,6 +622,10 @@ final class RunningSession implements SessionAccess {
   @Override
   public PlanningContext planning() {
     return new PlanningContext(catalog(), searchPath(), reader(), statement());
+  }
+
+  TransactionCounters counters() {
+    return transaction.counters();
   }
 
   private RowReader reader() {

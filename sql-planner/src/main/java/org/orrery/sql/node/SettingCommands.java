@@ -12,7 +12,9 @@ import org.orrery.base.setting.Setting;
 import org.orrery.base.setting.SettingWarnings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.pgwire.spi.ResultColumn;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.SearchConfigurationEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.RandomNumbers;
@@ -93,11 +95,32 @@ final class SettingCommands {
       case RoleSwitch.ROLE, RoleSwitch.SESSION ->
           RoleSwitch.set(session.access(), set.name(), parts.getFirst(), set.local());
       case "seed" -> seed(parts.getFirst());
+      case "default_table_access_method" -> {
+        requireTableMethod(set.name(), parts.getFirst());
+        session.settings().set(set.name(), parts, set.local());
+      }
       case "default_text_search_config" ->
           session
               .settings()
               .set(set.name(), configuration(set.name(), parts.getFirst()), set.local());
       default -> session.settings().set(set.name(), parts, set.local());
+    }
+  }
+
+  private void requireTableMethod(String setting, String name) {
+    if (OperatorClasses.BUILT_IN.method(name) != 0) {
+      throw OrreryException.of(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "access method \"%s\" is not of type TABLE",
+          name);
+    }
+    if (!name.isEmpty() && AccessMethodEntry.find(session.access().catalog(), name) == null) {
+      throw OrreryException.of(
+              SqlState.INVALID_PARAMETER_VALUE,
+              "invalid value for parameter \"%s\": \"%s\"",
+              setting,
+              name)
+          .withDetail("Table access method \"" + name + "\" does not exist.");
     }
   }
 

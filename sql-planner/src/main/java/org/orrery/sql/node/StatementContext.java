@@ -31,6 +31,7 @@ import org.orrery.sql.routine.trigger.SessionTriggers;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.cluster.ClusterAccess;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -85,6 +86,7 @@ final class StatementContext implements EvaluationContext {
             Map.entry(ClusterAccess.class, session.node().cluster()),
             Map.entry(ScanSpread.class, new SessionSpread(session.node(), session.settings())),
             Map.entry(DatabaseCounters.class, session.counters()),
+            Map.entry(TransactionCounters.class, access.counters()),
             Map.entry(CursorPositions.class, session.cursorPlaces()));
     return new StatementContext(session, parts, format, transactionMicros, statementMicros);
   }

@@ -72,7 +72,7 @@ final class AlterParser {
       case EXTENSION -> extension(position);
       case DATABASE -> database(position);
       case USER_MAPPING -> parser.foreignData.alterUserMapping(position);
-      case PARAMETER, COLUMN, CONSTRAINT, CAST, TRANSFORM ->
+      case ACCESS_METHOD, PARAMETER, COLUMN, CONSTRAINT, CAST, TRANSFORM ->
           parser.objects.unsupported("ALTER " + kind.sql(), position);
 
       default -> generic(kind, position);
@@ -259,7 +259,10 @@ final class AlterParser {
     if (cursor.accept(RENAME, TO)) {
       return new AlterStatement.RenameObject(kind, object, false, cursor.colId(), position);
     }
-    Statement common = kind == ObjectKind.RULE ? null : ownerOrSchema(kind, object, position);
+    Statement common =
+        kind == ObjectKind.RULE || isOwnerOfNone(kind)
+            ? null
+            : ownerOrSchema(kind, object, position);
     if (common != null) {
       return common;
     }
@@ -267,6 +270,12 @@ final class AlterParser {
       throw cursor.syntaxError();
     }
     return isDependence() ? dependence(kind, object, position) : ownClauses(kind, object, position);
+  }
+
+  /** Whether OWNER follows for a sort of objects that has none. */
+  private boolean isOwnerOfNone(ObjectKind kind) {
+    return cursor.is(OWNER)
+        && (kind == ObjectKind.TEXT_SEARCH_PARSER || kind == ObjectKind.TEXT_SEARCH_TEMPLATE);
   }
 
   /** The clauses that only one sort of object has. */
@@ -314,7 +323,8 @@ final class AlterParser {
         cursor.expect(PgKeyword.SET);
         return new AlterStatement.AlterOperator(object, parser.aggregates.definition(), position);
       }
-      case AGGREGATE, RULE, OPERATOR_CLASS -> throw cursor.syntaxError();
+      case AGGREGATE, RULE, OPERATOR_CLASS, CONVERSION, TEXT_SEARCH_PARSER, TEXT_SEARCH_TEMPLATE ->
+          throw cursor.syntaxError();
       default -> {
         // The others have no clauses that we know.
       }

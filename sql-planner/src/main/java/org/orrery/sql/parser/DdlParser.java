@@ -119,10 +119,8 @@ final class DdlParser {
               : parser.aggregates.createOperator(position);
       case DEFAULT -> {
         cursor.advance();
-        if (!cursor.is(CONVERSION)) {
-          throw cursor.syntaxError();
-        }
-        yield parser.objects.unsupported("CREATE CONVERSION", position);
+        cursor.expect(CONVERSION);
+        yield parser.textObjects.createConversion(true, position);
       }
       default -> otherObject(position);
     };
@@ -138,7 +136,13 @@ final class DdlParser {
       case TABLESPACE -> parser.objects.createTablespace(position);
       case SERVER -> parser.foreignData.createServer(position);
       case USER_MAPPING -> parser.foreignData.createUserMapping(position);
-      case COLLATION, TEXT_SEARCH_CONFIGURATION, TEXT_SEARCH_DICTIONARY ->
+      case ACCESS_METHOD -> parser.objects.createAccessMethod(position);
+      case CONVERSION -> parser.textObjects.createConversion(false, position);
+      case COLLATION,
+          TEXT_SEARCH_CONFIGURATION,
+          TEXT_SEARCH_DICTIONARY,
+          TEXT_SEARCH_PARSER,
+          TEXT_SEARCH_TEMPLATE ->
           parser.textObjects.create(kind, position);
       case OPERATOR_CLASS -> parser.operatorClasses.createClass(position);
       case OPERATOR_FAMILY -> parser.operatorClasses.createFamily(position);

@@ -186,6 +186,18 @@ final class ObjectParser {
         name, owner, cursor.expectString(), parser.options.optionalWith(), position);
   }
 
+  /** CREATE ACCESS METHOD, from its name on. */
+  Statement createAccessMethod(int position) {
+    String name = cursor.colId();
+    cursor.expect(PgKeyword.TYPE);
+    boolean isForTables = cursor.accept(PgKeyword.TABLE);
+    if (!isForTables) {
+      cursor.expect(PgKeyword.INDEX);
+    }
+    cursor.expect(HANDLER);
+    return new ObjectStatement.CreateAccessMethod(name, isForTables, cursor.anyName(), position);
+  }
+
   /** CREATE LANGUAGE, from behind OR REPLACE. Without a handler it means CREATE EXTENSION. */
   Statement createLanguage(boolean orReplace, int position) {
     cursor.accept(TRUSTED);
@@ -275,7 +287,7 @@ final class ObjectParser {
           new ObjectReference(
               new QualifiedName(List.of("cast"), position), castTypes(), null, position);
       case OPERATOR_CLASS, OPERATOR_FAMILY -> parser.operatorClasses.reference();
-      case EVENT_TRIGGER, PUBLICATION, SUBSCRIPTION, FOREIGN_DATA_WRAPPER, SERVER ->
+      case ACCESS_METHOD, EVENT_TRIGGER, PUBLICATION, SUBSCRIPTION, FOREIGN_DATA_WRAPPER, SERVER ->
           ObjectReference.of(new QualifiedName(List.of(cursor.colId()), position));
       case TYPE, DOMAIN -> {
         TypeName type = parser.types.typeName();

@@ -1,6 +1,7 @@
 package org.orrery.sql.parser;
 
 import static org.orrery.sql.parser.lexer.PgKeyword.*;
+import static org.orrery.sql.parser.lexer.PgKeyword.TO;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.lexer.TokenCursor;
 
-/** CREATE and ALTER of collations, and of text search configurations and dictionaries. */
+/** CREATE and ALTER of collations, conversions and the objects of text search. */
 final class TextObjectParser {
 
   private final PgParser parser;
@@ -35,6 +36,18 @@ final class TextObjectParser {
         source,
         source == null ? parser.options.relationOptions() : List.of(),
         position);
+  }
+
+  /** CREATE CONVERSION, from its name on. */
+  Statement createConversion(boolean isDefault, int position) {
+    QualifiedName name = cursor.anyName();
+    cursor.expect(FOR);
+    String source = cursor.expectString();
+    cursor.expect(TO);
+    String target = cursor.expectString();
+    cursor.expect(FROM);
+    return new ObjectStatement.CreateConversion(
+        name, isDefault, source, target, cursor.anyName(), position);
   }
 
   /** What follows the object's name. */

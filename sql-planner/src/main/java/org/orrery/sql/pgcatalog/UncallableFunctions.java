@@ -20,11 +20,13 @@ public final class UncallableFunctions {
   private static final Map<Integer, String> ARGUMENTS = new HashMap<>();
 
   private static final Map<Integer, String> BY_OID = new HashMap<>();
+  private static final Map<Integer, Integer> RESULTS = new HashMap<>();
 
   static {
     for (String[] row : Resources.rows("internal_proc.tsv")) {
       BY_NAME.put(row[1], Integer.valueOf(row[0]));
       BY_OID.put(Integer.valueOf(row[0]), row[1]);
+      RESULTS.put(Integer.valueOf(row[0]), Integer.valueOf(row[2]));
       ARGUMENTS.put(Integer.valueOf(row[0]), row[3]);
     }
   }
@@ -47,6 +49,11 @@ public final class UncallableFunctions {
   /** The name of an OID, or null. */
   public static @Nullable String name(int oid) {
     return BY_OID.get(oid);
+  }
+
+  /** The OID of the type of a function's result; 0 for an unknown function. */
+  public static int resultType(int oid) {
+    return RESULTS.getOrDefault(oid, 0);
   }
 
   /** The OIDs of a function's argument types; none for an unknown function. */

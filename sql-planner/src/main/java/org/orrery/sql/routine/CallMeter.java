@@ -8,7 +8,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.sql.statistics.TransactionCounters;
 
 /**
  * Counts and times a session's calls of routines, as {@code track_functions} asks. Thread: the
@@ -60,9 +60,8 @@ final class CallMeter {
       long own = whole - (countedNanos - countedBefore);
       countedNanos += own;
       context
-          .session(DatabaseCounters.class)
-          .callsOf(routine.oid())
-          .add(isOutermost ? whole : 0, own);
+          .session(TransactionCounters.class)
+          .addCall(routine.oid(), isOutermost ? whole : 0, own);
       return result;
     } finally {
       if (isOutermost) {

@@ -69,6 +69,27 @@ SELECT coalesce((SELECT n_tup_del FROM pg_stat_all_tables WHERE relid = $1), 0)
 -- name: pg_stat_get_tuples_hot_updated(oid)
 SELECT coalesce((SELECT n_tup_hot_upd FROM pg_stat_all_tables WHERE relid = $1), 0)
 
+-- name: pg_stat_get_xact_function_calls(oid)
+SELECT calls FROM pg_stat_xact_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_xact_function_total_time(oid)
+SELECT total_time FROM pg_stat_xact_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_xact_function_self_time(oid)
+SELECT self_time FROM pg_stat_xact_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_xact_tuples_inserted(oid)
+SELECT coalesce((SELECT n_tup_ins FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_xact_tuples_updated(oid)
+SELECT coalesce((SELECT n_tup_upd FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_xact_tuples_deleted(oid)
+SELECT coalesce((SELECT n_tup_del FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_xact_tuples_hot_updated(oid)
+SELECT coalesce((SELECT n_tup_hot_upd FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
 -- name: pg_stat_get_live_tuples(oid)
 SELECT coalesce((SELECT n_live_tup FROM pg_stat_all_tables WHERE relid = $1), 0)
 

@@ -15,8 +15,8 @@ import org.orrery.base.seam.Scheduler;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.statistics.TransactionCounters;
 
 /** A session at 2024-01-01 00:00 UTC that can be cancelled, with a scheduler of some threads. */
 public final class FakeSession implements EvaluationContext, Scheduler {
@@ -25,7 +25,8 @@ public final class FakeSession implements EvaluationContext, Scheduler {
 
   public final AtomicBoolean isCancelled = new AtomicBoolean();
   public int threads = 1;
-  private final DatabaseCounters counters = new ServerStatistics(0).database(1);
+  private final TransactionCounters counters =
+      new TransactionCounters(new ServerStatistics(0).database(1));
 
   @Override
   public FormatSettings format() {
@@ -69,7 +70,7 @@ public final class FakeSession implements EvaluationContext, Scheduler {
     if (type == ScanSpread.class) {
       return type.cast(new NoSpread());
     }
-    if (type == DatabaseCounters.class) {
+    if (type == TransactionCounters.class) {
       return type.cast(counters);
     }
     if (type == CursorPositions.class) {

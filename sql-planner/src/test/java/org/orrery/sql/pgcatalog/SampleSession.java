@@ -41,6 +41,7 @@ import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -216,6 +217,9 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
     }
     if (type == DatabaseCounters.class) {
       return type.cast(new ServerStatistics(0).database(1));
+    }
+    if (type == TransactionCounters.class) {
+      return type.cast(new TransactionCounters(session(DatabaseCounters.class)));
     }
     if (type == LargeObjectSource.class) {
       return type.cast(new NoLargeObjects());

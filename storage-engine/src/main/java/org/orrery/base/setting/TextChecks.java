@@ -186,11 +186,11 @@ final class TextChecks {
     return new String(bytes, StandardCharsets.US_ASCII);
   }
 
-  /** There is one table access method; it has the name that dumps ask for. */
+  /** Only the catalog knows the table access methods. */
   static String tableAccessMethod(String value, String current) {
-    if (!value.equals("heap")) {
+    if (value.isEmpty()) {
       throw ValueReader.invalid("default_table_access_method", value)
-          .withDetail("Table access method \"" + value + "\" does not exist.");
+          .withDetail("default_table_access_method cannot be empty.");
     }
     return value;
   }

@@ -15,6 +15,4 @@ ALTER ACCESS METHOD heap RENAME TO other;
 ALTER ACCESS METHOD heap OWNER TO rights_other;
 ALTER ACCESS METHOD heap SET SCHEMA own;
 ALTER TABLESPACE pg_default SET (seq_page_cost = 1);
-ALTER TEXT SEARCH PARSER "default" OWNER TO rights_other;
-ALTER TEXT SEARCH TEMPLATE simple OWNER TO rights_other;
 COMMENT ON USER MAPPING missing IS 'x';

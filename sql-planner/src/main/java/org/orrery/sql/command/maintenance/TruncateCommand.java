@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.command.table.ReindexCommand;
 import org.orrery.sql.command.table.SequenceCommands;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.DdlStatement.Truncate;
@@ -95,6 +96,7 @@ public final class TruncateCommand {
       }
     }
     session.apply(change);
+    oids.forEach(new ReindexCommand(session)::repairInvalid);
     for (ChunkRelation chunk : chunks) {
       TableRows.delete(session, chunk);
       ChunkRemoval.lost(session, chunk);

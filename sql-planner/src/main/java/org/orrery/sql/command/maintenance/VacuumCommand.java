@@ -128,8 +128,9 @@ public final class VacuumCommand {
     // The relation may have changed or gone while its lock was waited for.
     if (options.isFull()
         && session.catalog().relation(target.relation().oid()) instanceof TableEntry table) {
-      boolean _ =
-          new ReindexCommand(session).recomputeKeys(table, session.catalog().indexes(table.oid()));
+      var reindex = new ReindexCommand(session);
+      boolean _ = reindex.recomputeKeys(table, session.catalog().indexes(table.oid()));
+      reindex.repairInvalid(table.oid());
     }
     switch (session.catalog().relation(target.relation().oid())) {
       case TableEntry table ->

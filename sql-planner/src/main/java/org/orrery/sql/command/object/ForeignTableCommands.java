@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -16,6 +17,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.ServerEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.command.table.StorageCommands;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.Constraint;
@@ -56,6 +58,7 @@ public final class ForeignTableCommands {
     session.run(definition);
     var table = (TableEntry) Objects.requireNonNull(session.catalog().relation(schema.oid(), name));
     dropInheritedIndexes(table);
+    new StorageCommands(session).setMethod(table.oid(), AccessMethodEntry.HEAP.name());
     ServerEntry server = new ForeignDataCommands(session).usable(create.server());
     new NamedObjects(session)
         .put(new ForeignTableEntry(table.oid(), server.oid(), List.of(), Map.of()), server);

@@ -8,13 +8,16 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.NamedEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.PublicationEntry;
 import org.orrery.sql.catalog.PublishedSchemaEntry;
@@ -83,9 +86,16 @@ final class NamedObjects {
   }
 
   private @Nullable NamedEntry find(ObjectKind kind, String name) {
-    return kind == ObjectKind.TABLESPACE
-        ? TablespaceEntry.find(session.catalog(), name)
-        : session.catalog().find(sort(kind), 0, name);
+    return switch (kind) {
+      case TABLESPACE -> TablespaceEntry.find(session.catalog(), name);
+      case ACCESS_METHOD -> {
+        int ofIndexes = OperatorClasses.BUILT_IN.method(name);
+        yield ofIndexes == 0
+            ? AccessMethodEntry.find(session.catalog(), name)
+            : new AccessMethodEntry(ofIndexes, name);
+      }
+      default -> session.catalog().find(sort(kind), 0, name);
+    };
   }
 
   /** An object that is in no schema. */
@@ -111,6 +121,7 @@ final class NamedObjects {
 
   NamedEntry owned(ObjectKind kind, ObjectReference reference) {
     NamedEntry entry = existing(kind, reference);
+    requireSuperuserIfOwnerless(entry, "");
     session.permissions().requireOwner(SecuredObject.of(entry));
     return entry;
   }
@@ -155,6 +166,16 @@ final class NamedObjects {
     }
   }
 
+  private void requireSuperuserIfOwnerless(NamedEntry entry, String purpose) {
+    if (entry.ownerOid() == 0 && !session.currentRole().isSuperuser()) {
+      throw Roles.denied("must be superuser" + purpose);
+    }
+  }
+
+  private static String described(NamedEntry entry) {
+    return entry.noun() + " " + Deparser.identifier(entry.name());
+  }
+
   /** Words for what does not exist of a name; null when the object exists. */
   private @Nullable String missing(ObjectKind kind, ObjectReference reference) {
     TextObjects<?> sort = TextObjectCommands.sort(kind);
@@ -176,11 +197,12 @@ final class NamedObjects {
       String missing = drop.ifExists() ? missing(drop.kind(), reference) : null;
       if (missing == null) {
         NamedEntry entry = existing(drop.kind(), reference);
+        requireSuperuserIfOwnerless(entry, "");
         session.permissions().requireDropper(SecuredObject.of(entry), entry.namespace());
-        if (entry instanceof TextObjectEntry object
-            && object.isBuiltIn()
-            && object.schemaOid() == SystemSchemas.PG_CATALOG) {
-          throw Cascade.builtIn(entry.noun() + " " + Deparser.identifier(entry.name()));
+        if (Oids.isBuiltIn(entry.oid())
+            && (entry instanceof AccessMethodEntry
+                || entry.namespace() == SystemSchemas.PG_CATALOG)) {
+          throw Cascade.builtIn(described(entry));
         }
         if (entry instanceof SubscriptionEntry subscription && subscription.slot() != null) {
           session.refuseBlock("DROP SUBSCRIPTION");
@@ -202,6 +224,7 @@ final class NamedObjects {
 
   void rename(AlterStatement.RenameObject rename) {
     NamedEntry entry = existing(rename.kind(), rename.object());
+    requireSuperuserIfOwnerless(entry, " to rename " + described(entry));
     if (entry instanceof TablespaceEntry && !session.permissions().owns(SecuredObject.of(entry))) {
       throw Roles.denied("permission denied for tablespace " + entry.name());
     }
@@ -218,6 +241,7 @@ final class NamedObjects {
     SchemaEntry schema =
         Names.schema(session.catalog(), set.newSchema(), OrreryException.NO_POSITION);
     if (schema.oid() != entry.namespace()) {
+      requireSuperuserIfOwnerless(entry, " to set schema of " + described(entry));
       session.permissions().requireOwner(SecuredObject.of(entry));
       session.permissions().requireCreate(schema.oid());
       TextObjectCommands.refuseBuiltIn(entry);

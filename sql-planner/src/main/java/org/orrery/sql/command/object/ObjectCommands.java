@@ -24,6 +24,7 @@ public final class ObjectCommands {
           ObjectKind.FOREIGN_DATA_WRAPPER,
           ObjectKind.SERVER,
           ObjectKind.TABLESPACE,
+          ObjectKind.ACCESS_METHOD,
           ObjectKind.OPERATOR_CLASS,
           ObjectKind.OPERATOR_FAMILY);
 
@@ -85,6 +86,10 @@ public final class ObjectCommands {
       case ObjectStatement.AlterPublication alter -> new PublicationCommands(session).alter(alter);
       case ObjectStatement.CreateTextObject create ->
           new TextObjectCommands(session).create(create);
+      case ObjectStatement.CreateAccessMethod create ->
+          new NativeObjectCommands(session).create(create);
+      case ObjectStatement.CreateConversion create ->
+          new NativeObjectCommands(session).create(create);
       case ObjectStatement.RefreshCollation refresh ->
           new TextObjectCommands(session).refresh(refresh);
       case ObjectStatement.AlterDictionary alter -> new TextObjectCommands(session).alter(alter);

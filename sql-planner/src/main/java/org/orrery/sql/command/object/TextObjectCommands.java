@@ -15,11 +15,11 @@ import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchConfigurationEntry;
 import org.orrery.sql.catalog.SearchDictionaryEntry;
-import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
+import org.orrery.sql.catalog.SearchParserEntry;
+import org.orrery.sql.catalog.SearchTemplateEntry;
 import org.orrery.sql.catalog.TextObjectEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.collation.Collation;
-import org.orrery.sql.function.search.StandardSearch;
 import org.orrery.sql.function.search.Token;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectStatement;
@@ -31,7 +31,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 
-/** CREATE and ALTER of collations, and of text search configurations and dictionaries. */
+/** CREATE and ALTER of collations and of the objects of text search. */
 final class TextObjectCommands {
 
   private static final Set<String> COLLATION_OPTIONS =
@@ -49,6 +49,9 @@ final class TextObjectCommands {
   static @Nullable TextObjects<?> sort(ObjectKind kind) {
     return switch (kind) {
       case COLLATION -> TextObjects.COLLATIONS;
+      case CONVERSION -> TextObjects.CONVERSIONS;
+      case TEXT_SEARCH_PARSER -> TextObjects.PARSERS;
+      case TEXT_SEARCH_TEMPLATE -> TextObjects.TEMPLATES;
       case TEXT_SEARCH_CONFIGURATION -> TextObjects.CONFIGURATIONS;
       case TEXT_SEARCH_DICTIONARY -> TextObjects.DICTIONARIES;
       default -> null;
@@ -111,7 +114,9 @@ final class TextObjectCommands {
     TextObjectEntry made =
         switch (create.kind()) {
           case COLLATION -> collation(create);
-          case TEXT_SEARCH_DICTIONARY -> dictionary(create.options());
+          case TEXT_SEARCH_DICTIONARY -> dictionary(create.options(), needed);
+          case TEXT_SEARCH_PARSER -> new NativeObjectCommands(session).parser(create.options());
+          case TEXT_SEARCH_TEMPLATE -> new NativeObjectCommands(session).template(create.options());
           default -> configuration(create.options(), needed);
         };
     TextObjectEntry entry =
@@ -125,12 +130,19 @@ final class TextObjectCommands {
       throw OrreryException.of(SqlState.DUPLICATE_OBJECT, "%s already exists", taken(entry));
     } else {
       // PostgreSQL leaves it to the index of its catalog.
-      boolean isDictionary = entry instanceof SearchDictionaryEntry;
-      String prefix = isDictionary ? "dict" : "cfg";
+      String table =
+          switch (create.kind()) {
+            case TEXT_SEARCH_DICTIONARY -> "dict";
+            case TEXT_SEARCH_PARSER -> "parser";
+            case TEXT_SEARCH_TEMPLATE -> "template";
+            default -> "config";
+          };
+      String prefix =
+          Map.of("config", "cfg", "parser", "prs", "template", "tmpl").getOrDefault(table, table);
       throw OrreryException.of(
               SqlState.UNIQUE_VIOLATION,
               "duplicate key value violates unique constraint \"pg_ts_%s_%sname_index\"",
-              isDictionary ? "dict" : "config",
+              table,
               prefix)
           .withDetail(
               "Key (%sname, %snamespace)=(%s, %d) already exists."
@@ -138,7 +150,7 @@ final class TextObjectCommands {
     }
   }
 
-  private static List<String> name(Option option) {
+  static List<String> name(Option option) {
     return List.of(option.requiredText().split("\\.", -1));
   }
 
@@ -249,8 +261,8 @@ final class TextObjectCommands {
     }
   }
 
-  private SearchDictionaryEntry dictionary(List<Option> written) {
-    Template template = null;
+  private SearchDictionaryEntry dictionary(List<Option> written, List<CatalogEntry> needed) {
+    SearchTemplateEntry template = null;
     var options = new ArrayList<SearchDictionaryEntry.Option>();
     for (Option option : written) {
       if (option.name().equals("template")) {
@@ -262,29 +274,36 @@ final class TextObjectCommands {
     if (template == null) {
       throw incomplete("text search template is required");
     }
-    return checked(new SearchDictionaryEntry(named.newOid(), 0, "", 0, template, options));
+    int ownTemplateOid = template.isBuiltIn() ? 0 : template.oid();
+    if (ownTemplateOid != 0) {
+      needed.add(template);
+    }
+    return checked(
+        new SearchDictionaryEntry(
+            named.newOid(), 0, "", 0, template.functions(), ownTemplateOid, options));
   }
 
-  private static SearchDictionaryEntry checked(SearchDictionaryEntry entry) {
+  private SearchDictionaryEntry checked(SearchDictionaryEntry entry) {
+    SearchTemplateEntry template =
+        TextObjects.TEMPLATES.find(session.catalog(), entry.templateOid());
+    if (template != null && !template.hasInit() && !entry.options().isEmpty()) {
+      throw OrreryException.of(
+          SqlState.SYNTAX_ERROR,
+          "text search template \"%s\" does not accept options",
+          template.name());
+    }
     var _ = entry.dictionary();
     return entry;
   }
 
-  private Template template(List<String> name) {
-    for (Template template : Template.values()) {
-      if (template.sqlName().equals(name.getLast()) && template.schemaOid(session.catalog()) != 0) {
-        return template;
-      }
-    }
-    if (Set.of("synonym", "ispell", "thesaurus").contains(name.getLast())) {
+  private SearchTemplateEntry template(List<String> name) {
+    if (TextObjects.TEMPLATES.find(session.catalog(), session.searchPath(), name) == null
+        && Set.of("synonym", "ispell", "thesaurus").contains(name.getLast())) {
       throw OrreryException.notSupported(
               "text search template \"%s\" is not supported", name.getLast())
           .withDetail("The server reads no dictionary files.");
     }
-    throw OrreryException.of(
-        SqlState.UNDEFINED_OBJECT,
-        "text search template \"%s\" does not exist",
-        String.join(".", name));
+    return existing(TextObjects.TEMPLATES, name);
   }
 
   void alter(ObjectStatement.AlterDictionary alter) {
@@ -296,27 +315,16 @@ final class TextObjectCommands {
         options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
     }
-    named.put(
-        checked(
-            new SearchDictionaryEntry(
-                entry.oid(),
-                entry.schemaOid(),
-                entry.name(),
-                entry.ownerOid(),
-                entry.template(),
-                options)));
+    named.put(checked(entry.withOptions(options)));
   }
 
   private SearchConfigurationEntry configuration(List<Option> options, List<CatalogEntry> needed) {
-    boolean hasParser = false;
+    SearchParserEntry parser = null;
     SearchConfigurationEntry source = null;
     for (Option option : options) {
       switch (option.name()) {
         case "copy" -> source = existing(TextObjects.CONFIGURATIONS, name(option));
-        case "parser" -> {
-          StandardSearch.requireParser(option.requiredText());
-          hasParser = true;
-        }
+        case "parser" -> parser = existing(TextObjects.PARSERS, name(option));
         default ->
             throw OrreryException.of(
                 SqlState.SYNTAX_ERROR,
@@ -324,16 +332,21 @@ final class TextObjectCommands {
                 option.name());
       }
     }
-    if (hasParser == (source != null)) {
-      throw hasParser
+    if ((parser != null) == (source != null)) {
+      throw parser != null
           ? OrreryException.of(SqlState.SYNTAX_ERROR, "cannot specify both PARSER and COPY options")
           : incomplete("text search parser is required");
     }
     if (source != null && !source.isBuiltIn()) {
       needed.add(source);
     }
+    int ownParserOid = source == null ? 0 : source.ownParserOid();
+    if (parser != null && !parser.isBuiltIn()) {
+      needed.add(parser);
+      ownParserOid = parser.oid();
+    }
     return new SearchConfigurationEntry(
-        named.newOid(), 0, "", 0, source == null ? Map.of() : source.mappings());
+        named.newOid(), 0, "", 0, ownParserOid, source == null ? Map.of() : source.mappings());
   }
 
   void alter(ObjectStatement.AlterMapping alter) {
@@ -373,7 +386,12 @@ final class TextObjectCommands {
     }
     named.put(
         new SearchConfigurationEntry(
-            entry.oid(), entry.schemaOid(), entry.name(), entry.ownerOid(), mappings),
+            entry.oid(),
+            entry.schemaOid(),
+            entry.name(),
+            entry.ownerOid(),
+            entry.ownParserOid(),
+            mappings),
         dictionaries.stream().filter(each -> !each.isBuiltIn()).toArray(CatalogEntry[]::new));
   }
 

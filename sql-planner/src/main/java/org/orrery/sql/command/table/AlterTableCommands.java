@@ -111,6 +111,12 @@ public final class AlterTableCommands {
         > 1) {
       throw OrreryException.notSupported("cannot change persistence setting twice");
     }
+    if (alter.commands().stream()
+            .filter(AlterTableCommand.SetAccessMethod.class::isInstance)
+            .count()
+        > 1) {
+      throw OrreryException.notSupported("cannot have multiple SET ACCESS METHOD subcommands");
+    }
     var alteration =
         new Alteration(session, table.oid(), alter.only(), AlterActions.lock(alter.commands()));
     var types = new ArrayList<AlterTableCommand.AlterColumnType>();

@@ -79,6 +79,7 @@ public final class CreateTableAsCommand {
             .createStorage(table.storageId())
             .put(table));
     new StorageCommands(session).setParameters(table.oid(), create.options());
+    new StorageCommands(session).setMethod(table.oid(), create.accessMethod());
     new Placement(session).created(table.oid(), table.schemaOid(), create.tablespace());
     new StorageCommands(session).setLogged(table, create.persistence() != Persistence.UNLOGGED);
     session.temporaryTables().created(table.oid(), create.onCommit());
@@ -96,7 +97,6 @@ public final class CreateTableAsCommand {
   static TableEntry table(
       SessionAccess session, CreateTableAs create, SchemaEntry schema, PlannedStatement plan) {
 
-    StorageCommands.requireMethod(create.accessMethod());
     List<ColumnEntry> columns = NewColumns.of(create, plan);
     columns.forEach(column -> NewColumns.checkName(column.name()));
     columns.forEach(

@@ -96,6 +96,7 @@ public final class MaterializedViewCommands {
             .put(table)
             .put(new MaterializedViewEntry(table.oid(), sql, create.withData())));
     new StorageCommands(session).setParameters(table.oid(), create.options());
+    new StorageCommands(session).setMethod(table.oid(), create.accessMethod());
     new Placement(session).created(table.oid(), table.schemaOid(), create.tablespace());
     return create.withData() ? "SELECT " + filling.applyAsLong(table, plan.plan()) : CREATE_TAG;
   }

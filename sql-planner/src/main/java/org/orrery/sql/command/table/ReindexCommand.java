@@ -231,6 +231,17 @@ public final class ReindexCommand {
                         || each instanceof SearchDictionaryEntry);
   }
 
+  /**
+   * Builds the invalid indexes of a rewritten table, except those that would have to check rows.
+   */
+  public void repairInvalid(int tableOid) {
+    for (IndexEntry index : session.catalog().invalidIndexes(tableOid)) {
+      if (!index.isUnique()) {
+        repairInvalid(tableOid, index.oid());
+      }
+    }
+  }
+
   /** Builds the invalid indexes that {@link #rebuild} is asked for. */
   private void repairInvalid(int tableOid, int indexOid) {
     for (IndexEntry index : session.catalog().invalidIndexes(tableOid)) {

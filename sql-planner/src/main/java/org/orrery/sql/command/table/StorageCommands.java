@@ -9,6 +9,7 @@ import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
@@ -23,6 +24,7 @@ import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TableMethodEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.object.StorageParameters;
@@ -88,7 +90,7 @@ public final class StorageCommands {
       case AlterTableCommand.SetAccessMethod _ when isPartitioned ->
           throw OrreryException.of(
               SqlState.WRONG_OBJECT_TYPE, "cannot change access method of a partitioned table");
-      case AlterTableCommand.SetAccessMethod method -> requireMethod(method.method());
+      case AlterTableCommand.SetAccessMethod method -> setMethod(table.oid(), method.method());
       case AlterTableCommand.OwnerTo owner -> new Ownership(session).give(table, owner.owner());
       default ->
           throw OrreryException.notSupported("this form of ALTER TABLE is not supported")
@@ -238,16 +240,31 @@ public final class StorageCommands {
     placement.move(relationOid, placement.usable(place.tablespace()));
   }
 
-  /** Refuses an access method for tables but {@code heap}; null stands for that one. */
-  static void requireMethod(@Nullable String method) {
-    if (method != null && !method.equals("heap")) {
-      throw IndexDefinition.CLASSES.method(method) == 0
-          ? undefined("access method \"%s\" does not exist".formatted(method))
+  /** Lists a table under an access method; null stands for the session's default. */
+  public void setMethod(int relationOid, @Nullable String name) {
+    AccessMethodEntry method = method(name);
+    TableMethodEntry before = session.catalog().find(TableMethodEntry.class, relationOid);
+    var change = new CatalogChange(session.catalog());
+    if (!method.equals(AccessMethodEntry.HEAP)) {
+      session.apply(change.dependOn(method).put(new TableMethodEntry(relationOid, method.oid())));
+    } else if (before != null) {
+      session.apply(change.remove(before));
+    }
+  }
+
+  private AccessMethodEntry method(@Nullable String written) {
+    String name =
+        written == null ? session.settings().text("default_table_access_method") : written;
+    AccessMethodEntry method = AccessMethodEntry.find(session.catalog(), name);
+    if (method == null) {
+      throw IndexDefinition.CLASSES.method(name) == 0
+          ? undefined("access method \"%s\" does not exist".formatted(name))
           : OrreryException.of(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
               "access method \"%s\" is not of type TABLE",
-              method);
+              name);
     }
+    return method;
   }
 
   private IndexEntry index(TableEntry table, String name) {

@@ -78,6 +78,9 @@ public final class TableCommands {
     var storage = new StorageCommands(session);
     storage.setLogged(
         TableTree.table(session.catalog(), oid), create.persistence() != Persistence.UNLOGGED);
+    if (create.partitionBy() == null) {
+      storage.setMethod(oid, create.accessMethod());
+    }
     var placement = new Placement(session);
     placement.created(oid, schema.oid(), create.tablespace());
     if (create.partitionOf() != null && create.tablespace() == null) {
@@ -234,7 +237,7 @@ public final class TableCommands {
       throw OrreryException.notSupported(
           "cannot specify default tablespace for partitioned relations");
     }
-    StorageCommands.requireMethod(create.accessMethod());
+
     if (create.partitionBy() != null && !create.inherits().isEmpty()) {
       throw OrreryException.of(
           SqlState.INVALID_OBJECT_DEFINITION,

@@ -19,7 +19,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
@@ -140,7 +140,7 @@ public final class TableScanOperator implements Operator {
       PhysicalPlan.TableScan scan,
       ExecutionContext context,
       List<ScanRequest.ColumnRange> further) {
-    var counters = context.session(DatabaseCounters.class);
+    var counters = context.session(TransactionCounters.class);
     int index = scan.indexes().with(further);
     return index == 0
         ? new ScanSplits.Reads(counters.scansOf(scan.table().tableOid()), false)

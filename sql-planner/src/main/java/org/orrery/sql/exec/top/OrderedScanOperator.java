@@ -25,7 +25,7 @@ import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.stream.LimitOperator;
-import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
@@ -195,7 +195,7 @@ public final class OrderedScanOperator implements Operator {
         oid == 0
             ? splits.reads()
             : new ScanSplits.Reads(
-                factory.context().session(DatabaseCounters.class).lookupsBy(oid), true);
+                factory.context().session(TransactionCounters.class).lookupsBy(oid), true);
     if (splits.all().size() > 1 && !OrderedChunks.areInOrder(request.schema(), index)) {
       return demand != Demand.NO_MORE || scan.withRowIds() || !factory.context().isParallelSafe()
           ? null

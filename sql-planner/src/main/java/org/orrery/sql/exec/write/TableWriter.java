@@ -15,8 +15,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify.Kind;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
-import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.RowCounters;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -72,7 +72,7 @@ final class TableWriter implements AutoCloseable {
     this.triggers = write.triggersOf(target);
     this.keys = new KeyWatch(target.watched(), target.columnTypes(), context);
     this.ranges = new RangeWatch(schema.tableOid(), target.tracked(), context);
-    this.counters = context.session(DatabaseCounters.class).table(schema.tableOid());
+    this.counters = context.session(TransactionCounters.class).table(schema.tableOid());
     this.upsert =
         conflict == null || (conflict.arbiters().isEmpty() && conflict.exclusions().isEmpty())
             ? null

@@ -18,6 +18,7 @@ import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.reference.DeferredChecks;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.Snapshot;
@@ -83,6 +84,7 @@ public final class SessionTransaction {
   private final SessionLocks locks;
   private final SessionChannels channels;
   private final DatabaseCounters counters;
+  private final TransactionCounters ownCounters;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final DeferredChecks deferred = new DeferredChecks();
   private final ChangedRanges changedRanges = new ChangedRanges();
@@ -116,12 +118,17 @@ public final class SessionTransaction {
       SessionChannels channels,
       DatabaseCounters counters) {
     this.counters = counters;
+    this.ownCounters = new TransactionCounters(counters);
     this.locks = locks;
     this.channels = channels;
     this.access = access;
     this.shared = shared;
     this.database = database;
     this.settings = settings;
+  }
+
+  public TransactionCounters counters() {
+    return ownCounters;
   }
 
   public State state() {
@@ -534,6 +541,7 @@ public final class SessionTransaction {
       hasExported = false;
       isLost = false;
       state = State.NONE;
+      ownCounters.clear();
       if (end != End.PREPARED) {
         counters.transactionEnded(isCommitted);
       }

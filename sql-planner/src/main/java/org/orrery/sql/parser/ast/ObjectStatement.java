@@ -254,6 +254,20 @@ public sealed interface ObjectStatement extends Definition {
       String name, @Nullable RoleName owner, String location, List<Option> options, int position)
       implements ObjectStatement {}
 
+  /** CREATE ACCESS METHOD, for tables or else for indexes. */
+  record CreateAccessMethod(String name, boolean isForTables, QualifiedName handler, int position)
+      implements ObjectStatement {}
+
+  /** CREATE CONVERSION, from the encoding {@code source} to {@code target}. */
+  record CreateConversion(
+      QualifiedName name,
+      boolean isDefault,
+      String source,
+      String target,
+      QualifiedName function,
+      int position)
+      implements ObjectStatement {}
+
   /** ALTER TABLESPACE … SET or RESET (…). */
   record AlterTablespace(String name, boolean reset, List<Option> options, int position)
       implements ObjectStatement {}
@@ -270,6 +284,8 @@ public sealed interface ObjectStatement extends Definition {
       case AlterTablespace _ -> "ALTER TABLESPACE";
       case MoveAll move -> "ALTER " + move.kind().sql();
       case CreateTextObject create -> "CREATE " + create.kind().sql();
+      case CreateAccessMethod _ -> "CREATE ACCESS METHOD";
+      case CreateConversion _ -> "CREATE CONVERSION";
       case RefreshCollation _ -> "ALTER COLLATION";
       case AlterDictionary _ -> "ALTER TEXT SEARCH DICTIONARY";
       case AlterMapping _ -> "ALTER TEXT SEARCH CONFIGURATION";

@@ -8,7 +8,10 @@ import java.util.Locale;
 import org.orrery.sql.pgcatalog.Contributions;
 
 /** Names of character encodings, by PostgreSQL's numbers. */
-final class EncodingNames {
+public final class EncodingNames {
+
+  /** The number of the encoding that stands for any bytes. */
+  public static final int SQL_ASCII = 0;
 
   private static final List<String> NAMES =
       List.of(
@@ -58,13 +61,8 @@ final class EncodingNames {
   private EncodingNames() {}
 
   static void addTo(Contributions to) {
-    to.text(
-        "pg_encoding_to_char(int4)",
-        (_, a, row) -> {
-          int number = intAt(a, 0, row);
-          return number >= 0 && number < NAMES.size() ? NAMES.get(number) : "";
-        });
-    to.count("pg_char_to_encoding(name)", (_, a, row) -> number(textAt(a, 0, row)));
+    to.text("pg_encoding_to_char(int4)", (_, a, row) -> name(intAt(a, 0, row)));
+    to.count("pg_char_to_encoding(name)", (_, a, row) -> (long) number(textAt(a, 0, row)));
     to.count(
         "pg_encoding_max_length(int4)",
         (_, a, row) -> {
@@ -82,8 +80,13 @@ final class EncodingNames {
     };
   }
 
-  /** Letters and digits count, their case does not. */
-  private static long number(String name) {
+  /** The name of a number; empty when there is no such encoding. */
+  public static String name(int number) {
+    return number >= 0 && number < NAMES.size() ? NAMES.get(number) : "";
+  }
+
+  /** The number of a name, or -1. Letters and digits count, their case does not. */
+  public static int number(String name) {
     String key = key(name);
     if (key.equals("unicode")) {
       return NAMES.indexOf("UTF8");

@@ -77,10 +77,9 @@ final class Visibility {
     add(to, "collation", rule(TextObjects.COLLATIONS));
     add(to, "ts_config", rule(TextObjects.CONFIGURATIONS));
     add(to, "ts_dict", rule(TextObjects.DICTIONARIES));
-    // All there are are PostgreSQL's own.
-    for (String kind : new String[] {"ts_parser", "ts_template"}) {
-      add(to, kind, (_, path, _) -> isSystemVisible(path));
-    }
+    add(to, "ts_parser", rule(TextObjects.PARSERS));
+    add(to, "ts_template", rule(TextObjects.TEMPLATES));
+    add(to, "conversion", rule(TextObjects.CONVERSIONS));
     add(
         to,
         "statistics_obj",
@@ -88,7 +87,6 @@ final class Visibility {
           Integer schema = StatisticsObjects.schema(catalog, oid);
           return schema == null ? null : path.schemaOids().contains(schema);
         });
-    to.nothing("pg_conversion_is_visible(oid)");
   }
 
   private static void add(Contributions to, String kind, Rule rule) {

@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableAnalysis;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TableMethodEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.TypedTableEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -36,8 +37,6 @@ final class ClassRows {
 
   /** Owner of everything built in. */
   static final int SYSTEM_OWNER = 10;
-
-  static final int HEAP = 2;
 
   /** Catalogs that all databases share. */
   private static final Set<Integer> SHARED =
@@ -151,7 +150,7 @@ final class ClassRows {
         .set("oid", oid)
         .set("relname", name)
         .set("relnamespace", schema)
-        .set("relam", kind == 'r' || kind == 'm' ? HEAP : 0)
+        .set("relam", kind == 'r' || kind == 'm' ? TableMethodEntry.methodOf(catalog, oid) : 0)
         .set("reltuples", -1)
         .set("relpersistence", RelationStorageEntry.persistence(catalog, schema, oid))
         .set("reltablespace", RelationStorageEntry.of(catalog, oid).tablespaceOid())

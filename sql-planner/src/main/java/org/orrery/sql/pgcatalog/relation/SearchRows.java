@@ -5,18 +5,23 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CollationEntry;
+import org.orrery.sql.catalog.ConversionEntry;
 import org.orrery.sql.catalog.SearchConfigurationEntry;
 import org.orrery.sql.catalog.SearchDictionaryEntry;
 import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
-import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.SearchParserEntry;
+import org.orrery.sql.catalog.SearchTemplateEntry;
 import org.orrery.sql.catalog.TextObjectEntry;
 import org.orrery.sql.catalog.TextObjects;
-import org.orrery.sql.function.search.StandardSearch;
 import org.orrery.sql.function.text.Quoting;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 
-/** Collations, and the parser, templates, dictionaries and configurations of text search. */
+/**
+ * Collations, conversions, and the parsers, templates, dictionaries and configurations of text
+ * search.
+ */
 final class SearchRows {
 
   private static final int UTF8 = 6;
@@ -28,16 +33,17 @@ final class SearchRows {
     to.pg("pg_ts_config", SearchRows::configurations);
     to.pg("pg_ts_config_map", SearchRows::mappings);
     to.pg("pg_ts_dict", SearchRows::dictionaries);
-    to.pg("pg_ts_parser", (_, rows) -> parsers(rows));
+    to.pg("pg_ts_parser", SearchRows::parsers);
+    to.pg("pg_conversion", SearchRows::conversions);
     to.pg("pg_ts_template", SearchRows::templates);
   }
 
   private static RowWriter row(RowWriter rows, String prefix, TextObjectEntry entry) {
-    return rows.row()
+    rows.row()
         .set("oid", entry.oid())
         .set(prefix + "name", entry.name())
-        .set(prefix + "namespace", entry.schemaOid())
-        .set(prefix + "owner", entry.ownerOid());
+        .set(prefix + "namespace", entry.schemaOid());
+    return entry.ownerOid() == 0 ? rows : rows.set(prefix + "owner", entry.ownerOid());
   }
 
   private static void collations(Catalog catalog, RowWriter rows) {
@@ -57,7 +63,7 @@ final class SearchRows {
 
   private static void configurations(Catalog catalog, RowWriter rows) {
     for (SearchConfigurationEntry each : TextObjects.CONFIGURATIONS.all(catalog)) {
-      row(rows, "cfg", each).set("cfgparser", StandardSearch.PARSER_OID);
+      row(rows, "cfg", each).set("cfgparser", each.parserOid());
     }
   }
 
@@ -89,26 +95,38 @@ final class SearchRows {
                               : Quoting.literal(option.value())))
               .collect(Collectors.joining(", "));
       row(rows, "dict", each)
-          .set("dicttemplate", each.template().oid())
+          .set("dicttemplate", each.templateOid())
           .set("dictinitoption", options.isEmpty() ? null : options);
     }
   }
 
-  private static void parsers(RowWriter rows) {
-    rows.row()
-        .set("oid", StandardSearch.PARSER_OID)
-        .set("prsname", "default")
-        .set("prsnamespace", SystemSchemas.PG_CATALOG);
+  private static void parsers(Catalog catalog, RowWriter rows) {
+    for (SearchParserEntry each : TextObjects.PARSERS.all(catalog)) {
+      row(rows, "prs", each)
+          .set("prsstart", UncallableFunctions.oid("prsd_start"))
+          .set("prstoken", UncallableFunctions.oid("prsd_nexttoken"))
+          .set("prsend", UncallableFunctions.oid("prsd_end"))
+          .set("prsheadline", each.hasHeadline() ? UncallableFunctions.oid("prsd_headline") : 0)
+          .set("prslextype", UncallableFunctions.oid("prsd_lextype"));
+    }
   }
 
   private static void templates(Catalog catalog, RowWriter rows) {
-    for (Template each : Template.values()) {
-      if (each.schemaOid(catalog) != 0) {
-        rows.row()
-            .set("oid", each.oid())
-            .set("tmplname", each.sqlName())
-            .set("tmplnamespace", each.schemaOid(catalog));
-      }
+    for (SearchTemplateEntry each : TextObjects.TEMPLATES.all(catalog)) {
+      Template functions = each.functions();
+      row(rows, "tmpl", each)
+          .set("tmplinit", each.hasInit() ? UncallableFunctions.oid(functions.function("init")) : 0)
+          .set("tmpllexize", UncallableFunctions.oid(functions.function("lexize")));
+    }
+  }
+
+  private static void conversions(Catalog catalog, RowWriter rows) {
+    for (ConversionEntry each : TextObjects.CONVERSIONS.all(catalog)) {
+      row(rows, "con", each)
+          .set("conforencoding", each.way().source())
+          .set("contoencoding", each.way().target())
+          .set("conproc", each.way().functionOid())
+          .set("condefault", each.isDefault());
     }
   }
 }

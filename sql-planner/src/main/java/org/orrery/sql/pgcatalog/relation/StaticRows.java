@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import java.util.Map;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Resources;
@@ -8,6 +9,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.role.SecuredObject;
 
 /**
@@ -19,7 +21,7 @@ final class StaticRows {
   private StaticRows() {}
 
   static void addTo(Fillers to) {
-    to.pg("pg_am", (_, rows) -> file("am.tsv", rows));
+    to.pg("pg_am", StaticRows::methods);
     to.pg(
         "pg_amop",
         (catalog, rows) -> {
@@ -41,6 +43,17 @@ final class StaticRows {
         });
     to.pg("pg_language", (catalog, rows) -> owned(catalog, "language.tsv", "lan", rows));
     to.pg("pg_tablespace", StaticRows::tablespaces);
+  }
+
+  private static void methods(Catalog catalog, RowWriter rows) {
+    file("am.tsv", rows);
+    for (AccessMethodEntry each : catalog.all(AccessMethodEntry.class)) {
+      rows.row()
+          .set("oid", each.oid())
+          .set("amname", each.name())
+          .set("amhandler", UncallableFunctions.oid("heap_tableam_handler"))
+          .set("amtype", 't');
+    }
   }
 
   private static void file(String file, RowWriter rows) {

@@ -2,6 +2,8 @@ package org.orrery.sql.pgcatalog.relation;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -27,10 +29,12 @@ import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.SqlNames;
+import org.orrery.sql.statistics.CallCounters;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.TableAccess;
@@ -60,12 +64,21 @@ final class StatisticsRows {
       to.describedChunks("pg_stat_" + whose + "_indexes", StatisticsRows::chunkIndexes, INDEX_KEYS);
       to.session("pg_catalog.pg_stat_" + whose + "_tables", StatisticsRows::tables);
       to.measuredChunks("pg_stat_" + whose + "_tables", StatisticsRows::chunks, "relid", "relname");
+      to.session(
+          "pg_catalog.pg_stat_xact_" + whose + "_tables", StatisticsRows::tablesInTransaction);
       to.described("pg_statio_" + whose + "_indexes", StatisticsRows::indexBlocks, INDEX_KEYS);
       to.described(
           "pg_statio_" + whose + "_tables", StatisticsRows::tableBlocks, "relid", "relname");
       to.pg("pg_statio_" + whose + "_sequences", StatisticsRows::sequenceBlocks);
     }
-    to.session("pg_catalog.pg_stat_user_functions", StatisticsRows::routines);
+    to.session(
+        "pg_catalog.pg_stat_user_functions",
+        (context, rows) ->
+            routines(context, context.session(DatabaseCounters.class).routines(), rows));
+    to.session(
+        "pg_catalog.pg_stat_xact_user_functions",
+        (context, rows) ->
+            routines(context, context.session(TransactionCounters.class).routines(), rows));
     to.session("pg_catalog.pg_stats", StatisticsRows::columns);
   }
 
@@ -106,24 +119,22 @@ final class StatisticsRows {
     }
   }
 
-  private static void routines(EvaluationContext context, RowWriter rows) {
+  private static void routines(
+      EvaluationContext context, Map<Integer, CallCounters> calls, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
-    context
-        .session(DatabaseCounters.class)
-        .routines()
-        .forEach(
-            (oid, counters) -> {
-              RoutineEntry routine = catalog.routine(oid);
-              if (routine != null) {
-                rows.row()
-                    .set("funcid", oid)
-                    .set("schemaname", SqlNames.schema(catalog, routine.schemaOid()))
-                    .set("funcname", routine.name())
-                    .set("calls", counters.calls())
-                    .set("total_time", counters.totalNanos() / 1e6)
-                    .set("self_time", counters.selfNanos() / 1e6);
-              }
-            });
+    calls.forEach(
+        (oid, counters) -> {
+          RoutineEntry routine = catalog.routine(oid);
+          if (routine != null) {
+            rows.row()
+                .set("funcid", oid)
+                .set("schemaname", SqlNames.schema(catalog, routine.schemaOid()))
+                .set("funcname", routine.name())
+                .set("calls", counters.calls())
+                .set("total_time", counters.totalNanos() / 1e6)
+                .set("self_time", counters.selfNanos() / 1e6);
+          }
+        });
   }
 
   /** There is no recovery that queries could be in the way of. */
@@ -325,18 +336,36 @@ final class StatisticsRows {
                 : List.of();
         addTable(execution.access(), catalog, table, stored, rows);
         RowCounters written = counters.table(table.oid());
-        ReadCounters read = counters.scansOf(table.oid());
-        rows.set("seq_scan", read.scans())
-            .set("seq_tup_read", read.rows())
-            .set("n_tup_ins", written.inserted())
-            .set("n_tup_upd", written.updated())
-            .set("n_tup_del", written.deleted())
-            .set("n_tup_hot_upd", 0L)
-            .set("n_mod_since_analyze", written.inserted() + written.updated() + written.deleted())
+        addCounts(counters.scansOf(table.oid()), written, rows);
+        rows.set("n_mod_since_analyze", written.inserted() + written.updated() + written.deleted())
             .set("n_ins_since_vacuum", written.inserted());
-        addLookups(catalog.indexes(table.oid()), counters, rows);
+        addLookups(catalog.indexes(table.oid()), counters::lookupsBy, rows);
       }
     }
+  }
+
+  private static void tablesInTransaction(EvaluationContext context, RowWriter rows) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    TransactionCounters counters = context.session(TransactionCounters.class);
+    for (Relation relation : catalog.relations()) {
+      if (relation instanceof TableEntry table && isOfUsers(table) && isWanted(rows, table)) {
+        rows.row()
+            .set("relid", table.oid())
+            .set("schemaname", SqlNames.schema(catalog, table.schemaOid()))
+            .set("relname", table.name());
+        addCounts(counters.scansOf(table.oid()), counters.table(table.oid()), rows);
+        addLookups(catalog.indexes(table.oid()), counters::lookupsBy, rows);
+      }
+    }
+  }
+
+  private static void addCounts(ReadCounters read, RowCounters written, RowWriter rows) {
+    rows.set("seq_scan", read.scans())
+        .set("seq_tup_read", read.rows())
+        .set("n_tup_ins", written.inserted())
+        .set("n_tup_upd", written.updated())
+        .set("n_tup_del", written.deleted())
+        .set("n_tup_hot_upd", 0L);
   }
 
   /** Reads and writes are counted for the hypertable, not for its chunks. */
@@ -379,11 +408,11 @@ final class StatisticsRows {
 
   /** Reads by all indexes of a table; NULL when it has none. */
   private static void addLookups(
-      List<IndexEntry> indexes, DatabaseCounters counters, RowWriter rows) {
+      List<IndexEntry> indexes, IntFunction<ReadCounters> lookups, RowWriter rows) {
     long scans = 0;
     long found = 0;
     for (IndexEntry index : indexes) {
-      ReadCounters read = counters.lookupsBy(index.oid());
+      ReadCounters read = lookups.apply(index.oid());
       scans += read.scans();
       found += read.rows();
     }

@@ -1,0 +1,61 @@
+package org.orrery.sql.statistics;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What a session's present transaction has read, written and called. All of it counts for the
+ * database as well. Thread-safe.
+ */
+public final class TransactionCounters {
+
+  private final DatabaseCounters database;
+  private final Map<Integer, RowCounters> tables = new ConcurrentHashMap<>();
+  private final Map<Integer, ReadCounters> reads = new ConcurrentHashMap<>();
+  private final Map<Integer, CallCounters> routines = new ConcurrentHashMap<>();
+
+  public TransactionCounters(DatabaseCounters database) {
+    this.database = database;
+  }
+
+  /** Begins anew, for the next transaction. */
+  public void clear() {
+    clear(tables);
+    clear(reads);
+    clear(routines);
+  }
+
+  /** Even an empty map is cleared bucket by bucket. */
+  private static void clear(Map<Integer, ?> counters) {
+    if (!counters.isEmpty()) {
+      counters.clear();
+    }
+  }
+
+  /** Reads of one table, by its OID, that went by none of its indexes. */
+  public ReadCounters scansOf(int tableOid) {
+    return reads.computeIfAbsent(tableOid, oid -> new ReadCounters(database.scansOf(oid)));
+  }
+
+  /** Reads that went by one index, by its OID. */
+  public ReadCounters lookupsBy(int indexOid) {
+    return reads.computeIfAbsent(indexOid, oid -> new ReadCounters(database.lookupsBy(oid)));
+  }
+
+  /** Rows written of one table, by its OID. */
+  public RowCounters table(int tableOid) {
+    return tables.computeIfAbsent(tableOid, oid -> new RowCounters(database.table(oid)));
+  }
+
+  /** Counts a call of a routine, as {@link CallCounters#add} does. */
+  public void addCall(int routineOid, long wholeNanos, long ownNanos) {
+    routines.computeIfAbsent(routineOid, _ -> new CallCounters()).add(wholeNanos, ownNanos);
+    database.callsOf(routineOid).add(wholeNanos, ownNanos);
+  }
+
+  /** The routines whose calls were counted, by OID. */
+  public Map<Integer, CallCounters> routines() {
+    return Collections.unmodifiableMap(routines);
+  }
+}
