@@ -183,7 +183,7 @@ final class TypeParser {
         cursor.advance();
         yield system("numeric", optionalModifiers(), position);
       }
-      case BIT -> bit(position);
+      case BIT -> bit(position, constant);
       case CHARACTER, CHAR, VARCHAR, NATIONAL, NCHAR -> character(position, constant);
       case TIMESTAMP -> dateTime("timestamp", position);
       case TIME -> dateTime("time", position);
@@ -224,11 +224,12 @@ final class TypeParser {
     return TypeName.system(precision <= FLOAT4_PRECISION_MAX ? "float4" : "float8", position);
   }
 
-  private TypeName bit(int position) {
+  private TypeName bit(int position, boolean constant) {
     cursor.advance();
     boolean varying = cursor.accept(VARYING);
     List<Expression> modifiers = optionalModifiers();
-    if (!varying && modifiers.isEmpty()) {
+    if (!varying && !constant && modifiers.isEmpty()) {
+      // bit alone is bit(1); a constant has the length of its text
       modifiers = List.of(new IntegerLiteral(1, Expression.NO_POSITION));
     }
     return system(varying ? "varbit" : "bit", modifiers, position);

@@ -45,8 +45,10 @@ final class ArgumentNames implements Variables {
   }
 
   private Variable argument(int index) {
-    SqlType type = types.get(index).base();
-    return new Variable.Value(index, type, -1, SortKeys.isCollatable(type) ? collationOid : 0);
+    SqlType declared = routine.arguments().get(index).type();
+    SqlType type = declared.isConstrained() ? declared : types.get(index);
+    return new Variable.Value(
+        index, type, -1, SortKeys.isCollatable(type.base()) ? collationOid : 0);
   }
 
   @Override

@@ -169,14 +169,15 @@ public final class Routines {
     return currentTrigger;
   }
 
-  /** The call, if its arguments are values of the domains that the parameters have. */
+  /** The call, with its arguments made values of the domains that the parameters have. */
   private RoutineCall checked(RoutineCall call) {
     RoutineEntry routine = call.routine();
     var parameters = routine.arguments();
     for (int i = 0; i < call.arguments().length; i++) {
       SqlType declared = parameters.get(i).type();
       if (declared.isConstrained() && parameters.get(i).isInput()) {
-        Object _ = conversions.convert(call.arguments()[i], declared.base(), declared, -1);
+        call.arguments()[i] =
+            conversions.convert(call.arguments()[i], declared.base(), declared, -1);
       }
     }
     return call;

@@ -70,10 +70,14 @@ final class SqlBody implements RoutineBody {
     var names = new ArgumentNames(routine, argumentTypes, collationOid);
     var parts = new ArrayList<Part>();
     for (SqlStatements.Part part : SqlStatements.of(session.catalog(), routine)) {
-      var plan = new RoutinePlan(session, argumentTypes, names, routine.body() != null);
+      var plan = new RoutinePlan(session, planned(argumentTypes), names, routine.body() != null);
       parts.add(new Part(part.statement(), part.sql(), plan));
     }
     return new SqlBody(session, routine, parts);
+  }
+
+  private static List<SqlType> planned(List<SqlType> types) {
+    return types.stream().map(SqlType::base).toList();
   }
 
   @Override
@@ -86,7 +90,7 @@ final class SqlBody implements RoutineBody {
         (columns, isWhole, batch) -> {
           if (!isFound[0] && batch.size() > 0) {
             isFound[0] = true;
-            first[0] = value(result, isWhole, row(columns, batch, 0));
+            first[0] = value(result, isWhole, columns, row(columns, batch, 0));
           }
         });
     return first[0];
@@ -102,13 +106,17 @@ final class SqlBody implements RoutineBody {
     return Row.of(names, types, batch, index);
   }
 
-  private @Nullable Object value(RoutineCall.Result result, boolean isWhole, Row row) {
+  private @Nullable Object value(
+      RoutineCall.Result result, boolean isWhole, List<ResultColumn> columns, Row row) {
     if (result.type() == BuiltinTypes.VOID) {
       return null;
     }
     ValueConversions conversions = Routines.of(session).conversions();
     if (isWhole) {
-      return conversions.convert(row.values()[0], row.types().getFirst(), result.type(), -1);
+      // A value that has the domain already is not checked again: it may be an outer join's NULL.
+      SqlType type = result.type();
+      SqlType target = columns.getFirst().declared() == type ? type.base() : type;
+      return conversions.convert(row.values()[0], row.types().getFirst(), target, -1);
     }
     return (result.isShapeless() ? row : conversions.fitted(row, result.shape())).toRecord();
   }
@@ -140,7 +148,7 @@ final class SqlBody implements RoutineBody {
       Batch batch,
       RowStore rows) {
     for (int i = 0; i < batch.size(); i++) {
-      Object record = value(result, isWhole, row(columns, batch, i));
+      Object record = value(result, isWhole, columns, row(columns, batch, i));
       Row row;
       if (result.isShapeless()) {
         row = new Row(List.of(""), rows.types(), new @Nullable Object[] {record});
@@ -270,7 +278,7 @@ final class SqlBody implements RoutineBody {
     }
     var parameters =
         new Given(
-            call.argumentTypes(),
+            planned(call.argumentTypes()),
             new ArgumentNames(routine, call.argumentTypes(), call.collationOid()),
             () -> Arrays.asList(call.arguments()));
     var _ = session.runner().run(part.statement(), part.sql(), parameters);

@@ -98,7 +98,8 @@ public final class NotedSources {
 
   /** Notes the columns that {@code (t).c} and {@code ROW(t.*)} stand for. */
   void noteRows(Scope scope, Expression written) {
-    if (written instanceof Expression.FieldSelection(Expression.ColumnRef row, String field, int at)
+    if (written
+            instanceof Expression.FieldSelection(Expression.ColumnRef row, String field, _, int at)
         && field != null
         && !row.names().isEmpty()
         && scope.itemOrNull(row.names()) instanceof Scope.Found(Scope _, Item item)
@@ -110,7 +111,9 @@ public final class NotedSources {
         if (each instanceof Expression.ColumnRef row
             && row.star()
             && !row.names().isEmpty()
-            && scope.itemOrNull(row.names()) instanceof Scope.Found(Scope _, Item item)) {
+            && scope.itemOrNull(row.names()) instanceof Scope.Found(Scope _, Item item)
+            && item.columns().stream().map(Column::name).distinct().count()
+                == item.columns().size()) {
           item.columns().forEach(column -> all.add(column(scope, row, column.name(), at)));
           spelled.put(written, new Expression.Row(all, isExplicit, at));
         } else {

@@ -263,13 +263,10 @@ public final class OperatorResolver {
   /** Calls the operator that the operands' types select. */
   public Bound.Value call(OperatorName name, @Nullable Bound left, Bound right, int position) {
     Match match = select(name, left, right, position);
-    var operands = new ArrayList<RexNode>();
-    SqlType leftType = match.left();
-    if (left != null && leftType != null) {
-      operands.add(analysis.coercion.argument(left, leftType));
-    }
-    operands.add(analysis.coercion.argument(right, match.right()));
-    FunctionDef function = match.operator().function();
+    List<RexNode> operands = operands(match, left, right);
+    List<Bound> given = left == null ? List.of(right) : List.of(left, right);
+    List<SqlType> inputs = types(match.operator());
+    FunctionDef function = DomainRules.called(match.operator().function(), inputs, given);
     RexNode inlined =
         match.operator().isUsers()
             ? Inlining.inline(analysis, clause, function, match.result(), operands)
@@ -280,13 +277,35 @@ public final class OperatorResolver {
             : inlined;
     var value = new Bound.Value(call, match.result(), -1, position);
     return match.operator().isUsers() || right.declared().isConstrained()
-        ? value.as(
-            DomainRules.ofResult(
-                analysis,
-                function,
-                types(match.operator()),
-                left == null ? List.of(right) : List.of(left, right)))
+        ? value.as(DomainRules.ofResult(analysis, function, inputs, given))
         : value;
+  }
+
+  /** The operands as an operator takes them. */
+  public List<RexNode> operands(Match match, @Nullable Bound left, Bound right) {
+    var operands = new ArrayList<RexNode>();
+    SqlType leftType = match.left();
+    if (left != null && leftType != null) {
+      operands.add(analysis.coercion.argument(left, beside(right, left, leftType)));
+    }
+    operands.add(analysis.coercion.argument(right, beside(left, right, match.right())));
+    return operands;
+  }
+
+  /**
+   * The type that an operand is read as. Beside an int2vector or oidvector, a literal is such a
+   * vector too, unless it is written as an array.
+   */
+  private static SqlType beside(@Nullable Bound other, Bound operand, SqlType resolved) {
+    SqlType element = other == null || !other.type().isArray() ? null : other.type().element();
+    return other != null
+            && element != null
+            && element.array() == resolved
+            && operand instanceof Bound.Literal(String text, int _)
+            && text != null
+            && !text.contains("{")
+        ? other.type()
+        : resolved;
   }
 
   /** Calcite's name for comparisons, which its rules look for. */

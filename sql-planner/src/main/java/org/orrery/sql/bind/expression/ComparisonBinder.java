@@ -154,13 +154,10 @@ final class ComparisonBinder {
     }
     OperatorResolver.Match match =
         binder.operators.resolve(EQUAL, left.type(), right.type(), position);
-    SqlType leftType = match.left();
     return analysis.form(
         new PgForm.IsDistinct(match.operator().function(), negated),
         BuiltinTypes.BOOL,
-        List.of(
-            analysis.coercion.argument(left, leftType == null ? match.right() : leftType),
-            analysis.coercion.argument(right, match.right())));
+        binder.operators.operands(match, left, right));
   }
 
   private static boolean isNullLiteral(Bound bound) {

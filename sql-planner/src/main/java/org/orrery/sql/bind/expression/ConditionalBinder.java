@@ -9,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.HeldValues;
@@ -102,15 +103,15 @@ final class ConditionalBinder {
     OperatorResolver.Match match =
         binder.operators.resolve(
             OperatorName.of("="), left.type(), right.type(), nullIf.position());
-    SqlType leftType = match.left();
-    SqlType type = leftType == null || left.isUnknown() ? match.right() : leftType;
-    RexNode value = analysis.coercion.argument(left, type);
+    List<RexNode> operands = binder.operators.operands(match, left, right);
+    RexNode value = operands.getFirst();
+    SqlType type = PgRelType.typeOf(value.getType());
     RexNode equal =
         analysis.call(
             match.operator().function(),
             OperatorResolver.kind(match.operator()),
             BuiltinTypes.BOOL,
-            List.of(value, analysis.coercion.argument(right, match.right())));
+            operands);
     // The result is of the type that the operator takes; an unchanged operand keeps its modifier.
     boolean isUnchanged =
         left instanceof Bound.Value && (left.type() == type || type == BuiltinTypes.RECORD);

@@ -440,7 +440,8 @@ public final class ExpressionBinder {
     if (field != null && selection.operand() instanceof Expression.ColumnRef reference) {
       var names = new ArrayList<>(reference.names());
       Scope.Found row = reference.star() ? null : scope.itemOrNull(names);
-      if (row != null) {
+      if (row != null
+          && row.item().columns().stream().filter(each -> each.name().equals(field)).count() < 2) {
         // One column is read, but the right to read the whole row is needed.
         Bound _ = scope.wholeRow(row, reference.position());
         names.add(field);
@@ -453,7 +454,13 @@ public final class ExpressionBinder {
     }
     Bound record = bind(selection.operand());
     try {
-      return Composites.field(analysis, record, field, selection.position());
+      return selection.namesakes() == 0
+          ? Composites.field(analysis, record, field, selection.position())
+          : Composites.expand(analysis, record, selection.position()).stream()
+              .filter(each -> each.name().equals(field))
+              .toList()
+              .get(selection.namesakes())
+              .value();
     } catch (OrreryException e) {
       Bound called =
           e.state() == SqlState.UNDEFINED_COLUMN || e.state() == SqlState.WRONG_OBJECT_TYPE

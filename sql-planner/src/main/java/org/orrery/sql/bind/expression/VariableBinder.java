@@ -1,6 +1,7 @@
 package org.orrery.sql.bind.expression;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ public final class VariableBinder {
       Analysis analysis, Variables variables, Expression.ColumnRef reference) {
     List<String> names = reference.names();
     Variable whole = names.size() < 2 ? null : variables.find(names.subList(0, names.size() - 1));
-    return whole instanceof Variable.Value value && !value.type().attributes().isEmpty()
+    return whole instanceof Variable.Value value && !value.type().base().attributes().isEmpty()
         ? Composites.field(
             analysis,
             value(analysis, value, reference.position()),
@@ -124,21 +125,35 @@ public final class VariableBinder {
     for (Expression expression : expressions) {
       if (expression instanceof Expression.ColumnRef(var names, boolean _, int position)
           && isStar(expression)) {
-        for (String field : fields(scope, names, position)) {
+        List<String> fields = fields(scope, names, position);
+        for (int i = 0; i < fields.size(); i++) {
           var parts = new ArrayList<>(names);
-          parts.add(field);
-          all.add(new Expression.ColumnRef(parts, false, position));
+          parts.add(fields.get(i));
+          all.add(
+              Collections.frequency(fields, fields.get(i)) > 1
+                  ? field(expression, fields, i, position)
+                  : new Expression.ColumnRef(parts, false, position));
         }
       } else if (expression instanceof Expression.FieldSelection star && star.isStar()) {
         Bound row = ExpressionBinder.plain(scope, Clause.SELECT).bind(star.operand());
-        for (Target field : Composites.expand(scope.analysis, row, star.position())) {
-          all.add(new Expression.FieldSelection(star.operand(), field.name(), star.position()));
+        List<String> fields =
+            Composites.expand(scope.analysis, row, star.position()).stream()
+                .map(Target::name)
+                .toList();
+        for (int i = 0; i < fields.size(); i++) {
+          all.add(field(star.operand(), fields, i, star.position()));
         }
       } else {
         all.add(expression);
       }
     }
     return all;
+  }
+
+  /** The field at a place of a row whose fields have these names. */
+  private static Expression field(Expression row, List<String> names, int place, int position) {
+    int namesakes = Collections.frequency(names.subList(0, place), names.get(place));
+    return new Expression.FieldSelection(row, names.get(place), namesakes, position);
   }
 
   private static boolean isStar(Expression expression) {

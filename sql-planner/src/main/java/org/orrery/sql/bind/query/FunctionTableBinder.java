@@ -69,6 +69,13 @@ final class FunctionTableBinder {
     Column(String name, SqlType type, int typmod, @Nullable DerivedCollation collation) {
       this(name, type, typmod, 0, false, false, collation);
     }
+
+    /** This column with the domain that its values are known to have, if there is one. */
+    Column as(@Nullable SqlType domain) {
+      return domain == null || !domain.isConstrained()
+          ? this
+          : new Column(name, type, domain.baseTypmod(), domain.oid(), false, false, collation);
+    }
   }
 
   /** {@code unnest(a, b)} means {@code ROWS FROM (unnest(a), unnest(b))}. */
@@ -131,7 +138,7 @@ final class FunctionTableBinder {
       if (!definition.isComposite()) {
         requireKnown(resolved.type(), function.position());
         String own = resolved.outputs().isEmpty() ? name : resolved.outputs().getFirst().name();
-        columns.add(scalar(own, calls.getLast(), resolved.type().base(), -1));
+        columns.add(scalar(own, calls.getLast(), resolved.type().base(), -1).as(resolved.domain()));
       } else {
         isComposite = true;
         rowType = resolved.type() == BuiltinTypes.RECORD ? null : resolved.type();

@@ -28,7 +28,7 @@ public final class TargetList {
       switch (item.expression()) {
         case Expression.ColumnRef reference when reference.star() ->
             star(binder, reference, targets);
-        case Expression.FieldSelection(Expression operand, String field, int position)
+        case Expression.FieldSelection(Expression operand, String field, _, int position)
             when field == null
                 && operand instanceof Expression.ColumnRef reference
                 && !reference.star()
@@ -39,7 +39,7 @@ public final class TargetList {
           }
           targets.addAll(binder.scope.expand(binder.scope.item(reference.names(), position), star));
         }
-        case Expression.FieldSelection(Expression operand, String field, int position)
+        case Expression.FieldSelection(Expression operand, String field, _, int position)
             when field == null ->
             targets.addAll(Composites.expand(binder.analysis, binder.bind(operand), position));
         default -> {

@@ -10,6 +10,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.json.JsonCursor;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.RecordShapes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Bindings;
@@ -59,6 +60,13 @@ final class JsonRecords {
     return columns;
   }
 
+  private static void requireListed(@Nullable RecordValue base, List<SqlType.Attribute> columns) {
+    if (base != null) {
+      RecordShapes.requireQuerySpecified(
+          base.types(), columns.stream().map(SqlType.Attribute::type).toList());
+    }
+  }
+
   private static List<SqlType.Attribute> columnsOf(String function, SqlType type) {
     if (type.variety() != SqlType.Variety.COMPOSITE) {
       throw OrreryException.of(
@@ -72,15 +80,20 @@ final class JsonRecords {
    *
    * @param json which argument is the object; one before it is the record to begin with
    * @param columns null until they are known
+   * @param isAnonymous whether the record to begin with is of no type, so may have other fields
    */
-  private record One(String name, int json, @Nullable List<SqlType.Attribute> columns)
+  private record One(
+      String name, int json, @Nullable List<SqlType.Attribute> columns, boolean isAnonymous)
       implements ScalarKernel {
+    One(String name, int json, @Nullable List<SqlType.Attribute> columns) {
+      this(name, json, columns, false);
+    }
 
     @Override
     public ScalarKernel forTypes(List<SqlType> argumentTypes, SqlType resultType) {
-      return columns != null || resultType == BuiltinTypes.RECORD
-          ? this
-          : forRow(columnsOf(name, resultType));
+      return resultType == BuiltinTypes.RECORD
+          ? new One(name, json, columns, true)
+          : columns != null ? this : forRow(columnsOf(name, resultType));
     }
 
     @Override
@@ -108,6 +121,9 @@ final class JsonRecords {
                 ? null
                 : RecordValue.read((BytesVector) arguments[0], row);
         List<SqlType.Attribute> known = columns == null ? columnsOf(name, base) : columns;
+        if (isAnonymous) {
+          requireListed(base, known);
+        }
         cursor.reset((BytesVector) arguments[json], row);
         JsonReader.store(known, reader.fields(cursor, known, base), result, row);
       }
@@ -138,6 +154,9 @@ final class JsonRecords {
         throw undetermined(name);
       }
       List<SqlType.Attribute> known = columns == null ? columnsOf(name, base) : columns;
+      if (argumentTypes[0] == BuiltinTypes.RECORD) {
+        requireListed(base, known);
+      }
       var cursor = new JsonCursor();
       int count = 0;
       if (text != null) {

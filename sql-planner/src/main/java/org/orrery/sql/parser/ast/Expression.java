@@ -201,9 +201,17 @@ public sealed interface Expression extends AstNode {
   record Index(@Nullable Expression lower, @Nullable Expression upper, boolean slice, int position)
       implements AstNode {}
 
-  /** (a).field, or (a).* with {@code field} null. */
-  record FieldSelection(Expression operand, @Nullable String field, int position)
+  /**
+   * (a).field, or (a).* with {@code field} null.
+   *
+   * @param namesakes how many fields of the same name come before it; only a star gives any
+   */
+  record FieldSelection(Expression operand, @Nullable String field, int namesakes, int position)
       implements Expression {
+    /** The first field of a name. */
+    public FieldSelection(Expression operand, @Nullable String field, int position) {
+      this(operand, field, 0, position);
+    }
 
     /** Whether this is (a).*. */
     public boolean isStar() {
