@@ -79,7 +79,8 @@ public final class DomainRules {
   }
 
   /** The function of a call; a user's polymorphic one learns the domain of its arguments. */
-  public static FunctionDef called(FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
+  public static FunctionDef called(
+      FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
     SqlType domain = sharedDomain(inputs, arguments);
     return domain == null ? function : RoutineFunctions.forDomain(function, domain);
   }
