@@ -125,9 +125,12 @@ final class LocalTables implements TableAccess {
 
   @Override
   public List<ChunkInfo> chunks(long storageId, Snapshot snapshot) {
+    // The catalog that a reader has is the newest, so a rewritten table has its present chunks.
+    boolean isRewritten = context.meta().dropped().isHeirSince(storageId, snapshot.readTimestamp());
     List<ChunkInfo> visible = new ArrayList<>();
     for (ChunkPlace place : places(storageId, Long.MIN_VALUE, Long.MAX_VALUE, snapshot)) {
-      if (visibleChunk(place, snapshot) != null) {
+      if (visibleChunk(place, snapshot) != null
+          || (isRewritten && hasRows(place, Long.MAX_VALUE - 1))) {
         visible.add(place.info());
       }
     }
@@ -152,8 +155,9 @@ final class LocalTables implements TableAccess {
 
   @Override
   public @Nullable ChunkInfo numbered(long storageId, long number) {
+    ChunkPlace committed = context.meta().place(storageId, number);
     ChunkPlace place =
-        context.chunkViews().numbered(storageId, number, context.meta().place(storageId, number));
+        committed == null ? context.chunkViews().numbered(storageId, number) : committed;
     return place == null ? null : place.info();
   }
 
@@ -166,6 +170,11 @@ final class LocalTables implements TableAccess {
   public List<Slice> slices(long chunkId) {
     ChunkPlace place = context.chunkViews().named(context.meta().place(chunkId));
     return place == null ? List.of() : place.slices();
+  }
+
+  private boolean hasRows(ChunkPlace place, long readTimestamp) {
+    Chunk chunk = chunk(place);
+    return chunk != null && chunk.hasCommittedRows(readTimestamp);
   }
 
   private @Nullable Chunk visibleChunk(ChunkPlace place, Snapshot snapshot) {
@@ -181,7 +190,8 @@ final class LocalTables implements TableAccess {
   public List<Split> splits(ScanRequest request) {
     List<Split> splits = new ArrayList<>();
     List<Long> wanted = request.chunkIds();
-    List<ChunkPlace> places = wanted == null ? candidates(request) : places(wanted);
+    List<ChunkPlace> places =
+        wanted == null ? candidates(request) : places(wanted, request.snapshot());
     ReadWatch watch = request.snapshot().watch();
     if (watch != null) {
       // Every reader asks here first. Missing chunks count as read too.
@@ -247,11 +257,22 @@ final class LocalTables implements TableAccess {
     return Slice.ofTime(start, end);
   }
 
-  private List<ChunkPlace> places(List<Long> chunkIds) {
+  /**
+   * The chunks that a reader has named.
+   *
+   * @throws OrreryException {@code 40001} for one whose rows the snapshot sees elsewhere
+   */
+  private List<ChunkPlace> places(List<Long> chunkIds, Snapshot snapshot) {
+    long time = snapshot.readTimestamp();
     List<ChunkPlace> places = new ArrayList<>();
     for (long chunkId : chunkIds) {
       ChunkPlace place = context.meta().place(chunkId);
       if (place != null) {
+        if (context.meta().dropped().isPlacedSince(chunkId, time)
+            && !hasRows(place, time)
+            && hasRows(place, Long.MAX_VALUE - 1)) {
+          throw OwnerErrors.concurrentUpdate();
+        }
         places.add(place);
       }
     }

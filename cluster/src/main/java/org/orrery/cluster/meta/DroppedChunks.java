@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.placement.ChunkIndex;
 import org.orrery.cluster.placement.ChunkPlace;
+import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.schema.Slice;
 
@@ -22,44 +22,68 @@ import org.orrery.storage.api.schema.Slice;
  */
 public final class DroppedChunks {
 
-  /** Chunks that went with the commit at {@code timestamp}. */
-  private record Drop(List<ChunkPlace> places, long timestamp) {}
+  /** Chunks that went with the commit at {@code timestamp}, and the ids of those that it placed. */
+  private record Drop(List<ChunkPlace> places, Set<Long> placed, long timestamp) {}
 
-  /**
-   * The storage that takes the place of a dropped one, and whether the dropped rows may be read.
-   */
-  private record Heir(long storageId, boolean isReadable) {}
+  /** The storage whose rows a new one gets, and whether they may still be read there. */
+  private record Source(long storageId, boolean isReadable) {}
 
-  /** The chunks of a storage that the commit at {@code timestamp} has replaced. */
-  private record Move(long from, Heir to, List<ChunkPlace> places, long timestamp) {}
+  /** A storage that the commit at {@code timestamp} has filled, and the chunks of its source. */
+  private record Move(Source from, long to, List<ChunkPlace> places, long timestamp) {}
 
   private final List<Drop> drops = new CopyOnWriteArrayList<>();
   private final List<Move> moves = new CopyOnWriteArrayList<>();
 
-  /** The storages that open transactions replace. */
-  private final Map<Long, Heir> heirs = new ConcurrentHashMap<>();
+  /** The sources of the storages that open transactions fill. */
+  private final Map<Long, Source> sources = new ConcurrentHashMap<>();
 
   /**
-   * Notes that a transaction replaces a storage.
+   * Notes that a transaction fills a new storage with the rows of another.
    *
    * @return what takes the note back
    */
   public Runnable bequeath(long storageId, long heirId, boolean isReadable) {
-    var heir = new Heir(heirId, isReadable);
-    heirs.put(storageId, heir);
-    return () -> heirs.remove(storageId, heir);
+    var source = new Source(storageId, isReadable);
+    sources.put(heirId, source);
+    return () -> sources.remove(heirId, source);
   }
 
-  /** Keeps the chunks of a storage if it has an heir; to be called before the storage goes. */
-  void addStorage(long storageId, @Nullable ChunkIndex chunks, long timestamp) {
-    Heir heir = heirs.remove(storageId);
-    if (heir != null) {
+  /** Keeps what a commit drops and replaces, for older snapshots; to be called before it goes. */
+  void add(CatalogEdit edit, MetaState state, long timestamp) {
+    List<ChunkPlace> places = state.places(edit.droppedChunks());
+    if (!places.isEmpty() || !edit.placedChunks().isEmpty()) {
+      Set<Long> placed = new HashSet<>();
+      edit.placedChunks().forEach(chunk -> placed.add(chunk.info().chunkId()));
+      drops.add(new Drop(places, placed, timestamp));
+    }
+    // A storage that was made and dropped again has passed its rows on.
+    edit.droppedStorages().forEach(storageId -> addMove(storageId, state, timestamp));
+    edit.createdStorages().forEach(storageId -> addMove(storageId, state, timestamp));
+  }
+
+  private void addMove(long heirId, MetaState state, long timestamp) {
+    Source source = sources.remove(heirId);
+    if (source != null) {
       List<ChunkPlace> places = new ArrayList<>();
+      ChunkIndex chunks = source.isReadable ? state.index(source.storageId) : null;
       if (chunks != null) {
         chunks.all().forEach(places::add);
       }
-      moves.add(new Move(storageId, heir, places, timestamp));
+      moves.add(new Move(source, heirId, places, timestamp));
     }
+  }
+
+  /** Whether a storage has got the rows of another after a time. */
+  public boolean isHeirSince(long storageId, long readTimestamp) {
+    return !moves.isEmpty()
+        && moves.stream().anyMatch(move -> move.to == storageId && move.timestamp > readTimestamp);
+  }
+
+  /** Whether a chunk has been given its range after a time, as by a split or a merge. */
+  public boolean isPlacedSince(long chunkId, long readTimestamp) {
+    return !drops.isEmpty()
+        && drops.stream()
+            .anyMatch(drop -> drop.timestamp > readTimestamp && drop.placed.contains(chunkId));
   }
 
   /**
@@ -73,29 +97,22 @@ public final class DroppedChunks {
     }
     List<ChunkPlace> former = new ArrayList<>();
     for (Move move : moves) {
-      if (move.to.storageId == storageId && move.timestamp > readTimestamp) {
-        if (!move.to.isReadable) {
+      if (move.to == storageId && move.timestamp > readTimestamp) {
+        if (!move.from.isReadable) {
           throw OrreryException.of(
               SqlState.SERIALIZATION_FAILURE,
               "could not serialize access due to concurrent update");
         }
         former.addAll(
             seen(
-                move.from,
+                move.from.storageId,
                 Slice.ofTime(Long.MIN_VALUE, Long.MAX_VALUE),
                 readTimestamp,
                 move.places));
-        former.addAll(former(move.from, readTimestamp));
+        former.addAll(former(move.from.storageId, readTimestamp));
       }
     }
     return former;
-  }
-
-  /** Keeps chunks for snapshots before {@code timestamp}; to be called before they go. */
-  void add(List<ChunkPlace> places, long timestamp) {
-    if (!places.isEmpty()) {
-      drops.add(new Drop(List.copyOf(places), timestamp));
-    }
   }
 
   /** Forgets what no snapshot from {@code horizon} on can read. */

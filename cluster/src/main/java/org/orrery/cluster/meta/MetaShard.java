@@ -168,10 +168,7 @@ public final class MetaShard implements CatalogStore, LogStateMachine {
     List<CatalogObject> written = state.catalog.apply(commit.edit());
     state.storages.addAll(commit.edit().createdStorages());
     if (isReplayed) {
-      dropped.add(state.places(commit.edit().droppedChunks()), commit.timestamp());
-      for (long storageId : commit.edit().droppedStorages()) {
-        dropped.addStorage(storageId, state.index(storageId), commit.timestamp());
-      }
+      dropped.add(commit.edit(), state, commit.timestamp());
     }
     List<ChunkPlace> gone = state.drop(commit.edit());
     commit.edit().droppedStorages().forEach(sequences::forget);

@@ -85,8 +85,8 @@ public final class ChunkViews {
   }
 
   /**
-   * Where a chunk will be that an open transaction has made or widened; {@code place} for others.
-   * That transaction has locked the table, so others act on neither range before it ends.
+   * Where a chunk will be that an open transaction has made; {@code place} for others. Until then
+   * it is in another storage, under which nobody would find it.
    */
   public @Nullable ChunkPlace named(@Nullable ChunkPlace place) {
     if (place == null || views.isEmpty()) {
@@ -95,15 +95,15 @@ public final class ChunkViews {
     for (View view : views.values()) {
       for (ChunkPlace placed : view.placed()) {
         if (placed.info().chunkId() == place.info().chunkId()) {
-          return placed;
+          return placed.info().storageId() == place.info().storageId() ? place : placed;
         }
       }
     }
     return place;
   }
 
-  /** The chunk that an open transaction gives a number in a storage; {@code place} for none. */
-  public @Nullable ChunkPlace numbered(long storageId, long number, @Nullable ChunkPlace place) {
+  /** The chunk that an open transaction gives a number in a storage; null for none. */
+  public @Nullable ChunkPlace numbered(long storageId, long number) {
     for (View view : views.values()) {
       for (ChunkPlace placed : view.placed()) {
         if (placed.info().storageId() == storageId && placed.info().number() == number) {
@@ -111,7 +111,7 @@ public final class ChunkViews {
         }
       }
     }
-    return place;
+    return null;
   }
 
   void set(long transactionId, View view) {

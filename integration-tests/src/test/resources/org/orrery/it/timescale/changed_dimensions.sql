@@ -70,3 +70,29 @@ SELECT created FROM create_hypertable('n', by_range('time', interval '1 day'), c
 SELECT add_dimension('n', by_hash('dev', 40000));
 --> ERROR | 22023 | invalid number of partitions for dimension "dev"
 --> hint: A closed (space) dimension must specify between 1 and 32767 partitions.
+
+-- A second range of numbers may get a wider type.
+CREATE TABLE widened (t timestamptz NOT NULL, shard int2, day date);
+SELECT created FROM create_hypertable('widened', 't');
+--> (created bool)
+--> t
+SELECT created FROM add_dimension('widened', by_range('shard', 10));
+--> (created bool)
+--> t
+SELECT created FROM add_dimension('widened', by_range('day', interval '2 days'));
+--> (created bool)
+--> t
+INSERT INTO widened VALUES ('2026-01-01', 5, '2026-01-01'), ('2026-01-01', 32767, '2026-01-01');
+--> 2 rows
+ALTER TABLE widened ALTER shard TYPE int8;
+INSERT INTO widened VALUES ('2026-01-01', 32768, '2026-01-01'), ('2026-01-01', 5000000000, '2026-01-01');
+--> 2 rows
+ALTER TABLE widened ALTER shard TYPE int8 USING shard + 10;
+SELECT shard FROM widened WHERE shard = 15 OR shard > 32000 ORDER BY 1;
+--> (shard int8)
+--> 15
+--> 32777
+--> 32778
+--> 5000000010
+ALTER TABLE widened ALTER day TYPE timestamp;
+--> ERROR | 0A000 | cannot change data type of hypertable column "day" from date to timestamp without time zone

@@ -93,3 +93,31 @@ CALL run_job(3);
 SELECT count(*) FROM timescaledb_information.job_history WHERE job_id = 77;
 --> (count int8)
 --> 0
+
+-- A reorder policy notes the chunks that it has done; the notes go with the chunk and with the job.
+CREATE TABLE sorted (t int NOT NULL);
+SELECT created FROM create_hypertable('sorted', by_range('t', 1));
+--> (created bool)
+--> t
+INSERT INTO sorted SELECT generate_series(1, 5);
+--> 5 rows
+SELECT add_reorder_policy('sorted', 'sorted_t_idx', initial_start => '2100-01-01') > 0;
+--> (?column? bool)
+--> t
+CREATE VIEW reordered AS SELECT count(*), sum(num_times_job_run) FROM _timescaledb_internal.bgw_policy_chunk_stats;
+DO $$ DECLARE id int := (SELECT job_id FROM timescaledb_information.jobs WHERE hypertable_name = 'sorted'); BEGIN CALL run_job(id); CALL run_job(id); END $$;
+TABLE reordered;
+--> (count int8, sum int8)
+--> 2 | 2
+SELECT count(*) FROM drop_chunks('sorted', 2);
+--> (count int8)
+--> 1
+TABLE reordered;
+--> (count int8, sum int8)
+--> 1 | 1
+SELECT remove_reorder_policy('sorted');
+--> (remove_reorder_policy void)
+-->
+TABLE reordered;
+--> (count int8, sum int8)
+--> 0 | null

@@ -13,6 +13,8 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.TableRows;
+import org.orrery.storage.api.Snapshot;
 
 /**
  * Makes a continuous aggregate of its parts in a dump: its views and the hypertable that keeps its
@@ -69,6 +71,12 @@ public final class AggregateAdoption {
                     isMaterializedOnly))
             // Plans of its writers must be made anew, to track what they change.
             .put(query.source().nextVersion()));
+    Snapshot newest = session.transaction().newest();
+    if (StateTable.watermarks(session).about(id, newest).isEmpty()
+        && !TableRows.exist(session, table)) {
+      // The aggregate was made after the dump had taken its snapshot.
+      new AggregateChanges(session).truncated(table);
+    }
   }
 
   private static TableEntry hypertable(CatalogValue catalog, int id) {

@@ -172,6 +172,7 @@ public final class AggregateFunctions {
     if (a[0] == null) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid continuous aggregate");
     }
+    session.finishLoading();
     int oid = ((Long) a[0]).intValue();
     SqlType time = ContinuousAggregate.of(session, oid).time();
     session.permissions().requireHypertable(ContinuousAggregate.of(session, oid).table());

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
+import org.orrery.storage.api.PlacedChunk;
 
 /**
  * The changes that one DDL statement makes to the catalog. It collects writes, then gives the edit
@@ -25,6 +26,7 @@ public final class CatalogChange {
   private final List<Long> createdStorages = new ArrayList<>();
   private final List<Long> droppedStorages = new ArrayList<>();
   private final List<Long> droppedChunks = new ArrayList<>();
+  private final List<PlacedChunk> placedChunks = new ArrayList<>();
 
   /** A change derived from {@code base}. */
   public CatalogChange(CatalogValue base) {
@@ -169,6 +171,12 @@ public final class CatalogChange {
     return this;
   }
 
+  /** Says that the transaction has widened a chunk, or given it the number of a dropped one. */
+  public CatalogChange placed(PlacedChunk chunk) {
+    placedChunks.add(chunk);
+    return this;
+  }
+
   /** Gives tables that are other versions of known ones numbers of their own. */
   public void renumber(IntSupplier numbers) {
     upserts.replaceAll(
@@ -201,16 +209,18 @@ public final class CatalogChange {
   /** What this change writes and removes, for a transaction to keep. */
   public Entries entries() {
     return new Entries(
-        List.copyOf(upserts.values()), List.copyOf(removals), List.copyOf(droppedChunks));
+        List.copyOf(upserts.values()),
+        List.copyOf(removals),
+        new PendingChunks(Set.copyOf(droppedChunks), placedChunks));
   }
 
   /** The entries that a change writes and removes, without the catalog that it was made for. */
   public record Entries(
-      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, List<Long> droppedChunks) {
+      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, PendingChunks chunks) {
 
     /** A catalog after the change. */
     public CatalogValue appliedTo(CatalogValue catalog) {
-      return catalog.edited(upserts, removals, droppedChunks);
+      return catalog.edited(upserts, removals, chunks);
     }
 
     /** OIDs of the schemas that it creates or changes objects of. */

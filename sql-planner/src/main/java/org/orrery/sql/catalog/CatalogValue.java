@@ -8,10 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -53,8 +51,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   private final boolean hasTimescaledb;
   private final FunctionRegistry functions;
 
-  /** The chunks that this value's transaction has dropped, which storage has until the commit. */
-  private final Set<Long> droppedChunks;
+  private final PendingChunks pendingChunks;
 
   /** The schemas that were asked for, by the OIDs of their tables. */
   private final Map<Integer, TableSchema> storageSchemas = new ConcurrentHashMap<>();
@@ -74,7 +71,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       int number,
       Map<CatalogObject.Key, Stored> stored,
       CatalogTypes types) {
-    this(fixed, number, stored, types, Set.of());
+    this(fixed, number, stored, types, PendingChunks.NONE);
   }
 
   private CatalogValue(
@@ -82,9 +79,9 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       int number,
       Map<CatalogObject.Key, Stored> stored,
       CatalogTypes types,
-      Set<Long> droppedChunks) {
+      PendingChunks pendingChunks) {
     super(number);
-    this.droppedChunks = droppedChunks;
+    this.pendingChunks = pendingChunks;
     this.fixed = fixed;
     this.number = number;
     this.types = types;
@@ -116,9 +113,9 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       CatalogTypes types,
       List<CatalogEntry> removed,
       List<CatalogEntry> added,
-      Set<Long> droppedChunks) {
+      PendingChunks pendingChunks) {
     super(before);
-    this.droppedChunks = droppedChunks;
+    this.pendingChunks = pendingChunks;
     this.fixed = before.fixed;
     this.number = before.number;
     this.stored = stored;
@@ -187,17 +184,14 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   /** This value with entries written and removed by a transaction that has not committed. */
   CatalogValue edited(
-      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, List<Long> chunkIds) {
+      List<CatalogEntry> upserts, List<CatalogObject.Key> removals, PendingChunks chunks) {
     Map<CatalogObject.Key, Stored> written = new LinkedHashMap<>();
     for (CatalogEntry entry : upserts) {
       CatalogObject.Key key = CatalogKeys.of(entry);
       written.put(key, new Stored(entry, versionOf(key)));
     }
-    Set<Long> dropped =
-        chunkIds.isEmpty()
-            ? droppedChunks
-            : Stream.concat(droppedChunks.stream(), chunkIds.stream()).collect(Collectors.toSet());
-    CatalogValue next = next(written, removals, typesAfter(written, removals), dropped);
+    CatalogValue next =
+        next(written, removals, typesAfter(written, removals), pendingChunks.and(chunks));
     if (next.types != types) {
       next.types.requireNoCycle();
     }
@@ -231,7 +225,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
         written.put(key, after);
       }
     }
-    return next(written, removals, types, droppedChunks);
+    return next(written, removals, types, pendingChunks);
   }
 
   /** The value after a committed change. */
@@ -250,7 +244,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
             object.key(), new Stored(EntryCodec.decode(object, nextTypes), object.version()));
       }
     }
-    return next(written, removals, nextTypes, Set.of());
+    return next(written, removals, nextTypes, PendingChunks.NONE);
   }
 
   /** The types after a change; the present types when it changes none. */
@@ -275,7 +269,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       Map<CatalogObject.Key, Stored> written,
       List<CatalogObject.Key> removals,
       CatalogTypes defined,
-      Set<Long> dropped) {
+      PendingChunks chunks) {
     CatalogTypes nextTypes =
         defined.withRows(
             written.values().stream().map(Stored::entry).toList(),
@@ -313,8 +307,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     // An extension brings relations of its own.
     return Stream.concat(removed.stream(), added.stream())
             .anyMatch(ExtensionEntry.class::isInstance)
-        ? new CatalogValue(fixed, number, next, nextTypes, dropped)
-        : new CatalogValue(this, next, nextTypes, removed, added, dropped);
+        ? new CatalogValue(fixed, number, next, nextTypes, chunks)
+        : new CatalogValue(this, next, nextTypes, removed, added, chunks);
   }
 
   private static void addIfThere(List<CatalogEntry> entries, @Nullable Stored object) {
@@ -432,8 +426,13 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     return next != null && next.schemaOid() == schemaOid && next.name().startsWith(prefix);
   }
 
+  /** The chunk that has a number among those of all hypertables, or null. */
+  public @Nullable ChunkRelation chunkNumbered(long number) {
+    return chunks().byNumber(number);
+  }
+
   private ChunkRelations chunks() {
-    return new ChunkRelations(this, hypertables, fixed.chunks(), droppedChunks);
+    return new ChunkRelations(this, hypertables, fixed.chunks(), pendingChunks);
   }
 
   @Override

@@ -17,10 +17,23 @@ import org.jspecify.annotations.Nullable;
  * @param ownName the name that it was given; null for the name that follows from its number
  * @param standIns for an index of the hypertable, the chunk's own index that takes the place of its
  *     part; the chunk has no such part once that index is dropped
+ * @param reordering what a reorder policy has done to it; null when none has
  */
 public record ChunkEntry(
-    int oid, int tableOid, int schemaOid, @Nullable String ownName, Map<Integer, Integer> standIns)
+    int oid,
+    int tableOid,
+    int schemaOid,
+    @Nullable String ownName,
+    Map<Integer, Integer> standIns,
+    @Nullable Reordering reordering)
     implements ObjectEntry {
+
+  /**
+   * The runs of a job that have sorted a chunk.
+   *
+   * @param lastMicros when the last one was
+   */
+  public record Reordering(int jobId, int runCount, long lastMicros) {}
 
   private static final int KIND = 30;
 
@@ -36,7 +49,7 @@ public record ChunkEntry(
 
   /** An entry that only says that the chunk exists. */
   public static ChunkEntry blank(int oid, int tableOid) {
-    return new ChunkEntry(oid, tableOid, 0, null, Map.of());
+    return new ChunkEntry(oid, tableOid, 0, null, Map.of(), null);
   }
 
   /** The entries of a hypertable's chunks. */
@@ -49,14 +62,21 @@ public record ChunkEntry(
 
   /** This chunk under a name of its own. */
   public ChunkEntry named(int newSchemaOid, String newName) {
-    return new ChunkEntry(oid, tableOid, newSchemaOid, newName, standIns);
+    return new ChunkEntry(oid, tableOid, newSchemaOid, newName, standIns, reordering);
   }
 
   /** A copy with an own index in the place of its part of a hypertable's index. */
   public ChunkEntry withStandIn(int tableIndexOid, int ownIndexOid) {
     var all = new HashMap<>(standIns);
     all.put(tableIndexOid, ownIndexOid);
-    return new ChunkEntry(oid, tableOid, schemaOid, ownName, all);
+    return new ChunkEntry(oid, tableOid, schemaOid, ownName, all, reordering);
+  }
+
+  /** This chunk after a run of a job has sorted it. */
+  public ChunkEntry reordered(int jobId, long micros) {
+    int before = reordering != null && reordering.jobId == jobId ? reordering.runCount : 0;
+    return new ChunkEntry(
+        oid, tableOid, schemaOid, ownName, standIns, new Reordering(jobId, before + 1, micros));
   }
 
   @Override

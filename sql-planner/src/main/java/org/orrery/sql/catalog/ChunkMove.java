@@ -55,7 +55,13 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
   public CatalogEntry moved(CatalogEntry entry) {
     return switch (entry) {
       case ChunkEntry own ->
-          new ChunkEntry(toOid, own.tableOid(), own.schemaOid(), own.ownName(), own.standIns());
+          new ChunkEntry(
+              toOid,
+              own.tableOid(),
+              own.schemaOid(),
+              own.ownName(),
+              own.standIns(),
+              own.reordering());
       case CompressedChunkEntry converted -> converted.of(toOid);
       case StorageSettingsEntry settings ->
           StorageSettingsEntry.none(toOid)

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ChunkLookup;
@@ -14,10 +13,10 @@ import org.orrery.storage.api.ChunkLookup;
  * relation is made when it is asked for.
  *
  * @param hypertables the value's hypertables by the ids of their storages
- * @param dropped the chunks that no name or OID finds any more
+ * @param pending what the value's transaction has done to chunks
  */
 record ChunkRelations(
-    Catalog catalog, Map<Long, TableEntry> hypertables, ChunkLookup chunks, Set<Long> dropped) {
+    Catalog catalog, Map<Long, TableEntry> hypertables, ChunkLookup chunks, PendingChunks pending) {
   /** The chunk of a name in a schema, or null. */
   @Nullable ChunkRelation named(int schemaOid, String name) {
     ChunkEntry renamed =
@@ -33,18 +32,25 @@ record ChunkRelations(
     long number = ChunkNames.number(name);
     for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
       if (ChunkNames.name(Objects.requireNonNull(table.hypertable()), number).equals(name)) {
-        return found(chunks.numbered(table.storageId(), number));
+        return of(pending.numbered(chunks, table.storageId(), number));
       }
     }
     return null;
   }
 
   private @Nullable ChunkRelation byId(long chunkId) {
-    return hypertables.isEmpty() ? null : found(chunks.chunk(chunkId));
+    return hypertables.isEmpty() ? null : of(pending.chunk(chunks, chunkId));
   }
 
-  private @Nullable ChunkRelation found(@Nullable ChunkInfo info) {
-    return info == null || dropped.contains(info.chunkId()) ? null : of(info);
+  /** See {@link CatalogValue#chunkNumbered}. */
+  @Nullable ChunkRelation byNumber(long number) {
+    for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
+      ChunkInfo info = pending.numbered(chunks, table.storageId(), number);
+      if (info != null) {
+        return of(info);
+      }
+    }
+    return null;
   }
 
   /** See {@link Catalog#chunkOf}. */
@@ -67,14 +73,7 @@ record ChunkRelations(
 
   /** The chunk that has an index of a name, or would have it. */
   @Nullable ChunkRelation ofIndex(String name) {
-    long number = ChunkIndexes.chunkNumber(name);
-    for (TableEntry table : number < 0 ? List.<TableEntry>of() : hypertables.values()) {
-      ChunkInfo info = chunks.numbered(table.storageId(), number);
-      if (info != null) {
-        return found(info);
-      }
-    }
-    return null;
+    return byNumber(ChunkIndexes.chunkNumber(name));
   }
 
   /** See {@link Catalog#chunksOf}. */
@@ -110,7 +109,7 @@ record ChunkRelations(
         : new ChunkRelation(
             table,
             info,
-            chunks.slices(info.chunkId()),
+            pending.slices(chunks, info.chunkId()),
             schema.oid(),
             schema.name(),
             name == null ? ChunkNames.name(hypertable, info) : name);

@@ -283,6 +283,10 @@ public final class DumpLoading {
     // Nothing is being loaded while this runs.
     statements.run("ALTER TABLE _timescaledb_cache.hypertable RENAME TO loaded_hypertable");
     List<LoadedRow> whole = encoded.others(loaded);
+    if (loaded.chunks().stream().anyMatch(each -> (each.number("status") & COMPRESSED) != 0)) {
+      // Converting a chunk cannot seal its rows in the transaction that makes its hypertable.
+      session.tables().checkpoint();
+    }
     // As while other rows are loaded: what triggers did when they were written is in the dump.
     Runnable asBefore = session.settings().setWhile("session_replication_role", "replica");
     var gaps = new DumpGaps(session, loaded);

@@ -33,7 +33,8 @@ public final class TableRewrite {
   }
 
   /**
-   * Moves the rows.
+   * Moves the rows. Older snapshots see a plain table empty, as in PostgreSQL. They fail for a
+   * hypertable, so that no dump lacks its rows.
    *
    * @param before the table as it is
    * @param after the table as it shall be; columns that are new in it are generated or have their
@@ -41,7 +42,11 @@ public final class TableRewrite {
    * @param change what else changes with it
    */
   public void run(TableEntry before, TableEntry after, CatalogChange change) {
-    TableEntry _ = run(before, after, change, "", (_, value) -> value);
+    boolean isMissed = after.hypertable() != null && TableRows.exist(session, before);
+    TableEntry moved = run(before, after, change, "", (_, value) -> value);
+    if (isMissed) {
+      session.transaction().bequeath(before.storageId(), moved.storageId(), false);
+    }
   }
 
   /**

@@ -150,6 +150,22 @@ public final class ZoneOffsets {
     return periods[periodAt(utcMicros)].abbreviation();
   }
 
+  /** The instant at which the clocks change, between two instants that have different offsets. */
+  public long change(long earlierMicros, long laterMicros) {
+    int offset = offsetSeconds(earlierMicros);
+    long before = earlierMicros;
+    long after = laterMicros;
+    while (after - before > 1) {
+      long middle = before + (after - before) / 2;
+      if (offsetSeconds(middle) == offset) {
+        before = middle;
+      } else {
+        after = middle;
+      }
+    }
+    return after;
+  }
+
   private int periodAt(long utcMicros) {
     return find(utcStarts, withinCycle(Math.floorDiv(utcMicros, MICROS_PER_SECOND)));
   }

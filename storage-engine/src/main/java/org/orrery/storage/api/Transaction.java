@@ -205,11 +205,12 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
-   * Says that this transaction puts a new storage in the place of one that it drops. After the
-   * commit, older snapshots that scan the new storage read the rows of the dropped one. They fail
-   * with {@code 40001} where only the new rows would do.
+   * Says that this transaction fills a new storage with the rows of another. After the commit,
+   * older snapshots that scan the new storage read the rows of the other one. They fail with {@code
+   * 40001} where only the new rows would do.
    *
-   * @param isReadable whether the dropped rows still mean what they did; else all such scans fail
+   * @param isReadable whether the other storage is dropped and its rows still mean what they did;
+   *     else all such scans fail
    */
   default void bequeath(long storageId, long heirId, boolean isReadable) {}
 

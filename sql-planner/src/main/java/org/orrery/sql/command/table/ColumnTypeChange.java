@@ -297,6 +297,10 @@ final class ColumnTypeChange {
     TableEntry after = changed.withStorage(storage);
     PhysicalPlan rows = rows(before, after, changes);
     ChunkLayout chunks = ChunkLayout.of(session, before);
+    if (before.hypertable() != null && TableRows.exist(session, before)) {
+      // Older snapshots fail, so that no dump lacks the rows.
+      session.transaction().bequeath(before.storageId(), storage, false);
+    }
     session.apply(change.put(after).createStorage(storage).dropStorage(before.storageId()));
     boolean becomesDays =
         changes.stream()
@@ -416,13 +420,11 @@ final class ColumnTypeChange {
       throw OrreryException.notSupported(
           "operation not supported on hypertables that have columnstore enabled");
     }
-    boolean isTime =
-        column.number() == hypertable.timeColumn() && hypertable.timeFunction() == null;
-    boolean isAllowed =
-        isTime && TimeDimension.isConvertible(column.type(), type, hypertable.chunkInterval());
     for (TableEntry.Dimension dimension : hypertable.dimensions()) {
-      if (dimension.column() == column.number()
-          && (dimension.isSpace() || dimension.function() != null)) {
+      if (dimension.column() != column.number()) {
+        continue;
+      }
+      if (dimension.isSpace() || dimension.function() != null) {
         throw OrreryException.of(
             SqlState.TS_OPERATION_NOT_SUPPORTED,
             "cannot change the type of a %s",
@@ -430,13 +432,17 @@ final class ColumnTypeChange {
                 ? "hash-partitioned column"
                 : "column with a custom partitioning function");
       }
-    }
-    if (hypertable.isPartitionedBy(column.number()) && !isAllowed) {
-      throw OrreryException.notSupported(
-          "cannot change data type of hypertable column \"%s\" from %s to %s",
-          column.name(),
-          TypeNames.format(column.type(), Typmods.NONE),
-          TypeNames.format(type, Typmods.NONE));
+      // Only the ranges of the first dimension are converted between days and microseconds.
+      boolean keepsRanges =
+          isTimeOf(table, column)
+              || (column.type() == BuiltinTypes.DATE) == (type == BuiltinTypes.DATE);
+      if (!keepsRanges || !TimeDimension.isConvertible(column.type(), type, dimension.interval())) {
+        throw OrreryException.notSupported(
+            "cannot change data type of hypertable column \"%s\" from %s to %s",
+            column.name(),
+            TypeNames.format(column.type(), Typmods.NONE),
+            TypeNames.format(type, Typmods.NONE));
+      }
     }
   }
 

@@ -75,25 +75,38 @@ final class BucketSteps {
     long local = in.toLocal(bucket);
     long length = months == 0 ? fixed : addMonths(local) - local;
     int offset = in.offsetSeconds(bucket);
-    if (in.offsetSeconds(bucket + length) == offset
+    long reach = bucket + length + Math.min(length, CHANGE_MAX);
+    boolean isBeforeChange = in.offsetSeconds(reach) != offset;
+    if (!isBeforeChange
+        && in.offsetSeconds(bucket + length) == offset
         && in.offsetSeconds(bucket - Math.min(length, CHANGE_MAX)) == offset) {
       return bucket + length;
     }
-    var width = new TimeBucket.Width(months, fixed);
-    long origin = months == 0 ? TimeBucket.DEFAULT_ORIGIN : Dates.POSTGRES_EPOCH_MICROS;
     long step = Math.min(length, PROBE);
     long probe = bucket + Math.max(0, length - CHANGE_MAX);
     long next = bucket;
     while (next <= bucket) {
       probe += step;
-      next = TimeBucket.inZone(width, probe, in, origin, NO_OFFSET);
+      next = bucketOf(probe, in);
     }
     // A change may have cut a bucket so short that the probes have passed it.
     for (long before = next; before > bucket; ) {
       next = before;
-      before = TimeBucket.inZone(width, next - 1, in, origin, NO_OFFSET);
+      before = bucketOf(next - 1, in);
+    }
+    if (isBeforeChange) {
+      // The first bucket after a change may begin earlier than the last one before it.
+      long change = in.change(bucket, reach);
+      for (long start : new long[] {bucketOf(change - 1, in), bucketOf(change, in)}) {
+        next = start > bucket ? Math.min(next, start) : next;
+      }
     }
     return next;
+  }
+
+  private long bucketOf(long time, ZoneOffsets in) {
+    long origin = months == 0 ? TimeBucket.DEFAULT_ORIGIN : Dates.POSTGRES_EPOCH_MICROS;
+    return TimeBucket.inZone(new TimeBucket.Width(months, fixed), time, in, origin, NO_OFFSET);
   }
 
   private long addMonths(long micros) {

@@ -89,11 +89,21 @@ public final class PolicyFunctions {
       String name,
       BiConsumer<EvaluationContext, JobConfig> run,
       BiConsumer<SessionAccess, JobConfig> check) {
+    body(list, name, (context, _, config) -> run.accept(context, config), check);
+  }
+
+  /** What a policy does in a run of a job. */
+  private interface Run {
+    void accept(EvaluationContext context, int jobId, JobConfig config);
+  }
+
+  private static void body(
+      FunctionList list, String name, Run run, BiConsumer<SessionAccess, JobConfig> check) {
     list.procedure(
         name,
         List.of(required("job_id", INT4), required("config", JSONB)),
         (context, a, _) -> {
-          run.accept(context, JobConfig.of(a[1]));
+          run.accept(context, a[0] instanceof Long id ? id.intValue() : 0, JobConfig.of(a[1]));
           return null;
         });
     list.scalar(

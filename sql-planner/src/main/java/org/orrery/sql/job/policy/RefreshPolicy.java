@@ -80,6 +80,7 @@ final class RefreshPolicy {
 
   /** A continuous aggregate; {@code 42809} for anything else. */
   static PolicyTarget target(SessionAccess session, @Nullable Object oid) {
+    session.finishLoading();
     Relation relation =
         oid instanceof Long number ? session.catalog().relation(number.intValue()) : null;
     if (relation == null || session.catalog().continuousAggregate(relation.oid()) == null) {

@@ -1,13 +1,14 @@
 package org.orrery.sql.job.policy;
 
-import java.util.Comparator;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Interval;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkEntry;
 import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -21,8 +22,9 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
-import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.lock.LockTag;
+import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
  * Sorts chunks that are not written to any more. Every chunk has the order of its table, and
@@ -87,34 +89,53 @@ final class ReorderPolicy {
     return target;
   }
 
-  /** One run. */
-  static void run(EvaluationContext context, JobConfig config) {
+  /** One run. It notes the chunks that it meets for the first time, or that it had work with. */
+  static void run(EvaluationContext context, int jobId, JobConfig config) {
     SessionAccess session = SessionAccess.of(context);
     PolicyTarget target = PolicyTarget.owned(session, config.number("hypertable_id"));
     checkIndex(session, target, config.text(INDEX));
-    List<ChunkInfo> chunks =
-        session.tables().chunks(target.table().storageId(), session.snapshot()).stream()
-            .sorted(Comparator.comparingLong(ChunkInfo::rangeStart))
-            .toList();
-    for (ChunkInfo chunk : chunks.subList(0, Math.max(0, chunks.size() - NEWEST))) {
-      sort(context, Objects.requireNonNull(session.catalog().chunk(chunk)));
+    List<ChunkRelation> chunks = Hypertables.chunks(session, target.table());
+    long[] starts =
+        chunks.stream().mapToLong(each -> each.info().rangeStart()).distinct().toArray();
+    var sorted = new ArrayList<ChunkRelation>();
+    for (ChunkRelation chunk : chunks) {
+      if (starts.length < NEWEST || chunk.info().rangeStart() >= starts[starts.length - NEWEST]) {
+        break;
+      }
+      ChunkEntry.Reordering before = ChunkEntry.of(session.catalog(), chunk).reordering();
+      if (sort(context, chunk) || before == null || before.jobId() != jobId) {
+        sorted.add(chunk);
+      }
+    }
+    sorted.forEach(chunk -> note(context, jobId, chunk));
+  }
+
+  /** A chunk that another session is changing is left to the next run. */
+  private static void note(EvaluationContext context, int jobId, ChunkRelation chunk) {
+    SessionAccess session = SessionAccess.of(context);
+    session.lock(chunk.table(), LockMode.ACCESS_SHARE);
+    LockTag tag = session.lockTag(chunk.oid());
+    if (session.locks().acquire(tag, LockMode.SHARE_UPDATE_EXCLUSIVE, Scope.TRANSACTION, false)
+        && session.catalog().relation(chunk.oid()) != null) {
+      session.put(
+          ChunkEntry.of(session.catalog(), chunk).reordered(jobId, context.transactionMicros()));
     }
   }
 
-  private static void sort(EvaluationContext context, ChunkRelation chunk) {
+  /** Whether there was anything to sort. */
+  @CanIgnoreReturnValue
+  private static boolean sort(EvaluationContext context, ChunkRelation chunk) {
     SessionAccess session = SessionAccess.of(context);
-    if (!AlteredTables.isAsCommitted(session, chunk.table())) {
-      return;
-    }
-    session
-        .tables()
-        .compact(
-            session.catalog().storageSchema(chunk.table()),
-            chunk.info().chunkId(),
-            () -> {
-              context.checkCancelled();
-              return false;
-            });
+    return AlteredTables.isAsCommitted(session, chunk.table())
+        && session
+            .tables()
+            .compact(
+                session.catalog().storageSchema(chunk.table()),
+                chunk.info().chunkId(),
+                () -> {
+                  context.checkCancelled();
+                  return false;
+                });
   }
 
   /**

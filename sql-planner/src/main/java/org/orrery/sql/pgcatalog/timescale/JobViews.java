@@ -12,6 +12,8 @@ import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkEntry;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -43,6 +45,23 @@ final class JobViews {
     to.session(INFORMATION + "job_history", (context, rows) -> runs(context, rows, false));
     to.session("timescaledb_experimental.policies", JobViews::policies);
     to.session("_timescaledb_config.bgw_job", JobViews::configuration);
+    to.session("_timescaledb_internal.bgw_policy_chunk_stats", JobViews::reordered);
+  }
+
+  private static void reordered(EvaluationContext context, RowWriter rows) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    List<Integer> jobs = store(context).jobs(snapshot(context)).stream().map(Job::id).toList();
+    for (ChunkEntry entry : catalog.all(ChunkEntry.class)) {
+      ChunkEntry.Reordering runs = entry.reordering();
+      ChunkRelation chunk = catalog.chunkOf(entry.oid());
+      if (runs != null && chunk != null && jobs.contains(runs.jobId())) {
+        rows.row()
+            .set("job_id", runs.jobId())
+            .set("chunk_id", chunk.info().number())
+            .set("num_times_job_run", runs.runCount())
+            .set("last_time_job_run", runs.lastMicros());
+      }
+    }
   }
 
   private static JobStore store(EvaluationContext context) {

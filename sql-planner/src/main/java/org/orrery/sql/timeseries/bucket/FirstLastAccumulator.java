@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
@@ -31,7 +32,8 @@ public final class FirstLastAccumulator implements PortableAccumulator {
   }
 
   public static FirstLastAccumulator of(boolean isLast, SqlType value, SqlType time) {
-    return new FirstLastAccumulator(isLast, value, time);
+    return new FirstLastAccumulator(
+        isLast, value, time == BuiltinTypes.UNKNOWN ? BuiltinTypes.TEXT : time);
   }
 
   @Override

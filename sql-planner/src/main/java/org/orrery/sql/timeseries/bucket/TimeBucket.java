@@ -217,16 +217,7 @@ public final class TimeBucket {
    */
   private static long afterChange(
       Width width, long micros, ZoneOffsets zone, long localOrigin, Interval offset, long start) {
-    long before = start;
-    long after = micros;
-    while (after - before > 1) {
-      long middle = before + (after - before) / 2;
-      if (zone.offsetSeconds(middle) == zone.offsetSeconds(start)) {
-        before = middle;
-      } else {
-        after = middle;
-      }
-    }
-    return onCalendar(width, before, zone, localOrigin, offset) > start ? after : start;
+    long change = zone.change(start, micros);
+    return onCalendar(width, change - 1, zone, localOrigin, offset) > start ? change : start;
   }
 }

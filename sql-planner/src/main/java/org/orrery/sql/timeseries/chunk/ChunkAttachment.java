@@ -92,6 +92,7 @@ public final class ChunkAttachment {
     PendingWork.requireUnwritten(session, hypertable, "detach a chunk of");
     TableEntry made = tableLike(chunk);
     TableRows.copy(session, chunk, made);
+    session.transaction().bequeath(chunk.table().storageId(), made.storageId(), false);
 
     CatalogValue catalog = session.catalog();
     ChunkMove move = ChunkMove.between(chunk, made);

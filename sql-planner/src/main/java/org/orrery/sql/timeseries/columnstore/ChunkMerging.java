@@ -49,6 +49,7 @@ import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.sql.timeseries.hypertable.WindowBound;
 import org.orrery.storage.api.ChunkInfo;
+import org.orrery.storage.api.PlacedChunk;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.Slice;
@@ -233,6 +234,7 @@ public final class ChunkMerging {
         session
             .transaction()
             .place(table.storageId(), first.chunkId(), first.number(), union.getFirst(), beside);
+    session.apply(new CatalogChange(session.catalog()).placed(new PlacedChunk(merged, beside)));
     copy(table, others, snapshot);
     keepConverted(merged, settings);
   }
@@ -335,6 +337,7 @@ public final class ChunkMerging {
     var move = new ChunkMove(chunk.oid(), ChunkNames.oid(earlier.chunkId()), Map.of());
     var change =
         new CatalogChange(session.catalog())
+            .placed(new PlacedChunk(earlier, List.of()))
             .put(ChunkEntry.blank(move.toOid(), table.oid()))
             .put(ChunkEntry.blank(ChunkNames.oid(later.chunkId()), table.oid()));
     ChunkObjects.of(before, chunk.oid()).forEach(each -> change.put(move.moved(each)));

@@ -27,7 +27,6 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.SchemaEntry;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
@@ -48,7 +47,6 @@ import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
-import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.lock.LockMode;
 
 /** One chunk: its state, its slices, its end. */
@@ -159,14 +157,12 @@ final class ChunkReports {
   }
 
   private static ChunkRelation numbered(EvaluationContext context, @Nullable Object id) {
-    SessionAccess session = SessionAccess.of(context);
-    for (TableEntry table : Hypertables.all(session.catalog())) {
-      ChunkInfo info =
-          id instanceof Long number ? session.tables().numbered(table.storageId(), number) : null;
-      ChunkRelation chunk = info == null ? null : session.catalog().chunk(info);
-      if (chunk != null) {
-        return chunk;
-      }
+    ChunkRelation chunk =
+        id instanceof Long number
+            ? SessionAccess.of(context).catalog().chunkNumbered(number)
+            : null;
+    if (chunk != null) {
+      return chunk;
     }
     throw OrreryException.of(
         SqlState.TS_CHUNK_NOT_EXIST, "chunk with id %s not found", String.valueOf(id));
