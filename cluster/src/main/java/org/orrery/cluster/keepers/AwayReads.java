@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ final class AwayReads implements KeptHandle.Elsewhere {
   private final KeeperNodes nodes;
   private final Clock clock;
   private final Map<String, Long> shunnedUntil = new ConcurrentHashMap<>();
+  private final AtomicLong asked = new AtomicLong();
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The page that was used last is at the end. */
@@ -105,7 +107,13 @@ final class AwayReads implements KeptHandle.Elsewhere {
     return (int) (end - offset);
   }
 
+  /** How often bytes were asked for. */
+  long count() {
+    return asked.get();
+  }
+
   private byte[] ask(Span span) throws IOException {
+    asked.incrementAndGet();
     long deadline = clock.nanos() + READ_NANOS_MAX;
     Map<String, String> reasons = new TreeMap<>();
     for (int round = 0; round < ROUNDS; round++) {

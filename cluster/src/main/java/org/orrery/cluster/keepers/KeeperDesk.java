@@ -14,6 +14,7 @@ import org.orrery.cluster.keepers.KeeperMessages.Finding;
 import org.orrery.cluster.keepers.KeeperMessages.Holding;
 import org.orrery.cluster.keepers.KeeperMessages.Question;
 import org.orrery.cluster.keepers.KeeperMessages.Report;
+import org.orrery.cluster.keepers.KeeperMessages.Room;
 import org.orrery.cluster.keepers.KeeperMessages.Scrutiny;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.slf4j.Logger;
@@ -59,6 +60,14 @@ final class KeeperDesk {
     } catch (NoSuchFileException e) {
       throw new IOException("it has no copy", e);
     }
+  }
+
+  Room room() throws IOException {
+    long bytes = files.freeBytes();
+    for (KeptFile file : files.all()) {
+      bytes += file.bytesOn(files.disk(), clock.nanos());
+    }
+    return new Room(bytes, nodes.load());
   }
 
   Report inspect(Question question) throws IOException {

@@ -181,4 +181,24 @@ final class KeeperMessages {
                   source.getInt()));
     }
   }
+
+  /**
+   * What a node could give to chunks.
+   *
+   * @param bytes the free space of its volume, and the size of its segments
+   * @param load see {@link KeeperNodes#load}
+   */
+  record Room(long bytes, double load) {
+
+    byte[] encode() {
+      return ByteBuffer.allocate(Long.BYTES + Double.BYTES).putLong(bytes).putDouble(load).array();
+    }
+
+    static Room await(CompletableFuture<byte[]> answer) throws IOException {
+      return Wire.decode(
+          KeeperMessages.await(answer),
+          "report about room",
+          source -> new Room(source.getLong(), source.getDouble()));
+    }
+  }
 }

@@ -12,7 +12,9 @@ public interface KeeperNodes {
     /** Which of some files a node has. */
     INSPECT,
     /** For bytes of a file. */
-    READ
+    READ,
+    /** How much room and load a node has. */
+    ROOM
   }
 
   /** The failure of a call to a node of an older version, which keeps all files. */
@@ -35,6 +37,9 @@ public interface KeeperNodes {
 
   /** Whether this node leads. */
   boolean leads();
+
+  /** See {@link org.orrery.base.seam.Scheduler#load}. */
+  double load();
 
   /** Whether this node is stopping. */
   boolean isStopped();

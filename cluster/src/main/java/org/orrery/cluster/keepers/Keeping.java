@@ -36,6 +36,7 @@ public final class Keeping implements ChunkPlacement {
   private final Clock clock;
   private final Rng rng;
   private final PlacementFile placement;
+  private final AwayReads reads;
   private final KeptFiles files;
   private final KeeperDesk desk;
   private final Fetcher fetcher;
@@ -65,7 +66,7 @@ public final class Keeping implements ChunkPlacement {
     this.clock = clock;
     this.rng = rng;
     this.placement = new PlacementFile(disk, PLACEMENT);
-    var reads = new AwayReads(placement, nodes, clock);
+    this.reads = new AwayReads(placement, nodes, clock);
     this.files = new KeptFiles(disk, directories, clock, reads, nodes::distrustFiles);
     this.fetcher = new Fetcher(files, reads, nodes, clock);
     this.desk = new KeeperDesk(files, placement, fetcher, nodes, clock);
@@ -95,11 +96,17 @@ public final class Keeping implements ChunkPlacement {
     return keeper.isLacking();
   }
 
+  /** How often this node has asked others for bytes of files that are away. */
+  public long awayReads() {
+    return reads.count();
+  }
+
   /** Answers another node. */
   public byte[] answer(KeeperNodes.Call call, byte[] request) throws IOException {
     return switch (call) {
       case INSPECT -> desk.inspect(Question.decode(request)).encode();
       case READ -> desk.read(Span.decode(request));
+      case ROOM -> desk.room().encode();
     };
   }
 

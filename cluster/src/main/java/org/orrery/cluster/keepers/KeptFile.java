@@ -1,7 +1,11 @@
 package org.orrery.cluster.keepers;
 
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.seam.FileStore;
+import org.orrery.base.seam.StoredFile;
 import org.orrery.storage.chunk.container.SegmentFiles;
 
 /**
@@ -14,6 +18,9 @@ final class KeptFile {
   /** How long a file counts as sound after it was read from end to end. */
   private static final long TRUST_NANOS = 10_000_000_000L;
 
+  /** A younger file may still be written to. */
+  private static final long COMPLETE_NANOS = 60_000_000_000L;
+
   private final Path path;
   private final long chunkId;
   private final long sinceNanos;
@@ -22,6 +29,9 @@ final class KeptFile {
   private volatile boolean isVerified;
   private volatile long verifiedNanos;
   private volatile boolean isDamaged;
+
+  /** The length on the disk, once the file is old enough to be complete; else -1. */
+  private volatile long bytes = -1;
 
   KeptFile(Path path, long sinceNanos, @Nullable Fingerprint away) {
     this.path = path;
@@ -46,6 +56,20 @@ final class KeptFile {
   /** The fingerprint of a file that is away; null for one on the disk. */
   @Nullable Fingerprint away() {
     return away;
+  }
+
+  /** The space that the file takes on a disk; none when it is away or gone. */
+  long bytesOn(FileStore disk, long nowNanos) throws IOException {
+    if (away != null || bytes >= 0) {
+      return Math.max(0, bytes);
+    }
+    try (StoredFile file = disk.open(path, FileStore.Mode.READ)) {
+      long length = file.length();
+      bytes = nowNanos - sinceNanos < COMPLETE_NANOS ? -1 : length;
+      return length;
+    } catch (NoSuchFileException _) {
+      return 0;
+    }
   }
 
   boolean isDamaged() {

@@ -12,6 +12,8 @@ record NodeRoom(String name, double weight, Standing standing) {
   /** From the fittest to the least fit to get chunks. */
   enum Standing {
     OPEN,
+    /** Has far more to do than the others; gets its share later. */
+    BUSY,
     /** Has little room. */
     SHORT,
     /** Does not answer. */

@@ -44,9 +44,6 @@ public final class Placer implements Runnable {
   /** The pause between such reviews is at least this long for each chunk. */
   private static final long CHUNK_PAUSE_NANOS = 1_000_000;
 
-  /** Volumes count as equal when their sizes agree in so many leading bits. */
-  private static final int WEIGHT_BITS = 4;
-
   /** The leader's term. */
   public interface Term {
     /** The replicated files. */
@@ -81,6 +78,9 @@ public final class Placer implements Runnable {
   private final Map<String, Long> silentSince = new HashMap<>();
 
   @GuardedBy("lock")
+  private final RoomSurvey survey;
+
+  @GuardedBy("lock")
   private long lastChunkId;
 
   @GuardedBy("lock")
@@ -104,6 +104,7 @@ public final class Placer implements Runnable {
     this.clock = clock;
     this.rng = rng;
     this.plan = new KeeperPlan(placement, tables);
+    this.survey = new RoomSurvey(nodes, clock);
     this.lastChunkId = tables.lastChunkId();
     this.reviewNanos = clock.nanos();
   }
@@ -173,14 +174,10 @@ public final class Placer implements Runnable {
   private List<NodeRoom> rooms() {
     List<NodeStatus> all = term.nodes();
     silentSince.keySet().retainAll(all.stream().map(NodeStatus::name).toList());
-    long usual =
-        (long)
-            all.stream().mapToLong(NodeStatus::volumeBytes).filter(v -> v > 0).average().orElse(1);
+    survey.refresh(all);
     List<NodeRoom> rooms = new ArrayList<>();
     for (NodeStatus node : all) {
-      long bytes = node.volumeBytes() > 0 ? node.volumeBytes() : usual;
-      long unit = Math.max(1, Long.highestOneBit(bytes) >> WEIGHT_BITS);
-      rooms.add(new NodeRoom(node.name(), (double) (bytes - bytes % unit), standing(node)));
+      rooms.add(new NodeRoom(node.name(), survey.weight(node.name()), standing(node)));
     }
     return rooms;
   }
@@ -205,7 +202,10 @@ public final class Placer implements Runnable {
     if (isSilent) {
       return Standing.SILENT;
     }
-    return NodeRoom.isShort(node.freeBytes(), node.volumeBytes()) ? Standing.SHORT : Standing.OPEN;
+    if (NodeRoom.isShort(node.freeBytes(), node.volumeBytes())) {
+      return Standing.SHORT;
+    }
+    return survey.isBusy(node.name()) ? Standing.BUSY : Standing.OPEN;
   }
 
   /** As {@link ChunkPlacement#keepOn}. */

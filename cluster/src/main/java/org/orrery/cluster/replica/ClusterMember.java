@@ -95,7 +95,7 @@ public final class ClusterMember implements AutoCloseable {
     this.options = options;
     this.raft = raft;
     this.listener = listener;
-    this.nodes = new MemberNodes(identity, raft, calls, clock);
+    this.nodes = new MemberNodes(identity, raft, calls, clock, scheduler);
     this.keeping =
         new Keeping(
             outside.files(),
@@ -249,6 +249,7 @@ public final class ClusterMember implements AutoCloseable {
       case INSPECT_SEGMENTS ->
           keeping.answer(KeeperNodes.Call.INSPECT, MemberNodes.requestOf(request));
       case READ_SEGMENT -> keeping.answer(KeeperNodes.Call.READ, MemberNodes.requestOf(request));
+      case REPORT_ROOM -> keeping.answer(KeeperNodes.Call.ROOM, MemberNodes.requestOf(request));
       default -> throw new IOException("this node does not answer " + service.method() + " now");
     };
   }

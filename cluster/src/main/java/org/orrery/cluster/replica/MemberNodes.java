@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.keepers.KeeperNodes;
 import org.orrery.cluster.raft.Ballot;
 import org.orrery.cluster.raft.Member;
@@ -28,6 +29,7 @@ final class MemberNodes implements KeeperNodes {
   private final RaftNode raft;
   private final NodeCalls calls;
   private final Clock clock;
+  private final Scheduler scheduler;
 
   /** Null only while the member is being put together. */
   private volatile @Nullable Applier applier;
@@ -39,11 +41,12 @@ final class MemberNodes implements KeeperNodes {
 
   private volatile List<NodeStatus> statuses = List.of();
 
-  MemberNodes(Ballot identity, RaftNode raft, NodeCalls calls, Clock clock) {
+  MemberNodes(Ballot identity, RaftNode raft, NodeCalls calls, Clock clock, Scheduler scheduler) {
     this.identity = identity;
     this.raft = raft;
     this.calls = calls;
     this.clock = clock;
+    this.scheduler = scheduler;
   }
 
   void follow(Applier next) {
@@ -79,6 +82,11 @@ final class MemberNodes implements KeeperNodes {
   @Override
   public boolean leads() {
     return raft.view().isLeading();
+  }
+
+  @Override
+  public double load() {
+    return scheduler.load();
   }
 
   @Override
@@ -137,7 +145,12 @@ final class MemberNodes implements KeeperNodes {
       return CompletableFuture.failedFuture(new IOException("it is no member"));
     }
     ByteBuffer body = ByteBuffer.allocate(Long.BYTES + request.length);
-    Service service = call == Call.READ ? Service.READ_SEGMENT : Service.INSPECT_SEGMENTS;
+    Service service =
+        switch (call) {
+          case INSPECT -> Service.INSPECT_SEGMENTS;
+          case READ -> Service.READ_SEGMENT;
+          case ROOM -> Service.REPORT_ROOM;
+        };
     return calls
         .call(member.peer(), service, body.putLong(identity.cluster()).put(request).array())
         .exceptionallyCompose(

@@ -24,6 +24,8 @@ public interface NodeCalls {
     INSPECT_SEGMENTS("orrery.Segments/Inspect", 60_000),
     /** For bytes of a segment file that it has. */
     READ_SEGMENT("orrery.Segments/Read", 4_000),
+    /** How much room and load it has. */
+    REPORT_ROOM("orrery.Segments/Room", 4_000),
     /** Reads a piece of a file. */
     READ_FILE("orrery.Files/Read", 15_000);
 

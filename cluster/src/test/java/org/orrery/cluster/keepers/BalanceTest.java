@@ -121,6 +121,18 @@ class BalanceTest implements PlacedTables {
   }
 
   @Test
+  void aBusyNodeKeepsItsChunksAndGetsItsShareOfNewOnesLater() {
+    set("abcd", 1, Standing.OPEN);
+    set("d", 1, Standing.BUSY);
+    chunks += 40;
+    set("", 1, Standing.OPEN);
+    assertThat(shares(0)).containsExactly(220, 220, 220, 180);
+
+    set("d", 1, Standing.OPEN);
+    assertThat(shares(0)).containsOnly(210);
+  }
+
+  @Test
   void aSilentNodeKeepsItsChunksUntilItIsDead() {
     set("abcde", 1, Standing.OPEN);
     set("e", 1, Standing.SILENT);
@@ -172,8 +184,13 @@ class BalanceTest implements PlacedTables {
       Standing standing =
           random.nextBoolean()
               ? Standing.OPEN
-              : List.of(Standing.SHORT, Standing.SILENT, Standing.LEARNING, Standing.DEAD)
-                  .get(random.nextInt(4));
+              : List.of(
+                      Standing.BUSY,
+                      Standing.SHORT,
+                      Standing.SILENT,
+                      Standing.LEARNING,
+                      Standing.DEAD)
+                  .get(random.nextInt(5));
       set(Character.toString('a' + random.nextInt(6)), 1 + random.nextInt(40) / 10.0, standing);
       List<List<String>> before = List.of();
       for (int review = 0; !before.equals(all()); review++) {

@@ -24,6 +24,9 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.NodeStatus.Role;
+import org.orrery.storage.api.cluster.NodeStatus.State;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.AtomicFiles;
@@ -50,6 +53,7 @@ class KeeperDeskTest {
     private final SimFileStore disk = new SimFileStore();
     private final Keeping keeping;
     private long appliedIndex = 5;
+    private double load;
     private @Nullable IOException failure;
 
     Machine(String name) throws IOException {
@@ -99,6 +103,11 @@ class KeeperDeskTest {
     @Override
     public boolean leads() {
       return false;
+    }
+
+    @Override
+    public double load() {
+      return load;
     }
 
     @Override
@@ -319,5 +328,53 @@ class KeeperDeskTest {
     List.of("a", "b", "y").forEach(name -> at(name).disk.flipBit(FILE, 8L * CONTENT.length / 2));
 
     assertThat(at("x").keeping.repair(FILE)).isFalse();
+  }
+
+  /** Asks all nodes, whose volumes have one size as far as their heartbeats say. */
+  private RoomSurvey surveyed(RoomSurvey survey) {
+    clock.advance(60_000_000_000L);
+    var unknown = NodeStatus.Progress.UNKNOWN;
+    survey.refresh(
+        NAMES.stream()
+            .map(
+                name ->
+                    new NodeStatus(
+                        name, "", Role.FOLLOWER, State.STREAMING, unknown, 0, 1 << 30, ""))
+            .toList());
+    return survey;
+  }
+
+  @Test
+  void weightsFollowWhatOtherFilesLeaveOfAVolume() throws IOException {
+    machines.values().forEach(each -> each.disk.setVolumeBytes(4L * CONTENT.length));
+    AtomicFiles.replace(at("b").disk, Path.of("other"), ByteBuffer.allocate(2 * CONTENT.length));
+    var survey = new RoomSurvey(at("a"), clock);
+    assertThat(NAMES).map(surveyed(survey)::weight).containsExactly(1.0, 0.5, 1.0, 1.0);
+
+    at("x").work();
+    at("y").disk.setVolumeBytes(36L * CONTENT.length / 10);
+
+    assertThat(holders()).doesNotContain("x");
+    assertThat(NAMES).map(surveyed(survey)::weight).containsExactly(1.0, 0.5, 1.0, 1.0);
+  }
+
+  @Test
+  void aNodeThatTellsNoRoomCountsByItsVolume() {
+    at("b").failure = new KeeperNodes.TooOld(new IOException("unknown call"));
+    machines.values().forEach(each -> each.disk.setVolumeBytes(4L * CONTENT.length));
+
+    assertThat(NAMES).map(surveyed(new RoomSurvey(at("a"), clock))::weight).containsOnly(1.0);
+  }
+
+  @Test
+  void onlyAFollowerWithFarMoreLoadThanMostIsBusy() {
+    var survey = new RoomSurvey(at("a"), clock);
+    at("a").load = 5;
+    at("b").load = 5;
+    at("x").load = 0.9;
+    assertThat(NAMES).filteredOn(surveyed(survey)::isBusy).containsExactly("b");
+
+    at("x").load = 3;
+    assertThat(NAMES).filteredOn(surveyed(survey)::isBusy).isEmpty();
   }
 }

@@ -34,6 +34,11 @@ public interface Scheduler {
   /** By how many threads a statement may be computed, its own included. */
   int computeThreads();
 
+  /** How many threads of the machine have lately wanted each processor; 0 when it is not known. */
+  default double load() {
+    return 0;
+  }
+
   /** A started thread. */
   interface Task {
 

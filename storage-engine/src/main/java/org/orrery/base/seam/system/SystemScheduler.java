@@ -1,5 +1,7 @@
 package org.orrery.base.seam.system;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -140,6 +142,12 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   }
 
   /** Stops the computing threads; the others end with their bodies. */
+  @Override
+  public double load() {
+    OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
+    return Math.max(0, system.getSystemLoadAverage()) / system.getAvailableProcessors();
+  }
+
   @Override
   public void close() {
     compute.shutdownNow();
