@@ -8,7 +8,9 @@ import static org.orrery.it.harness.OrreryCluster.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.orrery.bench.process.Commands;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.cluster.LocalNode;
 import org.orrery.it.harness.OrreryCluster;
+import org.orrery.it.harness.RowSet;
 
 /** A fourth node takes its share of the chunks, and the cluster lives with files that are away. */
 @Timeout(1800)
@@ -80,6 +83,7 @@ class KeepersIT {
     assertThat(cluster.ask("d", "SELECT DISTINCT chunks FROM orrery.cluster")).containsExactly("9");
     assertThat(cluster.ask("d", SUM)).isEqualTo(sum);
     String first = cluster.leader();
+    lookUpBesideTheChunks(first);
     loseLeaderWithItsDisk(first);
     List<String> rest = removeFollower();
     awaitShares(rest, CHUNKS);
@@ -91,15 +95,38 @@ class KeepersIT {
         cluster.ask(
             "a",
             """
-            CREATE TABLE notes (n int PRIMARY KEY, note text);
+            CREATE TABLE notes (n int PRIMARY KEY, note text, kind int);
             CREATE INDEX ON notes (note);
             SELECT create_hypertable('notes', by_range('n', 3000));
             ALTER TABLE notes SET (timescaledb.compress);
-            INSERT INTO notes SELECT n, md5(n::text) FROM generate_series(0, 3000 * %d - 1) n
+            INSERT INTO notes SELECT n, md5(n::text), n / 500 %% 9 FROM generate_series(0, 3000 * %d - 1) n
             """
                 .formatted(CHUNKS));
     var _ = cluster.ask("a", "SELECT compress_chunk(c) FROM show_chunks('notes') c");
     sum = cluster.ask("a", SUM);
+  }
+
+  /** Keepers find the first rows of the chunks that the leader does not keep. */
+  private void lookUpBesideTheChunks(String leader) throws SQLException {
+    cluster.awaitWhole();
+    for (String query :
+        List.of(
+            "SELECT DISTINCT ON (kind) note FROM notes ORDER BY kind, n DESC",
+            "SELECT first(note, n) FROM notes WHERE n > 4321 GROUP BY kind ORDER BY kind")) {
+      List<String> alone = ask(leader, -1, query);
+      assertThat(ask(leader, 0, query)).hasSize(9).isEqualTo(alone);
+      eventually(
+          "a keeper answers " + query,
+          () -> ask(leader, 0, "EXPLAIN ANALYZE " + query).toString().contains("Bytes Sent"));
+    }
+  }
+
+  private List<String> ask(String node, int blocksMin, String query) throws SQLException {
+    try (Connection session = cluster.connect(node);
+        Statement statement = session.createStatement()) {
+      statement.execute("SET orrery.min_remote_scan_blocks = " + blocksMin);
+      return RowSet.of(session, query).rows().stream().map(String::valueOf).toList();
+    }
   }
 
   /** The next leader lacks files, and the emptied node fetches its share and no more. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -89,6 +90,11 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
   }
 
   @Override
+  public long awayReads() {
+    return member.keeping().awayReads();
+  }
+
+  @Override
   public NodePaces paces() {
     return paces;
   }
@@ -121,15 +127,18 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
     }
     long index = request.position(head).getLong();
     answered.incrementAndGet();
-    return runner().run(request, (scan, piece) -> open(scan, piece, index), isAbandoned);
+    return runner().run(request, scan -> opener(scan, index), isAbandoned);
   }
 
-  private ScanCursor open(ScanRequest scan, SealedPiece piece, long index) {
-    // Before that index a file of the piece's name may be missing, or one of an earlier term.
-    if (!files.knows(piece) && (index < 0 || !member.awaitApplied(index, FILES_NANOS_MAX))) {
-      throw OrreryException.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the node lags behind");
-    }
-    return files.open(scan, piece);
+  private Function<SealedPiece, ScanCursor> opener(ScanRequest scan, long index) {
+    Function<SealedPiece, ScanCursor> opener = files.opener(scan);
+    return piece -> {
+      // Before that index a file of the piece's name may be missing, or one of an earlier term.
+      if (!files.knows(piece) && (index < 0 || !member.awaitApplied(index, FILES_NANOS_MAX))) {
+        throw OrreryException.of(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the node lags behind");
+      }
+      return opener.apply(piece);
+    };
   }
 
   private synchronized FragmentRunner runner() {

@@ -3,6 +3,7 @@ package org.orrery.storage.manifest;
 import java.nio.ByteBuffer;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
+import org.orrery.storage.api.SealedPiece;
 
 /**
  * A segment as the manifest names it.
@@ -17,6 +18,12 @@ import org.orrery.data.Wire;
  */
 public record SegmentFile(
     int container, String fileName, int rowCount, long bytes, int crc, int level, long maxCsn) {
+
+  /** The file of a piece, as if all snapshots saw its rows. */
+  public static SegmentFile of(SealedPiece piece) {
+    return new SegmentFile(
+        piece.container(), piece.path(), piece.rowCount(), piece.bytes(), piece.crc(), 0, 0);
+  }
 
   /** This segment under another name. */
   public SegmentFile named(String name) {

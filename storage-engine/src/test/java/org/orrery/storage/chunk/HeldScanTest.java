@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,8 @@ class HeldScanTest {
       for (int first = piece.firstStripe(); first < piece.endStripe(); ) {
         SealedPiece cut = piece.part(first, random.nextInt(first, piece.endStripe()) + 1);
         first = cut.endStripe();
-        times.addAll(times(random.nextBoolean() ? held.open(cut) : elsewhere.open(request, cut)));
+        times.addAll(
+            times(random.nextBoolean() ? held.open(cut) : elsewhere.opener(request).apply(cut)));
       }
     }
     return times;
@@ -107,6 +109,31 @@ class HeldScanTest {
         assertSame(inPieces(held, request, random), times(shard.chunk.cursor(request)));
       }
     }
+  }
+
+  @Test
+  void wholePiecesWithoutHiddenRowsGiveOnlyTheFirstRowsOfKeys() {
+    var newest = new ScanRequest.FirstOf(List.of(1), 0, true);
+    ScanRequest request = Tables.request(new Snapshot(30, 0)).with(newest);
+    try (HeldScan held = requireNonNull(HeldSegments.of(shard.chunk.version(), request))) {
+      SealedPiece older = held.pieces().getFirst();
+      var opener = elsewhere.opener(request);
+
+      assertSame(times(opener.apply(held.pieces().getLast())), range(149_993, 150_000));
+      assertThat(times(opener.apply(older))).isEmpty();
+      assertSame(times(elsewhere.opener(request).apply(older)), range(99_993, 100_000));
+      assertSame(times(held.open(older)), range(99_993, 100_000));
+      assertThat(times(opener.apply(older.part(0, 1)))).hasSize((int) older.rowsOf(0));
+    }
+    ScanRequest earlier = Tables.request(new Snapshot(25, 0)).with(newest);
+    try (HeldScan held = requireNonNull(HeldSegments.of(shard.chunk.version(), earlier))) {
+      assertSame(
+          times(elsewhere.opener(earlier).apply(held.pieces().getLast())), range(100_000, 140_000));
+    }
+  }
+
+  private static List<Long> range(long from, long to) {
+    return LongStream.range(from, to).boxed().toList();
   }
 
   @Test
@@ -142,6 +169,7 @@ class HeldScanTest {
     elsewhere.closeIdle();
     elsewhere.closeIdle();
     assertThat(elsewhere.knows(first)).isFalse();
-    assertThatThrownBy(() -> elsewhere.open(request, first)).isInstanceOf(OrreryException.class);
+    assertThatThrownBy(() -> elsewhere.opener(request).apply(first))
+        .isInstanceOf(OrreryException.class);
   }
 }

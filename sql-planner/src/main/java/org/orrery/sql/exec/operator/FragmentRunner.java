@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -33,6 +34,7 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.PieceReader;
+import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.Snapshot;
@@ -130,11 +132,14 @@ public final class FragmentRunner {
     var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
     int[] columns = scan.columns().stream().mapToInt(Integer::intValue).toArray();
     var request = new ScanRequest(scan.table(), columns, ALL, run.ranges(), null);
+    ScanRequest.FirstOf first = scan.indexes().firstOf();
+    Function<SealedPiece, ScanCursor> opener =
+        files.opener(first == null ? request : request.with(first));
     var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
     splits.add(
         pieces.stream()
             .map(SealedPiece.class::cast)
-            .map(piece -> new ScanSplits.Opener(piece.chunkId(), () -> files.open(request, piece)))
+            .map(piece -> new ScanSplits.Opener(piece.chunkId(), () -> opener.apply(piece)))
             .toList());
     return splits;
   }

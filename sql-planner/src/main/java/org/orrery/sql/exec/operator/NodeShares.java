@@ -116,6 +116,18 @@ final class NodeShares {
     }
   }
 
+  /**
+   * Gives all of some pieces to the first of their keepers that can read now. That keeper is the
+   * same from scan to scan, so it finds what it has learnt of the segments.
+   */
+  void addWhole(HeldScan held, List<SealedPiece> pieces, List<String> keepers) {
+    Share share = of(keepers.stream().filter(nodes::contains).findFirst().orElse(self));
+    for (SealedPiece sealed : pieces) {
+      share.pieces.add(new Piece(sealed, held, keepers.contains(self)));
+      share.rows += sealed.rows();
+    }
+  }
+
   /** Completes the shares, after the last chunk. */
   void finish() {
     smallByReaders.forEach((readers, pieces) -> cut(pieces, readers));

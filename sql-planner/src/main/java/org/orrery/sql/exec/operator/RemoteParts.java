@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -28,6 +29,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.cluster.ScanNodes;
 
 /**
@@ -95,20 +97,18 @@ final class RemoteParts<T> implements AutoCloseable {
 
   /** Has the scan dealt once it proves large, if that is worth it then. */
   void watch(BooleanSupplier isWorth) {
-    watch(isWorth, false);
+    watch(isWorth, null);
   }
 
-  private void watch(BooleanSupplier isWorth, boolean isReadToEnd) {
+  private void watch(BooleanSupplier isWorth, @Nullable LongSupplier awayReads) {
     ScanRequest request = splits.request();
-    // Terms and first rows are looked up, which costs less than asking a node. Row ids must
-    // come from one cursor.
+    // Terms are looked up, which costs less than asking a node. Row ids must come from one cursor.
     if (request != null
         && request.lookups().terms().isEmpty()
-        && request.firstOf() == null
         && !((PhysicalPlan.TableScan) input.links().getLast()).withRowIds()) {
       splits.onVeryMuch(
           spread.blocksMin(),
-          isReadToEnd,
+          awayReads,
           () -> {
             if (isWorth.getAsBoolean()) {
               send(request);
@@ -119,12 +119,14 @@ final class RemoteParts<T> implements AutoCloseable {
 
   /** Reads and merges all parts. */
   T readAll() {
-    watch(() -> true, true);
+    long readsBefore = nodes.awayReads();
+    watch(() -> true, () -> nodes.awayReads() - readsBefore);
     var parts = new ArrayList<>(readHere());
     for (Sent each = awaitNext(); each != null; each = awaitNext()) {
       parts.addAll(partsOf(each));
     }
-    if (speeds.size() > 1) {
+    // Looking first rows up shows no speed.
+    if (speeds.size() > 1 && Objects.requireNonNull(splits.request()).firstOf() == null) {
       nodes.paces().learn(speeds);
     }
     T result = reader.merge(parts);
@@ -195,11 +197,20 @@ final class RemoteParts<T> implements AutoCloseable {
     double tail = nodes.paces().tailOf(fragment.planHash());
     var shares = new NodeShares(nodes.self(), others, nodes.paces(), tail);
     var rests = new ArrayList<ScanSplits.Opener>();
+    ScanRequest.FirstOf first = request.firstOf();
     splits.handOver(
         context.access(),
+        // First rows stay with open segments, so finding them here costs less than asking a node.
+        chunkId -> first != null && nodes.keepers(chunkId).contains(nodes.self()),
         (scan, chunkId) -> {
           held.add(scan);
-          shares.add(scan, nodes.keepers(chunkId));
+          if (first == null) {
+            shares.add(scan, nodes.keepers(chunkId));
+          } else {
+            List<SealedPiece> bestFirst =
+                first.isDescending() ? scan.pieces().reversed() : scan.pieces();
+            shares.addWhole(scan, bestFirst, nodes.keepers(chunkId));
+          }
           rests.add(new ScanSplits.Opener(chunkId, scan::openRest));
         });
     shares.finish();

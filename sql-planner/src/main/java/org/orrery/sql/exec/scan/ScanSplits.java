@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ public final class ScanSplits {
 
   /** The size of a scan is predicted after this part of the blocks that make it very much. */
   private static final int SAMPLE_DIVISOR = 16;
+
+  /** Fetching bytes of a segment from another node takes as long as reading so many blocks. */
+  private static final int AWAY_READ_BLOCKS = 128;
 
   private final @Nullable ScanRequest request;
   private final List<Split> all;
@@ -64,6 +69,9 @@ public final class ScanSplits {
   private long loadedBeforeLook;
 
   private long blocksOfVeryMuch;
+
+  /** How often bytes were fetched from other nodes since the scan began; null if none count. */
+  private @Nullable LongSupplier awayReads;
 
   /** Rows of the splits that were given. */
   private long givenRows;
@@ -150,6 +158,14 @@ public final class ScanSplits {
     return all;
   }
 
+  /** About how many rows {@link #all} have. */
+  public synchronized long rows() {
+    if (allRows == 0) {
+      allRows = all.stream().mapToLong(Split::rowsEstimate).sum();
+    }
+    return allRows;
+  }
+
   /** Has {@code action} run once, by the reader that finds much to read. */
   public void onMuch(Runnable action) {
     help = action;
@@ -169,10 +185,7 @@ public final class ScanSplits {
    * Takes the splits that were given as a sample of all, and as if they were read to their ends.
    */
   private synchronized boolean isVeryMuch() {
-    if (allRows == 0) {
-      allRows = all.stream().mapToLong(Split::rowsEstimate).sum();
-    }
-    double given = givenRows == 0 ? 1 : givenRows / (double) allRows;
+    double given = givenRows == 0 ? 1 : givenRows / (double) rows();
     loadedBeforeLook = (long) (blocksOfVeryMuch * given);
     return loadedForSpread >= loadedBeforeLook;
   }
@@ -181,12 +194,18 @@ public final class ScanSplits {
    * Has {@code action} run, once, by the reader who finds that the scan reads so many blocks of
    * columns.
    *
-   * @param isReadToEnd whether the readers take all rows; then the first splits predict the others
+   * @param awayReads null unless the readers take all rows. Then the first splits predict the
+   *     others, and the reads from other nodes that this counts weigh as blocks. So a scan that
+   *     decodes next to nothing is shared too, before it has pulled much over the network.
    */
-  public void onVeryMuch(long blocks, boolean isReadToEnd, Runnable action) {
+  public void onVeryMuch(long blocks, @Nullable LongSupplier awayReads, Runnable action) {
     spread = action;
     blocksOfVeryMuch = blocks;
-    loadedBeforeLook = isReadToEnd && bound == null ? blocks / SAMPLE_DIVISOR : blocks;
+    this.awayReads = bound == null ? awayReads : null;
+    // The best chunks give most first rows, so they predict nothing.
+    boolean isPredicted =
+        this.awayReads != null && Objects.requireNonNull(request).firstOf() == null;
+    loadedBeforeLook = isPredicted ? blocks / SAMPLE_DIVISOR : blocks;
     if (blocks == 0) {
       spread();
     }
@@ -206,10 +225,12 @@ public final class ScanSplits {
   /**
    * Takes away all that nobody has begun to read. The taker closes what is held, and gives back by
    * {@link #add} what this node should read.
+   *
+   * @param stays which chunks this node reads as they are, by their ids
    */
-  public void handOver(TableAccess access, ObjLongConsumer<HeldScan> taker) {
+  public void handOver(TableAccess access, LongPredicate stays, ObjLongConsumer<HeldScan> taker) {
     for (Reading other : others()) {
-      HeldScan held = other.cursor().handOver();
+      HeldScan held = stays.test(other.chunkId()) ? null : other.cursor().handOver();
       if (held != null) {
         taker.accept(held, other.chunkId());
       }
@@ -218,9 +239,9 @@ public final class ScanSplits {
     var kept = new ArrayList<Opener>();
     for (Split next = nextSplit(); next != null; next = nextSplit()) {
       Split split = next;
-      HeldScan held = access.hold(whole, split);
+      HeldScan held = stays.test(split.chunk().chunkId()) ? null : access.hold(whole, split);
       if (held == null) {
-        kept.add(new Opener(split.chunk().chunkId(), () -> access.open(whole, split)));
+        kept.add(new Opener(split.chunk().chunkId(), () -> open(split, access)));
       } else {
         taker.accept(held, split.chunk().chunkId());
       }
@@ -254,6 +275,11 @@ public final class ScanSplits {
     if (first != null) {
       opened = null;
       return begin(first);
+    }
+    if (spread != null
+        && awayReads != null
+        && AWAY_READ_BLOCKS * awayReads.getAsLong() >= blocksOfVeryMuch) {
+      spread();
     }
     Split split = nextSplit();
     if (split != null) {

@@ -15,6 +15,9 @@ public interface ScanNodes {
   /** The other nodes that answer and keep up now. */
   Set<String> others();
 
+  /** How often this node has asked others for bytes of segments, for all statements together. */
+  long awayReads();
+
   /** In which proportions nodes should share a scan. */
   NodePaces paces();
 

@@ -3,9 +3,11 @@ package org.orrery.storage.chunk.remote;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -14,6 +16,7 @@ import org.orrery.storage.api.PieceReader;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
+import org.orrery.storage.chunk.container.BetterRows;
 import org.orrery.storage.chunk.container.OnDemandRows;
 import org.orrery.storage.chunk.container.OpenSegments;
 import org.orrery.storage.chunk.container.Quarantine;
@@ -39,25 +42,26 @@ public final class PieceFiles implements PieceReader {
     this.files = new SegmentFiles(store, Path.of(""), open, new Quarantine(() -> 0));
   }
 
-  private static SegmentFile fileOf(SealedPiece piece) {
-    return new SegmentFile(
-        piece.container(), piece.path(), piece.rowCount(), piece.bytes(), piece.crc(), 0, 0);
-  }
-
   /** Whether the piece's file was read lately. */
   public boolean knows(SealedPiece piece) {
-    return known.containsKey(fileOf(piece));
+    return known.containsKey(SegmentFile.of(piece));
   }
 
   @Override
-  public ScanCursor open(ScanRequest request, SealedPiece piece) {
-    SegmentFile file = fileOf(piece);
+  public Function<SealedPiece, ScanCursor> opener(ScanRequest request) {
+    List<BetterRows> rivals =
+        request.firstOf() == null ? List.of() : List.of(new BetterRows(request));
+    return piece -> open(request, piece, rivals);
+  }
+
+  private ScanCursor open(ScanRequest request, SealedPiece piece, List<BetterRows> rivals) {
+    SegmentFile file = SegmentFile.of(piece);
     DeletedRows hidden = hidden(piece);
     while (true) {
       used.add(file);
       OnDemandRows rows =
           known.computeIfAbsent(file, _ -> new OnDemandRows(files, piece.chunkId(), file, null));
-      ScanCursor cursor = ChunkScan.open(rows, request, piece, hidden);
+      ScanCursor cursor = ChunkScan.open(rows, request, piece, hidden, rivals);
       if (cursor != null) {
         return cursor;
       }

@@ -23,6 +23,7 @@ import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
+import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
@@ -130,10 +131,44 @@ public final class ChunkScan {
    * A cursor over some stripes of a segment; null when the segment was let go.
    *
    * @param hidden all rows that are not visible
+   * @param rivals see {@link FirstRowsSource#of}
    */
   public static @Nullable ScanCursor open(
-      SealedRows rows, ScanRequest request, SealedPiece piece, @Nullable DeletedRows hidden) {
-    return open(rows, request, piece, hidden, new Stripes(piece.firstStripe(), piece.endStripe()));
+      SealedRows rows,
+      ScanRequest request,
+      SealedPiece piece,
+      @Nullable DeletedRows hidden,
+      List<BetterRows> rivals) {
+    // First rows are kept for whole segments. A piece does not say since when its rows are hidden.
+    boolean isWhole = hidden == null && piece.rows() == piece.rowCount();
+    ScanCursor first =
+        isWhole && request.firstOf() != null ? firstRows(rows, request, piece, rivals) : null;
+    return first != null
+        ? first
+        : open(rows, request, piece, hidden, new Stripes(piece.firstStripe(), piece.endStripe()));
+  }
+
+  /** Null when the segment is to be read whole, or was let go. */
+  private static @Nullable ScanCursor firstRows(
+      SealedRows rows, ScanRequest request, SealedPiece piece, List<BetterRows> rivals) {
+    SealedRows.Reader reader = rows.open();
+    if (reader == null) {
+      return null;
+    }
+    FirstRowsSource few = null;
+    try {
+      var segment = new SegmentView(SegmentFile.of(piece), rows, null, DeleteSet.EMPTY);
+      few = FirstRowsSource.of(segment, reader, request, StagedDeletes.EMPTY, rivals);
+    } finally {
+      if (few == null) {
+        reader.close();
+      }
+    }
+    if (few == null) {
+      return null;
+    }
+    List<BlockSource> sources = List.of(few);
+    return new ChunkCursor(request, sources, few.vectorRows(), rows, new Stripes(sources), null);
   }
 
   private static @Nullable ScanCursor open(

@@ -112,7 +112,8 @@ public final class HeldSegments implements HeldScan {
   @Override
   public ScanCursor open(SealedPiece piece) {
     Held segment = Objects.requireNonNull(held.get(piece.container()));
-    return Objects.requireNonNull(ChunkScan.open(segment.rows(), request, piece, segment.hidden()));
+    return Objects.requireNonNull(
+        ChunkScan.open(segment.rows(), request, piece, segment.hidden(), List.of()));
   }
 
   @Override

@@ -1,0 +1,38 @@
+package org.orrery.sql.exec.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.orrery.data.Vector;
+import org.orrery.sql.exec.FakeTables;
+import org.orrery.sql.exec.Lab;
+import org.orrery.sql.statistics.ReadCounters;
+import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.schema.TableSchema;
+
+/** When a scan asks other nodes for help. */
+class ScanSplitsTest {
+
+  @Test
+  void aScanThatDecodesNothingIsSharedOnceItHasFetchedMuch() {
+    var lab = new Lab();
+    TableSchema table = FakeTables.schema(1, "t", List.of(), List.of());
+    for (int chunk = 0; chunk < 10; chunk++) {
+      var _ = lab.tables.addChunk(table, List.of(new FakeTables.Block(new Vector[0], 1, null, 0)));
+    }
+    var request = new ScanRequest(table, new int[0], FakeTables.SNAPSHOT, List.of(), null);
+    var reads = new ScanSplits.Reads(new ReadCounters(), false);
+    var splits = new ScanSplits(request, lab.tables.splits(request), null, reads);
+    var sharedAfter = new ArrayList<Integer>();
+
+    splits.onVeryMuch(
+        2048, () -> 4L * lab.tables.opened.get(), () -> sharedAfter.add(lab.tables.opened.get()));
+    for (int chunk = 0; chunk < 10; chunk++) {
+      assertThat(splits.next(lab.context())).isNotNull();
+    }
+
+    assertThat(sharedAfter).containsExactly(4);
+  }
+}
