@@ -6,7 +6,8 @@ SELECT device, sum(sin(id)), avg(value / 7), sum(exp(id % 200 - 100.0::float8) *
 SELECT device, sum(price), avg(price), sum(took), avg(took), var_pop(id), stddev(price) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT name, min(id), max(value), min(name), max(price), min(took), max(time), max(tags) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT device, bool_and(is_on), bool_or(is_on), bit_xor(id), count(*) FILTER (WHERE value > 50) FROM readings GROUP BY 1 ORDER BY 1;
-SELECT round(stddev(value)::numeric, 6), round(corr(value, small)::numeric, 6), regr_count(value, small) FROM readings;
+SELECT stddev(value), corr(value, small), regr_count(value, small), regr_intercept(sin(id), value) FROM readings;
+SELECT device, var_pop(value / 7), covar_samp(exp(id % 200 - 100.0::float8), value) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT device, first(name, time), last(value, time), last(price, id), first(took, id) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT device % 3, histogram(value, 0, 100, 4) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT distinct_count(hyperloglog(1024, id)), approx_percentile(0.5, percentile_agg(value)), num_vals(stats_agg(value)) FROM readings;

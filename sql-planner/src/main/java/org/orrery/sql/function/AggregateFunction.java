@@ -1,6 +1,7 @@
 package org.orrery.sql.function;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 
 /** An aggregate. Thread-safe; state is in the accumulators it makes. */
@@ -20,6 +21,14 @@ public interface AggregateFunction {
   /** Whether the result shows the order in which rows were added. */
   default boolean keepsOrder() {
     return false;
+  }
+
+  /**
+   * Null unless the aggregate rounds after each row, as PostgreSQL does. Then only this other form
+   * can be merged, and its last digits do not depend on the order of rows.
+   */
+  default @Nullable AggregateFunction exact() {
+    return null;
   }
 
   /** The same aggregate for frames of windows that rows leave again. */

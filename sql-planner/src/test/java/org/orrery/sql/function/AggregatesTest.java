@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +115,8 @@ class AggregatesTest {
   private static Accumulator accumulator(FunctionDef function, SqlType type) {
     var aggregate = (FunctionDef.Implementation.Aggregate) function.implementation();
     Accumulator accumulator =
-        aggregate.function().accumulator(CONTEXT, List.of(type), resultType(function));
+        Objects.requireNonNullElse(aggregate.function().exact(), aggregate.function())
+            .accumulator(CONTEXT, List.of(type), resultType(function));
     accumulator.ensureGroups(2);
     return accumulator;
   }

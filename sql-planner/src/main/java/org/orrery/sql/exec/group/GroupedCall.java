@@ -21,6 +21,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.function.Accumulator;
+import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Counter;
 import org.orrery.sql.function.Extreme;
 import org.orrery.sql.function.FunctionDef;
@@ -47,7 +48,8 @@ public final class GroupedCall implements AutoCloseable {
   /** Takes the values of {@link #addValue}. */
   private final Vector one;
 
-  GroupedCall(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+  GroupedCall(
+      AggregateCall call, List<SqlType> inputTypes, boolean isExact, ExecutionContext context) {
     if (!(call.function().implementation()
         instanceof FunctionDef.Implementation.Aggregate(var aggregate))) {
       throw Invariant.broken(call.function().name() + " is not an aggregate");
@@ -57,7 +59,8 @@ public final class GroupedCall implements AutoCloseable {
     for (int argument : call.arguments()) {
       types.add(inputTypes.get(argument));
     }
-    this.accumulator = aggregate.accumulator(context, types, call.type());
+    AggregateFunction exact = isExact ? aggregate.exact() : null;
+    this.accumulator = (exact == null ? aggregate : exact).accumulator(context, types, call.type());
     this.arguments = new Vector[types.size()];
     this.one = Vector.allocate(types.isEmpty() ? PhysicalKind.LONG : types.getFirst().kind(), 1);
     if (!call.isDistinct() && call.order().isEmpty()) {
@@ -272,6 +275,13 @@ public final class GroupedCall implements AutoCloseable {
         && !(call.function().implementation()
                 instanceof FunctionDef.Implementation.Aggregate(var aggregate)
             && aggregate.keepsOrder());
+  }
+
+  /** Whether a call is merged only in its {@link AggregateFunction#exact} form. */
+  public static boolean hasExactForm(AggregateCall call) {
+    return call.function().implementation()
+            instanceof FunctionDef.Implementation.Aggregate(var aggregate)
+        && aggregate.exact() != null;
   }
 
   /** Bytes of heap held, roughly; without DISTINCT, which counts its own. */

@@ -62,11 +62,13 @@ public final class Grouping {
    *
    * @param keyIndexes which of the plan's keys count in this set
    * @param setNumber the set's place among the plan's grouping sets
+   * @param isExact see {@link GroupedCall#hasExactForm}
    */
   public Grouping(
       PhysicalPlan.HashAggregate plan,
       List<Integer> keyIndexes,
       int setNumber,
+      boolean isExact,
       ExecutionContext context) {
     this.plan = plan;
     this.memory = context.memory();
@@ -85,7 +87,7 @@ public final class Grouping {
                     : DecidingKeys.of(
                         plan.input(), keyIndexes.stream().map(plan.keys()::get).toList()));
     this.keyColumns = new Vector[keyIndexes.size()];
-    plan.calls().forEach(call -> calls.add(new GroupedCall(call, inputTypes, context)));
+    plan.calls().forEach(call -> calls.add(new GroupedCall(call, inputTypes, isExact, context)));
     if (table == null) {
       calls.forEach(call -> call.ensureGroups(1));
     }

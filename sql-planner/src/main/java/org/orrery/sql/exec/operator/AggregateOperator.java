@@ -19,6 +19,7 @@ import org.orrery.sql.exec.rows.SpillFile;
 import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
 import org.orrery.sql.exec.spool.SpillScanOperator;
@@ -32,9 +33,15 @@ import org.orrery.sql.exec.stream.MeasuredOperator;
  */
 final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
 
+  /** Smaller tables keep PostgreSQL's last digits of variances, and are read by one thread. */
+  private static final int EXACT_TABLE_ROWS_MIN = 1 << 17;
+
   private final PhysicalPlan.HashAggregate plan;
   private final OperatorFactory factory;
   private final @Nullable BlockSummaries summaries;
+
+  /** Whether some calls round after each row, so that parts cannot be merged. */
+  private boolean isBySteps;
 
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
@@ -65,6 +72,9 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     this.plan = plan;
     this.factory = factory;
     this.summaries = BlockSummaries.of(plan);
+    this.isBySteps =
+        plan.calls().stream().anyMatch(GroupedCall::hasExactForm)
+            && !factory.readsTableOf(EXACT_TABLE_ROWS_MIN, plan.input());
   }
 
   @Override
@@ -152,7 +162,10 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
     }
     try (var input =
         new SharedInput(plan.input(), factory, KeyFilter.moved(filters, plan.keys()::get), bound)) {
-      return isMergeable ? ParallelParts.read(input, this) : read(input.start());
+      // The size of a table was only estimated, from a few of its chunks.
+      ScanSplits splits = input.splits();
+      isBySteps = isBySteps && (splits == null || splits.rows() < EXACT_TABLE_ROWS_MIN);
+      return isMergeable && !isBySteps ? ParallelParts.read(input, this) : read(input.start());
     }
   }
 
@@ -210,7 +223,8 @@ final class AggregateOperator implements Operator, PartReader<List<Grouping>> {
   }
 
   private Grouping newGrouping(int set) {
-    var grouping = new Grouping(plan, plan.groupingSets().get(set), set, factory.context());
+    var grouping =
+        new Grouping(plan, plan.groupingSets().get(set), set, !isBySteps, factory.context());
     created.add(grouping);
     return grouping;
   }

@@ -97,6 +97,16 @@ public final class OperatorFactory implements Operators {
     pieces = dealt;
   }
 
+  /** Whether a plan reads a table of about so many rows or more. A fragment's table counts. */
+  boolean readsTableOf(int rows, PhysicalPlan plan) {
+    return pieces != null
+        || Plans.has(
+            plan,
+            node ->
+                node instanceof PhysicalPlan.TableScan scan
+                    && context.access().rowsEstimate(scan.table().storageId()) >= rows);
+  }
+
   /** What a scan reads, of rows that are in further ranges too, or that a top-N may skip. */
   ScanSplits splits(
       PhysicalPlan.TableScan scan, List<ColumnRange> further, @Nullable TopBound bound) {

@@ -1,6 +1,8 @@
 package org.orrery.sql.function.aggregate;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.orrery.data.BytesVector;
 import org.orrery.data.IntervalVector;
 import org.orrery.data.NumericVector;
@@ -11,6 +13,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.math.MoneyFunctions;
 import org.orrery.sql.function.time.TimetzFunctions;
@@ -38,13 +41,30 @@ public final class Aggregates {
     OpaqueStates.bind(to);
   }
 
+  /** A statistic of doubles, by PostgreSQL's steps or exact. */
+  private record OfMoments(Moments.Statistic statistic, Supplier<Accumulator> bySteps)
+      implements AggregateFunction {
+
+    @Override
+    public Accumulator accumulator(
+        EvaluationContext context, List<SqlType> argumentTypes, SqlType resultType) {
+      return bySteps.get();
+    }
+
+    @Override
+    public AggregateFunction exact() {
+      return (_, _, _) -> new ExactMomentsAccumulator(statistic);
+    }
+  }
+
   private static void bindVariances(Bindings to) {
     for (String name :
         new String[] {"variance", "var_samp", "var_pop", "stddev", "stddev_samp", "stddev_pop"}) {
       boolean isSample = !name.endsWith("_pop");
       boolean isDeviation = name.startsWith("std");
+      var result = new VarianceAccumulator.Result(isSample, isDeviation);
       to.aggregate(
-          (_, _, _) -> new VarianceAccumulator(isSample, isDeviation),
+          new OfMoments(result, () -> new VarianceAccumulator(result)),
           name + "(float4)",
           name + "(float8)");
       to.aggregate(
@@ -83,7 +103,7 @@ public final class Aggregates {
       String name = result.name().toLowerCase(Locale.ROOT);
       boolean isPlain = name.startsWith("c") && result != RegressionAccumulator.Result.COUNT;
       to.aggregate(
-          (_, _, _) -> new RegressionAccumulator(result),
+          new OfMoments(result, () -> new RegressionAccumulator(result)),
           (isPlain ? name : "regr_" + name) + "(float8,float8)");
     }
   }

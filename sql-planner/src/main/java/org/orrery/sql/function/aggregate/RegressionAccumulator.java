@@ -2,12 +2,12 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
-import org.orrery.sql.function.PortableAccumulator;
-import org.orrery.sql.function.StateTransfer;
+import org.orrery.sql.function.aggregate.Moments.Sum;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -17,10 +17,10 @@ import org.orrery.sql.function.kernel.Errors;
  *
  * @see VarianceAccumulator
  */
-final class RegressionAccumulator extends ColumnAccumulator implements PortableAccumulator {
+final class RegressionAccumulator extends ColumnAccumulator {
 
   /** The aggregate that is computed from the sums. */
-  enum Result {
+  enum Result implements Moments.Statistic {
     COUNT,
     SXX,
     SYY,
@@ -32,7 +32,60 @@ final class RegressionAccumulator extends ColumnAccumulator implements PortableA
     CORR,
     R2,
     SLOPE,
-    INTERCEPT
+    INTERCEPT;
+
+    @Override
+    public boolean reads(Sum sum) {
+      return switch (this) {
+        case COUNT -> false;
+        case SXX -> sum == Sum.XX;
+        case SYY -> sum == Sum.YY;
+        case SXY, COVAR_POP, COVAR_SAMP -> sum == Sum.XY;
+        case AVGX -> sum == Sum.X;
+        case AVGY -> sum == Sum.Y;
+        case CORR, R2 -> sum != Sum.X && sum != Sum.Y;
+        case SLOPE -> sum == Sum.XX || sum == Sum.XY;
+        case INTERCEPT -> sum != Sum.YY;
+      };
+    }
+
+    @Override
+    public void write(Moments moments, Vector target, int row) {
+      if (this == COUNT) {
+        ((LongVector) target).setLong(row, moments.count());
+      } else if (isDefined(moments)) {
+        ((DoubleVector) target).setDouble(row, value(moments));
+      } else {
+        target.setNull(row);
+      }
+    }
+
+    private boolean isDefined(Moments of) {
+      return switch (this) {
+        case COVAR_SAMP -> of.count() > 1;
+        case CORR -> of.count() > 0 && of.xx() != 0 && of.yy() != 0;
+        case R2, SLOPE, INTERCEPT -> of.count() > 0 && of.xx() != 0;
+        default -> of.count() > 0;
+      };
+    }
+
+    private double value(Moments of) {
+      double n = (double) of.count();
+      return switch (this) {
+        case COUNT -> n;
+        case SXX -> of.xx();
+        case SYY -> of.yy();
+        case SXY -> of.xy();
+        case AVGX -> of.x() / n;
+        case AVGY -> of.y() / n;
+        case COVAR_POP -> of.xy() / n;
+        case COVAR_SAMP -> of.xy() / (n - 1);
+        case CORR -> of.xy() / Math.sqrt(of.xx() * of.yy());
+        case R2 -> of.yy() == 0 ? 1 : of.xy() * of.xy() / (of.xx() * of.yy());
+        case SLOPE -> of.xy() / of.xx();
+        case INTERCEPT -> (of.y() - of.x() * of.xy() / of.xx()) / n;
+      };
+    }
   }
 
   private static final int N = 0;
@@ -123,80 +176,23 @@ final class RegressionAccumulator extends ColumnAccumulator implements PortableA
 
   @Override
   public void merge(Accumulator other, int[] groups) {
-    double[] from = ((RegressionAccumulator) other).states;
-    for (int i = 0; i < groups.length && i * WIDTH < from.length; i++) {
-      int source = i * WIDTH;
-      int target = groups[i] * WIDTH;
-      double more = from[source + N];
-      double before = states[target + N];
-      if (more == 0) {
-        continue;
-      }
-      if (before == 0) {
-        System.arraycopy(from, source, states, target, WIDTH);
-        continue;
-      }
-      double n = before + more;
-      double differenceX = states[target + X] / before - from[source + X] / more;
-      double differenceY = states[target + Y] / before - from[source + Y] / more;
-      double weight = before * more / n;
-      states[target + XX] += from[source + XX] + weight * differenceX * differenceX;
-      states[target + YY] += from[source + YY] + weight * differenceY * differenceY;
-      states[target + XY] += from[source + XY] + weight * differenceX * differenceY;
-      states[target + X] += from[source + X];
-      states[target + Y] += from[source + Y];
-      states[target + N] = n;
-    }
-  }
-
-  @Override
-  public void transfer(StateTransfer transfer) {
-    transfer.doubles(states, WIDTH);
+    throw Invariant.broken("regressions are merged in their exact form");
   }
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       int at = (firstGroup + row) * WIDTH;
-      if (result == Result.COUNT) {
-        ((LongVector) target).setLong(row, (long) states[at + N]);
-      } else if (isDefined(at)) {
-        ((DoubleVector) target).setDouble(row, value(at));
-      } else {
-        target.setNull(row);
-      }
+      var moments =
+          new Moments(
+              (long) states[at + N],
+              states[at + X],
+              states[at + Y],
+              states[at + XX],
+              states[at + YY],
+              states[at + XY]);
+      result.write(moments, target, row);
     }
-  }
-
-  private boolean isDefined(int at) {
-    boolean hasSpreadX = states[at + XX] != 0;
-    return switch (result) {
-      case COVAR_SAMP -> states[at + N] > 1;
-      case CORR -> states[at + N] > 0 && hasSpreadX && states[at + YY] != 0;
-      case R2, SLOPE, INTERCEPT -> states[at + N] > 0 && hasSpreadX;
-      default -> states[at + N] > 0;
-    };
-  }
-
-  private double value(int at) {
-    double n = states[at + N];
-    double xx = states[at + XX];
-    double yy = states[at + YY];
-    double xy = states[at + XY];
-    return switch (result) {
-      case COUNT -> n;
-      case SXX -> xx;
-      case SYY -> yy;
-      case SXY -> xy;
-      case AVGX -> states[at + X] / n;
-      case AVGY -> states[at + Y] / n;
-      case COVAR_POP -> xy / n;
-      case COVAR_SAMP -> xy / (n - 1);
-      case CORR -> xy / Math.sqrt(xx * yy);
-      case R2 -> yy == 0 ? 1 : xy * xy / (xx * yy);
-      case SLOPE -> xy / xx;
-      case INTERCEPT -> (states[at + Y] - states[at + X] * xy / xx) / n;
-    };
   }
 
   @Override

@@ -2,31 +2,49 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
-import org.orrery.sql.function.PortableAccumulator;
-import org.orrery.sql.function.StateTransfer;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
  * Variance and standard deviation of doubles: count, sum and sum of squared differences from the
- * mean, kept as PostgreSQL keeps them so that the results agree to the last digit.
+ * mean, kept as PostgreSQL keeps them so that the results agree to the last digit. These digits
+ * depend on the order of rows.
  *
  * @see <a href="https://doi.org/10.2307/1267176">Youngs and Cramer, Some Results Relevant to Choice
  *     of Sum and Sum-of-Product Algorithms</a>
  */
-final class VarianceAccumulator extends ColumnAccumulator implements PortableAccumulator {
+final class VarianceAccumulator extends ColumnAccumulator {
 
-  private final boolean isSample;
-  private final boolean isDeviation;
+  /** One of the aggregates. */
+  record Result(boolean isSample, boolean isDeviation) implements Moments.Statistic {
+
+    @Override
+    public boolean reads(Moments.Sum sum) {
+      return sum == Moments.Sum.XX;
+    }
+
+    @Override
+    public void write(Moments moments, Vector target, int row) {
+      long divisor = isSample ? moments.count() - 1 : moments.count();
+      if (divisor <= 0) {
+        target.setNull(row);
+        return;
+      }
+      double variance = moments.xx() / divisor;
+      ((DoubleVector) target).setDouble(row, isDeviation ? Math.sqrt(variance) : variance);
+    }
+  }
+
+  private final Result result;
   private long[] counts = new long[0];
   private double[] sums = new double[0];
   private double[] squares = new double[0];
 
-  VarianceAccumulator(boolean isSample, boolean isDeviation) {
-    this.isSample = isSample;
-    this.isDeviation = isDeviation;
+  VarianceAccumulator(Result result) {
+    this.result = result;
   }
 
   @Override
@@ -72,47 +90,14 @@ final class VarianceAccumulator extends ColumnAccumulator implements PortableAcc
 
   @Override
   public void merge(Accumulator other, int[] groups) {
-    var from = (VarianceAccumulator) other;
-    for (int i = 0; i < groups.length && i < from.counts.length; i++) {
-      long more = from.counts[i];
-      if (more == 0) {
-        continue;
-      }
-      int group = groups[i];
-      long before = counts[group];
-      if (before == 0) {
-        squares[group] = from.squares[i];
-      } else {
-        double difference = sums[group] / before - from.sums[i] / more;
-        double spread = (double) before * more * difference * difference / ((double) before + more);
-        squares[group] = squares[group] + from.squares[i] + spread;
-        if (Double.isInfinite(squares[group])) {
-          throw Errors.floatOverflow();
-        }
-      }
-      sums[group] += from.sums[i];
-      counts[group] += more;
-    }
-  }
-
-  @Override
-  public void transfer(StateTransfer states) {
-    states.longs(counts);
-    states.doubles(sums, 1);
-    states.doubles(squares, 1);
+    throw Invariant.broken("variances are merged in their exact form");
   }
 
   @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       int group = firstGroup + row;
-      long divisor = isSample ? counts[group] - 1 : counts[group];
-      if (divisor <= 0) {
-        target.setNull(row);
-        continue;
-      }
-      double variance = squares[group] / divisor;
-      ((DoubleVector) target).setDouble(row, isDeviation ? Math.sqrt(variance) : variance);
+      result.write(new Moments(counts[group], sums[group], 0, squares[group], 0, 0), target, row);
     }
   }
 
