@@ -1,27 +1,40 @@
 package org.orrery.base.seam.system;
 
 import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
-import java.nio.channels.FileChannel;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A file behind a {@link FileChannel} that survives interrupts. The JDK closes a channel for
- * everyone when one of its users is interrupted (a cancelled query, say); here the operation is
- * repeated on a new channel and the interrupt kept for the caller's next blocking call. Repeating
- * is safe because every operation is positional.
+ * An open file of the machine. An interrupt neither ends an operation nor closes the file, and is
+ * left for the thread's next wait.
+ *
+ * <p>The JDK closes a {@code FileChannel} for all its users when one of them is interrupted, and by
+ * then the file's name may be gone, or another file's. An {@link AsynchronousFileChannel} ignores
+ * interrupts, and here does its work on the calling thread.
  */
 final class SystemFile implements StoredFile {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SystemFile.class);
 
   /**
    * Linux caches a file in pieces as large as the writes that filled it, and each later write and
@@ -29,19 +42,66 @@ final class SystemFile implements StoredFile {
    */
   private static final int ZERO_BYTES = 32 << 10;
 
+  private static final ExecutorService CALLER = new CallingThread();
+
+  /** Closes the files that nobody has closed, as the JDK does for a {@code FileChannel}. */
+  private static final Cleaner FORGOTTEN = Cleaner.create();
+
   private final Path path;
   private final boolean isWritable;
-  private final ReentrantLock reopening = new ReentrantLock();
-  private volatile FileChannel channel;
-  private volatile boolean isClosed;
+  private final AsynchronousFileChannel channel;
+  private final Cleaner.Cleanable cleanable;
+
+  /** Orders {@link #passCache} and {@link #close}. */
+  private final ReentrantLock closing = new ReentrantLock();
 
   /** Null until {@link #passCache}. */
   private volatile @Nullable UncachedChannel uncached;
 
-  private SystemFile(Path path, boolean isWritable, FileChannel channel) {
+  private SystemFile(Path path, boolean isWritable, AsynchronousFileChannel channel) {
     this.path = path;
     this.isWritable = isWritable;
     this.channel = channel;
+    this.cleanable = FORGOTTEN.register(this, () -> closeForgotten(channel));
+  }
+
+  private static void closeForgotten(AsynchronousFileChannel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      LOG.debug("file.not_closed", e);
+    }
+  }
+
+  /** Safe only without completion handlers, which could nest without end. */
+  private static final class CallingThread extends AbstractExecutorService {
+    @Override
+    public void execute(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public List<Runnable> shutdownNow() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isShutdown() {
+      return false;
+    }
+
+    @Override
+    public boolean isTerminated() {
+      return false;
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+      return false;
+    }
   }
 
   /**
@@ -58,49 +118,31 @@ final class SystemFile implements StoredFile {
               Set.of(
                   StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
         };
-    FileChannel channel =
+    AsynchronousFileChannel channel =
         mode == Mode.CREATE
-            ? FileChannel.open(path, options, modes.forFile())
-            : FileChannel.open(path, options);
+            ? AsynchronousFileChannel.open(path, options, CALLER, modes.forFile())
+            : AsynchronousFileChannel.open(path, options, CALLER);
     return new SystemFile(path, mode != Mode.READ, channel);
   }
 
-  private interface Operation<T> {
-    T on(FileChannel channel) throws IOException;
-  }
-
-  private <T> T perform(Operation<T> operation) throws IOException {
-    boolean wasInterrupted = false;
-    try {
-      while (true) {
-        try {
-          return operation.on(channel);
-        } catch (ClosedChannelException e) {
-          if (isClosed) {
-            throw e;
-          }
-          wasInterrupted |= Thread.interrupted();
-          reopen();
-        }
-      }
-    } finally {
-      if (wasInterrupted) {
-        Thread.currentThread().interrupt();
-      }
+  /** Makes the names in a directory durable. */
+  static void syncDirectory(Path directory) throws IOException {
+    try (var names =
+        AsynchronousFileChannel.open(directory, Set.of(StandardOpenOption.READ), CALLER)) {
+      names.force(true);
     }
   }
 
-  private void reopen() throws IOException {
-    reopening.lock();
+  /** The bytes that a read or a write has moved. */
+  private int count(Future<Integer> done) throws IOException {
     try {
-      if (!channel.isOpen() && !isClosed) {
-        channel =
-            isWritable
-                ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
-                : FileChannel.open(path, StandardOpenOption.READ);
-      }
+      return done.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("the calling thread has done the work, so nobody waits", e);
     } finally {
-      reopening.unlock();
+      Reference.reachabilityFence(this);
     }
   }
 
@@ -113,8 +155,7 @@ final class SystemFile implements StoredFile {
     }
     while (target.hasRemaining()) {
       int before = target.position();
-      int count = perform(ch -> ch.read(target, offset + before - start));
-      if (count < 0) {
+      if (count(channel.read(target, offset + before - start)) < 0) {
         return before == start ? -1 : before - start;
       }
     }
@@ -129,9 +170,8 @@ final class SystemFile implements StoredFile {
       past.write(offset, source);
     }
     while (source.hasRemaining()) {
-      int before = source.position();
       try {
-        perform(ch -> ch.write(source, offset + before - start));
+        int _ = count(channel.write(source, offset + source.position() - start));
       } catch (IOException e) {
         throw recognisable(e, source.remaining());
       }
@@ -140,13 +180,13 @@ final class SystemFile implements StoredFile {
 
   @Override
   public void passCache() {
-    reopening.lock();
+    closing.lock();
     try {
-      if (uncached == null && !isClosed) {
+      if (uncached == null && channel.isOpen()) {
         uncached = UncachedChannel.open(path, isWritable);
       }
     } finally {
-      reopening.unlock();
+      closing.unlock();
     }
   }
 
@@ -164,16 +204,20 @@ final class SystemFile implements StoredFile {
 
   @Override
   public void sync() throws IOException {
-    perform(
-        ch -> {
-          ch.force(false);
-          return true;
-        });
+    try {
+      channel.force(false);
+    } finally {
+      Reference.reachabilityFence(this);
+    }
   }
 
   @Override
   public long length() throws IOException {
-    return perform(FileChannel::size);
+    try {
+      return channel.size();
+    } finally {
+      Reference.reachabilityFence(this);
+    }
   }
 
   /**
@@ -194,13 +238,14 @@ final class SystemFile implements StoredFile {
 
   @Override
   public void close() throws IOException {
-    reopening.lock();
+    closing.lock();
     try (var _ = uncached) {
       uncached = null;
-      isClosed = true;
+
       channel.close();
+      cleanable.clean();
     } finally {
-      reopening.unlock();
+      closing.unlock();
     }
   }
 }

@@ -187,7 +187,7 @@ public final class SystemFileStore implements FileStore {
       }
       Path parent = each.getParent();
       if (parent != null) {
-        forceDirectory(parent);
+        SystemFile.syncDirectory(parent);
       }
     }
   }
@@ -220,13 +220,7 @@ public final class SystemFileStore implements FileStore {
 
   @Override
   public void syncDirectory(Path directory) throws IOException {
-    forceDirectory(resolve(directory));
-  }
-
-  private static void forceDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    SystemFile.syncDirectory(resolve(directory));
   }
 
   @Override

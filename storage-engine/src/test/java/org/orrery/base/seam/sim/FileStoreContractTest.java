@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +135,30 @@ class FileStoreContractTest {
 
       assertThat(Thread.interrupted()).isTrue();
       assertThat(file.length()).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("stores")
+  void anInterruptedThreadKeepsToItsFileWhenAnotherHasTheName(FileStore store) throws IOException {
+    Path path = Path.of("file");
+    try (StoredFile file = store.open(path, Mode.CREATE)) {
+      file.write(0, ByteBuffer.wrap(new byte[] {1}));
+      store.delete(path);
+      try (StoredFile successor = store.open(path, Mode.CREATE)) {
+        successor.write(0, ByteBuffer.wrap(new byte[] {9}));
+        var read = new byte[2];
+        Thread.currentThread().interrupt();
+
+        file.write(1, ByteBuffer.wrap(new byte[] {2}));
+        file.sync();
+        store.syncDirectory(Path.of(""));
+        int count = file.read(0, ByteBuffer.wrap(read));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(Arrays.copyOf(read, count)).containsExactly(1, 2);
+        assertThat(successor.length()).isEqualTo(1);
+      }
     }
   }
 }
