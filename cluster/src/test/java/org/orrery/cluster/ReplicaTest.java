@@ -1,5 +1,7 @@
 package org.orrery.cluster;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,6 +20,8 @@ class ReplicaTest {
   private static final long SEED = Long.getLong("orrery.seed", 1);
   private static final int POINTS = Integer.getInteger("orrery.replica.points", 120);
   private static final int ROUNDS = 30;
+  private static final String SEGMENTS = "segments/.*\\.oseg.*";
+  private static final String MANIFESTS = "manifest/.*\\.manifest";
 
   /** One in so many changes of a run is the last one; every run begins at another. */
   private static final int STRIDE = 24;
@@ -25,15 +29,58 @@ class ReplicaTest {
   /** What was promised when a change had been made. */
   private record Loss(int change, List<Writer.Promise> promises) {}
 
+  /** Makes the files of the replica that goes on. */
+  private interface Heir {
+    SimFileStore files(SimReplicas replicas, int last, long seed);
+  }
+
   @Test
   void whicheverChangeIsTheLastAnotherNodeGoesOn() {
+    loseAll(ReplicaTest::honestReplica);
+  }
+
+  /** Every other replica had a power cut of its own before. */
+  private static SimFileStore honestReplica(SimReplicas replicas, int last, long seed) {
+    int cut = new SplittableRandom(seed).nextInt(1, last + 1);
+    return last / STRIDE % 2 == 0
+        ? replicas.replica(last)
+        : replicas.replicaAfterPowerCut(cut, last, seed);
+  }
+
+  private static void assertNoticed(Heir heir, String reason) {
+    assertThatThrownBy(() -> loseAll(heir))
+        .hasMessageContaining("lost after change")
+        .hasStackTraceContaining(reason);
+  }
+
+  @Test
+  void aSegmentThatComesAfterItsManifestIsNoticed() {
+    assertNoticed(
+        (replicas, last, _) -> replicas.replicaWithLate(SEGMENTS, STRIDE, last),
+        "length of the file");
+  }
+
+  @Test
+  void aManifestThatComesAfterTheEntriesWhichNeedItIsNoticed() {
+    assertNoticed(
+        (replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, STRIDE, last),
+        "found / promised");
+  }
+
+  @Test
+  void aManifestThatOnlyTheLeaderWritesIsNoticed() {
+    assertNoticed(
+        (replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, last, last), "found / promised");
+  }
+
+  private static void loseAll(Heir heir) {
     int points = 0;
     for (long seed = SEED; points < POINTS; seed++) {
-      points += lose(seed, POINTS - points);
+      points += lose(seed, POINTS - points, heir);
     }
   }
 
-  private static int lose(long seed, int pointsMax) {
+  private static int lose(long seed, int pointsMax, Heir heir) {
     List<Loss> losses = new ArrayList<>();
     var replicas = new SimReplicas[1];
     Simulation.run(
@@ -54,30 +101,20 @@ class ReplicaTest {
           return true;
         });
     List<Loss> wanted = losses.subList(0, Math.min(pointsMax, losses.size()));
-    wanted.forEach(loss -> goOn(replicas[0], loss, seed));
+    wanted.forEach(loss -> goOn(replicas[0], loss, seed, heir));
     return wanted.size();
   }
 
-  /** Every other replica had a power cut of its own before. */
-  private static void goOn(SimReplicas replicas, Loss loss, long seed) {
+  private static void goOn(SimReplicas replicas, Loss loss, long seed, Heir heir) {
     long lossSeed = seed * 1_000_003 + loss.change();
-    int cut = new SplittableRandom(lossSeed).nextInt(1, loss.change() + 1);
-    boolean isPlain = loss.change() / STRIDE % 2 == 0;
     String run = "orrery.seed=%d lost after change %d".formatted(seed, loss.change());
-    if (!isPlain) {
-      run += ", power cut after change " + cut;
-    }
-    SimFileStore files =
-        isPlain
-            ? replicas.replica(loss.change())
-            : replicas.replicaAfterPowerCut(cut, loss.change(), lossSeed);
-    String title = run;
+    SimFileStore files = heir.files(replicas, loss.change(), lossSeed);
     try {
       Simulation.run(
           lossSeed,
           (scheduler, clock) -> {
             new CrashWorkload(scheduler, clock, lossSeed, loss.promises())
-                .verifyAndGoOn(files, title);
+                .verifyAndGoOn(files, run);
             return true;
           });
     } catch (RuntimeException | AssertionError e) {

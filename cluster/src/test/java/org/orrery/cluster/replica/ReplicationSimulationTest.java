@@ -2,13 +2,17 @@ package org.orrery.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.orrery.cluster.replica.SimTime.MILLI;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.sim.FaultPlan.Kind;
@@ -30,6 +34,7 @@ class ReplicationSimulationTest {
   private static final long SEED = Long.getLong("orrery.seed", 1);
   private static final int SEEDS = Integer.getInteger("orrery.cluster.seeds", 200);
   private static final int FAULTS = 12;
+  private static final Path STRAY = Ledger.DIRECTORY.resolve("stray");
   private static final World HONEST = new World() {};
 
   private interface Story {
@@ -172,6 +177,55 @@ class ReplicationSimulationTest {
   }
 
   @Test
+  void aChangeThatNoMajorityGetsEndsInAnError() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, time) -> {
+          Node leader = cluster.node("a");
+          long term = leader.view().term();
+          isolate(cluster, leader, false);
+
+          CompletableFuture<Boolean> change =
+              leader.raft().propose(term, new Change.Create(STRAY).encode());
+          time.sleep(3_000 * MILLI);
+
+          assertThat(change).as("the wait for a majority").isCompletedWithValue(false);
+        });
+  }
+
+  @Test
+  void anEngineOfAnEarlierTermChangesNothingWhenItsNodeLeadsAgain() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, _) -> {
+          Node node = cluster.node("a");
+          long term = node.view().term();
+          FileStore earlier = node.member().files(term);
+          cluster.await("the same leader in a later term", () -> leadsAfter(cluster, node, term));
+
+          Throwable refusal = catchThrowable(() -> earlier.open(STRAY, FileStore.Mode.CREATE));
+
+          assertThat(refusal).as("an earlier engine's change").hasMessage(DiskErrors.TAKEN_OVER);
+          cluster.recover();
+          assertThat(node.disk().list(Ledger.DIRECTORY)).doesNotContain(STRAY.getFileName());
+        });
+  }
+
+  /** Whether a node leads a later term; else the leadership is passed on. */
+  private static boolean leadsAfter(SimCluster cluster, Node node, long term) {
+    if (node.view().isLeading() && node.view().term() > term) {
+      return true;
+    }
+    Node leader = cluster.leader();
+    boolean _ = leader != null && leader.raft().handOver(leader.view().term(), "a test");
+    return false;
+  }
+
+  @Test
   void theJournalStaysSmallWhileANodeIsAway() {
     simulate(
         SEED,
@@ -188,12 +242,12 @@ class ReplicationSimulationTest {
   }
 
   @Test
-  void aNodeWithoutRoomForItsCopyIsShownAsFull() {
+  void aNodeWithoutRoomForItsCopyIsShownAsFullAndHasNoVote() {
     simulate(
         SEED,
         HONEST,
         3,
-        (cluster, _) -> {
+        (cluster, time) -> {
           cluster.await("many numbers", () -> cluster.acknowledged() > 20);
           Node emptied = cluster.node("c");
           emptied.empty();
@@ -207,6 +261,8 @@ class ReplicationSimulationTest {
               () ->
                   cluster.node("a").raft().statuses().stream()
                       .anyMatch(node -> node.state() == NodeStatus.State.FULL));
+          time.sleep(1_000 * MILLI);
+          assertThat(cluster.node("a").view().members().voterCount()).as("voters").isEqualTo(2);
           disk.setVolumeBytes(volumeBytes);
           cluster.recover();
         });

@@ -106,7 +106,28 @@ public final class SimReplicas {
   }
 
   /**
-   * The same for a replica whose power failed after a change, and which was given the changes since
+   * The files of a replica to which the writes of some files come on a way of their own, so many
+   * changes late.
+   *
+   * @param names a regular expression for the paths of these files
+   */
+  public SimFileStore replicaWithLate(String names, int lateness, int last) {
+    var store = new SimFileStore();
+    Replica replica = open(store, -1);
+    for (int number = 1; number <= last; number++) {
+      boolean isMissing =
+          number > last - lateness
+              && Change.decode(log.get(number - 1)) instanceof Change.Write write
+              && write.path().toString().matches(names);
+      if (!isMissing) {
+        make(replica, number);
+      }
+    }
+    return store;
+  }
+
+  /**
+   * The files of a replica whose power failed after a change, and which was given the changes since
    * its last mark again.
    */
   public SimFileStore replicaAfterPowerCut(int cut, int last, long seed) {
