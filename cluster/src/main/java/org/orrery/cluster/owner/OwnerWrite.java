@@ -21,6 +21,24 @@ public record OwnerWrite(
     int rowCount,
     long decodedBytes) {
 
+  /** Checking a row's keys takes the owner about as long as handling so many bytes. */
+  private static final int CHECK_BYTES = 256;
+
+  /**
+   * What the rows count for while they are on their way: their heap, or more if their keys have to
+   * be checked. The other writers of the shard wait for those checks.
+   */
+  public long weight() {
+    return areChecked(schema, areSuccessors)
+        ? Math.max(decodedBytes, (long) rowCount * CHECK_BYTES)
+        : decodedBytes;
+  }
+
+  /** Whether the owner checks the keys of such rows. */
+  public static boolean areChecked(TableSchema schema, boolean areSuccessors) {
+    return !areSuccessors && !schema.uniqueKeys().isEmpty();
+  }
+
   /** A write of no rows to the same chunk. */
   public OwnerWrite withoutRows() {
     return with(BatchEntryCodec.empty(), 0, 0);

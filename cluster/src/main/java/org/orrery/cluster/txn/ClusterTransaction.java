@@ -225,7 +225,7 @@ public final class ClusterTransaction implements Transaction {
   private void stage(int shard, List<OwnerWrite> writes) {
     // Buffered rows are small; once applied they may take twenty times as much.
     context.awaitMemory(locks);
-    long bytes = WriteBuffers.decodedBytes(writes);
+    long bytes = WriteBuffers.weight(writes);
     window.reserve(bytes);
     writes.forEach(unseen::staging);
     participants.add(shard);

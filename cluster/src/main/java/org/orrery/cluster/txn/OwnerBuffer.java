@@ -27,6 +27,9 @@ final class OwnerBuffer {
   /** A long row is in memory so many times on its way through the log to the hot table. */
   private static final int COPIES = 8;
 
+  /** Rows in one entry whose keys are checked: the shard takes no other write meanwhile. */
+  private static final int CHECKED_ROWS_MAX = 10_240;
+
   private final ChunkPlace place;
   private final TableSchema schema;
   private final boolean areSuccessors;
@@ -77,7 +80,10 @@ final class OwnerBuffer {
   /** Adds rows; {@code full} gets what has to go first. */
   void add(Batch rows, Consumer<OwnerWrite> full) {
     long decoded = BatchEntryCodec.sizeMax(rows);
-    if (writer.size() + decoded <= ROWS_BYTES_MAX) {
+    boolean areTooMany =
+        writer.rowCount() + rows.size() > CHECKED_ROWS_MAX
+            && OwnerWrite.areChecked(schema, areSuccessors);
+    if (writer.size() + decoded <= ROWS_BYTES_MAX && !areTooMany) {
       writer.add(rows);
       decodedBytes += decoded;
       return;

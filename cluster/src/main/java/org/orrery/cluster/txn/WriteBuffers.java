@@ -21,7 +21,7 @@ final class WriteBuffers {
     void accept(int shard, List<OwnerWrite> writes);
   }
 
-  /** Bytes of a transaction's rows, as they are once applied, on their way to the log. */
+  /** The {@link OwnerWrite#weight} of a transaction's rows on their way to the log. */
   static final long WINDOW_BYTES = 8L << 20;
 
   /** Bytes that a transaction's buffers may hold together. */
@@ -146,7 +146,7 @@ final class WriteBuffers {
       int size = buffer.size() + EntryBuilder.ROWS_OVERHEAD_BYTES;
       List<OwnerWrite> writes = byShard.computeIfAbsent(shard, _ -> new ArrayList<>());
       int total = sizes.merge(shard, size, Integer::sum);
-      if (total > EntryBuilder.CONTENT_BYTES_MAX || decodedBytes(writes) >= WINDOW_BYTES) {
+      if (total > EntryBuilder.CONTENT_BYTES_MAX || weight(writes) >= WINDOW_BYTES) {
         stage.accept(shard, List.copyOf(writes));
         writes.clear();
         sizes.put(shard, size);
@@ -157,11 +157,11 @@ final class WriteBuffers {
     byShard.forEach(stage::accept);
   }
 
-  /** Heap that writes take once they are applied, roughly. */
-  static long decodedBytes(List<OwnerWrite> writes) {
+  /** As {@link OwnerWrite#weight}. */
+  static long weight(List<OwnerWrite> writes) {
     long bytes = 0;
     for (int i = 0; i < writes.size(); i++) {
-      bytes += writes.get(i).decodedBytes();
+      bytes += writes.get(i).weight();
     }
     return bytes;
   }

@@ -20,6 +20,9 @@ final class KeyIndex {
 
   private static final int NONE = -1;
 
+  /** In place of the older row, for a row that is in no chain. */
+  private static final int KEYLESS = -2;
+
   /** Fewer new rows are read one by one, not with their block. */
   private static final int SINGLY_MAX = 32;
 
@@ -97,34 +100,44 @@ final class KeyIndex {
       hashes = Arrays.copyOf(hashes, rowCount * 2);
       rehash(rowCount * 4);
     }
-    older[rowCount] = NONE;
+    older[rowCount] = KEYLESS;
     if (hasKey) {
-      int hash = stored.hash();
-      int slot = hash & (heads.length - 1);
-      hashes[rowCount] = hash;
-      older[rowCount] = heads[slot];
-      heads[slot] = rowCount;
+      hashes[rowCount] = stored.hash();
+      link(rowCount);
     }
     rowCount++;
   }
 
   private void rehash(int size) {
-    int[] bigger = new int[size];
-    Arrays.fill(bigger, NONE);
-    var rows = new int[rowCount];
-    int count = 0;
-    for (int head : heads) {
-      for (int row = head; row != NONE; row = older[row]) {
-        rows[count++] = row;
+    heads = new int[size];
+    Arrays.fill(heads, NONE);
+    for (int row = 0; row < rowCount; row++) {
+      if (older[row] != KEYLESS) {
+        link(row);
       }
     }
-    Arrays.sort(rows, 0, count);
-    for (int i = 0; i < count; i++) {
-      int slot = hashes[rows[i]] & (size - 1);
-      older[rows[i]] = bigger[slot];
-      bigger[slot] = rows[i];
+  }
+
+  private void link(int row) {
+    int slot = hashes[row] & (heads.length - 1);
+    older[row] = heads[slot];
+    heads[slot] = row;
+  }
+
+  /**
+   * Marks the hashes that some row has. In so short a loop the processor waits for many places in
+   * memory at once.
+   */
+  void meet(int[] wanted, boolean[] isMet) {
+    var newest = new int[wanted.length];
+    for (int i = 0; i < wanted.length; i++) {
+      newest[i] = heads[wanted[i] & (heads.length - 1)];
     }
-    heads = bigger;
+    for (int i = 0; i < wanted.length; i++) {
+      for (int row = newest[i]; row != NONE && !isMet[i]; row = older[row]) {
+        isMet[i] = hashes[row] == wanted[i];
+      }
+    }
   }
 
   /** The newest row with the key that {@code wanted} holds, -1 when there is none. */

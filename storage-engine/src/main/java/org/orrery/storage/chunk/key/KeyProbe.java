@@ -219,10 +219,18 @@ public final class KeyProbe implements AutoCloseable {
 
     /** Searches staged and hot rows. */
     void inMemory() {
+      var hashes = new int[positions.length];
       for (int i = 0; i < positions.length; i++) {
-        if (wanted.encode(keys, positions[i])) {
-          isOpen[i] = true;
-          inMemory(i, wanted.hash());
+        isOpen[i] = wanted.encode(keys, positions[i]);
+        hashes[i] = isOpen[i] ? wanted.hash() : 0;
+      }
+      var isMet = new boolean[positions.length];
+      for (KeyIndex index : indexes.values()) {
+        index.meet(hashes, isMet);
+      }
+      for (int i = 0; i < positions.length; i++) {
+        if (isMet[i] && wanted.encode(keys, positions[i])) {
+          inMemory(i, hashes[i]);
         }
       }
     }
