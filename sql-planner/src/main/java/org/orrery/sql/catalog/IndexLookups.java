@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.parser.ExpressionSql;
@@ -38,6 +39,14 @@ public final class IndexLookups {
       lookups.add(index.storedColumns());
       lookups.add(behindFixedColumns(table, index));
       narrowedColumns(table, index).forEach(column -> lookups.add(List.of(column)));
+    }
+    for (IndexEntry.Key key : index.keys()) {
+      // A stored key has the lower case, but that of a partial index lacks rows.
+      if (key.column() != 0
+          && typeOf(table, key) == BuiltinTypes.CITEXT
+          && (key.storedAs() == 0 || index.predicateSql() != null)) {
+        lookups.add(TermKind.FOLDED.of(key.column()));
+      }
     }
     for (int i = 0; isByParts(index) && i < index.keys().size(); i++) {
       IndexEntry.Key key = index.keys().get(i);

@@ -6,11 +6,9 @@ import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.data.type.BuiltinTypes.TEXT_ARRAY;
 import static org.orrery.sql.function.FunctionList.required;
 import static org.orrery.sql.function.kernel.Kernels.doubleAt;
-import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -35,13 +33,20 @@ final class PgTrgm {
   /** How much alike two texts are. */
   @FunctionalInterface
   private interface Likeness {
-    float of(String a, String b);
+    float of(TrigramSimilarity texts);
+  }
+
+  /** The likeness of a row's arguments, in their order or exchanged, for the rows of one batch. */
+  private static Kernels.RowToDouble ofRows(Likeness likeness, boolean isExchanged) {
+    var texts = new TrigramSimilarity();
+    int first = isExchanged ? 1 : 0;
+    return (_, a, row) -> likeness.of(texts.of(a[first], a[1 - first], row));
   }
 
   static void declare(FunctionList list) {
-    Likeness similarity = TrigramSimilarity::similarity;
-    Likeness word = (a, b) -> TrigramSimilarity.ofPart(a, b, false);
-    Likeness strict = (a, b) -> TrigramSimilarity.ofPart(a, b, true);
+    Likeness similarity = TrigramSimilarity::ofWhole;
+    Likeness word = texts -> texts.ofPart(false);
+    Likeness strict = texts -> texts.ofPart(true);
     operators(list, "similarity", similarity, SimilarityLimit.WHOLE);
     operators(list, "word_similarity", word, SimilarityLimit.WORD);
     operators(list, "strict_word_similarity", strict, SimilarityLimit.STRICT_WORD);
@@ -53,9 +58,7 @@ final class PgTrgm {
         List.of(required("", TEXT)),
         TEXT_ARRAY,
         Volatility.IMMUTABLE,
-        Kernels.rows(
-            (_, a, row, result) ->
-                store(TrigramSimilarity.of(textAt(a, 0, row)), (BytesVector) result, row)));
+        Kernels.rows((_, a, row, result) -> show((BytesVector) a[0], (BytesVector) result, row)));
     list.strict(
         "show_limit",
         List.of(),
@@ -78,24 +81,27 @@ final class PgTrgm {
         return;
       }
       String suffix = isExchanged ? "_commutator_op" : "_op";
-      Likeness of = isExchanged ? (a, b) -> likeness.of(b, a) : likeness;
       list.strict(
           name + suffix,
           TWO,
           BOOL,
           Volatility.STABLE,
-          Kernels.toLong(
-              (context, a, row) ->
-                  of.of(textAt(a, 0, row), textAt(a, 1, row)) >= (float) limit.in(context)
-                      ? 1
-                      : 0));
+          Kernels.forBatch(
+              context -> {
+                Kernels.RowToDouble of = ofRows(likeness, isExchanged);
+                float least = (float) limit.in(context);
+                return Kernels.test((_, a, row) -> of.apply(context, a, row) >= least);
+              }));
       list.strict(
           name + distanceSuffix(name, isExchanged),
           TWO,
           FLOAT4,
           Volatility.IMMUTABLE,
-          Kernels.toDouble(
-              (_, a, row) -> (float) (1.0 - of.of(textAt(a, 0, row), textAt(a, 1, row)))));
+          Kernels.forBatch(
+              context -> {
+                Kernels.RowToDouble of = ofRows(likeness, isExchanged);
+                return Kernels.toDouble((_, a, row) -> (float) (1.0 - of.apply(context, a, row)));
+              }));
     }
   }
 
@@ -109,14 +115,16 @@ final class PgTrgm {
         TWO,
         FLOAT4,
         Volatility.IMMUTABLE,
-        Kernels.toDouble((_, a, row) -> likeness.of(textAt(a, 0, row), textAt(a, 1, row))));
+        Kernels.forBatch(_ -> Kernels.toDouble(ofRows(likeness, false))));
   }
 
-  private static void store(Set<String> trigrams, BytesVector result, int row) {
-    Vector elements = Vector.allocate(TEXT.kind(), Math.max(1, trigrams.size()));
-    int count = 0;
-    for (String each : trigrams) {
-      elements.set(count++, each.getBytes(StandardCharsets.UTF_8));
+  private static void show(BytesVector texts, BytesVector result, int row) {
+    var trigrams = new TextTrigrams();
+    trigrams.read(texts, row);
+    int count = trigrams.distinctCount();
+    Vector elements = Vector.allocate(TEXT.kind(), Math.max(1, count));
+    for (int i = 0; i < count; i++) {
+      elements.set(i, trigrams.text(i).getBytes(StandardCharsets.UTF_8));
     }
     ArrayValue.of(TEXT, elements, count).store(result, row);
   }

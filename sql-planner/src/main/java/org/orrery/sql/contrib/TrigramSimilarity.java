@@ -1,50 +1,32 @@
 package org.orrery.sql.contrib;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 
 /**
- * The groups of three characters in the words of a text, which begin with two blanks and end with
- * one, and how much alike two texts are by them.
+ * How much alike the two texts of a row are by their {@link TextTrigrams}. Serves the rows of one
+ * batch. Thread: one.
  *
  * @see <a href="https://www.postgresql.org/docs/15/pgtrgm.html">PostgreSQL, F.35</a>
  */
 final class TrigramSimilarity {
 
-  private TrigramSimilarity() {}
+  private final TextTrigrams first = new TextTrigrams();
+  private final TextTrigrams second = new TextTrigrams();
 
-  /**
-   * The trigrams of a text's words, word by word.
-   *
-   * @param words takes where each word's trigrams begin
-   */
-  private static List<String> inOrder(String text, List<Integer> words) {
-    var found = new ArrayList<String>();
-    String lower = text.toLowerCase(Locale.ROOT);
-    int start = 0;
-    for (int at = 0; at <= lower.length(); at++) {
-      if (at < lower.length() && Character.isLetterOrDigit(lower.charAt(at))) {
-        continue;
-      }
-      if (at > start) {
-        words.add(found.size());
-        String padded = "  " + lower.substring(start, at) + " ";
-        for (int i = 0; i + 3 <= padded.length(); i++) {
-          found.add(padded.substring(i, i + 3));
-        }
-      }
-      start = at + 1;
-    }
-    return found;
-  }
+  /** For each place in the second text the number of its group, and whether the first has it. */
+  private int[] numbers = new int[0];
 
-  /** The different trigrams of a text, in order. */
-  static Set<String> of(String text) {
-    return new TreeSet<>(inOrder(text, new ArrayList<>()));
+  private boolean[] isWanted = new boolean[0];
+
+  /** For each number the beginning of the last part in which it was met. */
+  private int[] seenFrom = new int[0];
+
+  /** Turns to the texts of a row. */
+  TrigramSimilarity of(Vector firsts, Vector seconds, int row) {
+    first.read((BytesVector) firsts, row);
+    second.read((BytesVector) seconds, row);
+    return this;
   }
 
   private static float share(int common, int first, int second) {
@@ -53,45 +35,57 @@ final class TrigramSimilarity {
   }
 
   /** How much of the trigrams of both texts is common to them: from 0 to 1. */
-  static float similarity(String a, String b) {
-    Set<String> first = of(a);
-    Set<String> second = of(b);
-    int common = (int) first.stream().filter(second::contains).count();
-    return share(common, first.size(), second.size());
+  float ofWhole() {
+    return share(first.countCommon(second), first.distinctCount(), second.distinctCount());
   }
 
   /**
-   * The greatest similarity of a text with a part of another.
+   * The greatest similarity of the first text with a part of the second.
    *
    * @param isStrict whether the part consists of whole words
    */
-  static float ofPart(String text, String whole, boolean isStrict) {
-    Set<String> wanted = of(text);
-    var words = new ArrayList<Integer>();
-    List<String> all = inOrder(whole, words);
-    words.add(all.size());
-    Set<Integer> borders = new HashSet<>(words);
+  float ofPart(boolean isStrict) {
+    if (first.countCommon(second) == 0) {
+      return 0;
+    }
+    number();
+    int wanted = first.distinctCount();
     float best = 0;
-    for (int from = 0; from < all.size(); from++) {
+    for (int from = 0; from < second.count(); from++) {
       // The best part begins and ends with something that is common.
-      if (isStrict ? !borders.contains(from) : !wanted.contains(all.get(from))) {
+      if (isStrict ? !second.isBorder(from) : !isWanted[from]) {
         continue;
       }
-      Set<String> seen = new HashSet<>();
+      int seen = 0;
       int common = 0;
-      for (int to = from; to < all.size(); to++) {
-        if (seen.add(all.get(to)) && wanted.contains(all.get(to))) {
-          common++;
+      for (int to = from; to < second.count(); to++) {
+        if (seenFrom[numbers[to]] != from) {
+          seenFrom[numbers[to]] = from;
+          seen++;
+          common += isWanted[to] ? 1 : 0;
         }
-        if (!isStrict || borders.contains(to + 1)) {
-          best = Math.max(best, share(common, wanted.size(), seen.size()));
+        if (!isStrict || second.isBorder(to + 1)) {
+          best = Math.max(best, share(common, wanted, seen));
         }
-        if ((float) wanted.size() / seen.size() <= best) {
+        if ((float) wanted / seen <= best) {
           // Even with all of them the part would have too much beside.
           break;
         }
       }
     }
     return best;
+  }
+
+  private void number() {
+    if (numbers.length < second.count()) {
+      numbers = new int[Math.max(second.count(), 2 * numbers.length)];
+      isWanted = new boolean[numbers.length];
+      seenFrom = new int[numbers.length];
+    }
+    for (int place = 0; place < second.count(); place++) {
+      numbers[place] = second.numberOf(second.at(place));
+      isWanted[place] = first.numberOf(second.at(place)) >= 0;
+      seenFrom[place] = -1;
+    }
   }
 }

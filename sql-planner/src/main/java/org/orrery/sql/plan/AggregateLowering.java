@@ -130,7 +130,12 @@ final class AggregateLowering {
         grouped(aggregate, aggregate.getAggCallList(), input.over(keys.plan()), keys.keys());
     return Plans.isSameThroughout(all)
         ? new PhysicalPlan.KeyedRows(
-            each, all, compared.values(), context.estimates().rows(input.plan()), Long.MAX_VALUE)
+            each,
+            all,
+            compared.values(),
+            context.estimates().rows(input.plan()),
+            context.estimates().areFewForEach(input.plan(), compared.ofRows()),
+            Long.MAX_VALUE)
         : null;
   }
 

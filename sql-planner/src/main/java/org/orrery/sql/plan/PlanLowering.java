@@ -145,9 +145,12 @@ final class PlanLowering {
       columns.add(new Expr.Input(rows.column(i), each.types().get(i)));
     }
     var all = new PhysicalPlan.Project(rows.plan(), columns);
+    boolean isListable = context.estimates().areFewForEach(rows.plan(), compared.ofRows());
+    // Where keys have many rows, storage may know the first one of each.
     return Plans.isSameThroughout(all)
+            && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))
         ? new PhysicalPlan.KeyedRows(
-            each, all, compared.values(), context.estimates().rows(all), rowsMax)
+            each, all, compared.values(), context.estimates().rows(all), isListable, rowsMax)
         : each;
   }
 
@@ -163,8 +166,8 @@ final class PlanLowering {
   }
 
   /**
-   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 of a sort does
-   * not count: storage knows the first row of each key.
+   * The count of a plain LIMIT at the top of a plan; else the greatest long. LIMIT 1 of a sorted
+   * scan does not count: storage knows the first row of each key.
    */
   private static long limitOf(PhysicalPlan plan) {
     return switch (plan) {
@@ -173,7 +176,10 @@ final class PlanLowering {
           when limit.offset() == null
               && limit.tieKeys().isEmpty()
               && limit.fetch() instanceof Expr.Constant(Long count, var _)
-              && (count > 1 || (count == 1 && Pipelines.scan(limit.input()) != null)) ->
+              && (count > 1
+                  || (count == 1
+                      && (Pipelines.scan(limit.input()) != null
+                          || Plans.has(limit.input(), PhysicalPlan.HashJoin.class::isInstance)))) ->
           count;
       default -> Long.MAX_VALUE;
     };

@@ -313,7 +313,8 @@ final class RexLowering {
     return new Expr.Subquery.Membership(
         new PhysicalPlan.Project(found.rows(), columns),
         operands,
-        context.estimates().rows(found.rows()));
+        context.estimates().rows(found.rows()),
+        context.estimates().areFewForEach(found.rows(), columns));
   }
 
   private @Nullable Members members(PgForm.Subquery subquery) {

@@ -1,5 +1,7 @@
 package org.orrery.data.term;
 
+import org.orrery.data.text.FoldedText;
+
 /** Numbers for strings of bytes. They are in files: none may change. */
 public final class Hashes {
 
@@ -15,6 +17,12 @@ public final class Hashes {
       hash = (hash ^ (data[at] & 0xff)) * PRIME;
     }
     return mixed(hash);
+  }
+
+  /** The hash of a text in lower case. */
+  static long ofFolded(byte[] data, int from, int to) {
+    byte[] folded = FoldedText.bytes(data, from, to);
+    return of(folded, 0, folded.length);
   }
 
   /** One number of two, in their order. */

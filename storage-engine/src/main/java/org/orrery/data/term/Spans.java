@@ -129,25 +129,42 @@ public final class Spans {
         sortable(in.getDouble(offset) + NEAR));
   }
 
+  static void place(byte[] data, int offset, TermList target) {
+    ByteBuffer in = ByteBuffer.wrap(data);
+    target.add(sortable(in.getDouble(offset)), sortable(in.getDouble(offset + Double.BYTES)));
+  }
+
+  /** The points in the box around a shape; null when it has none. */
+  static @Nullable TermQuery places(SqlType type, byte[] value) {
+    var spans = new TermList(TermKind.RANGE);
+    return outline(type, value, 0, spans) && outline(type, value, Double.BYTES, spans)
+        ? new TermQuery.Entry(
+            spans.firsts()[0], spans.lasts()[0], spans.firsts()[1], spans.lasts()[1])
+        : null;
+  }
+
   /**
-   * Where a circle or a polygon begins and ends; false for other shapes, and where NaN hides it.
+   * Where a shape begins and ends; false for lines and paths, and where NaN hides it.
+   *
+   * @param axis where in a point its coordinate is
    */
-  private static boolean outline(SqlType type, byte[] value, TermList target) {
+  private static boolean outline(SqlType type, byte[] value, int axis, TermList target) {
     ByteBuffer in = ByteBuffer.wrap(value);
-    double left = Double.POSITIVE_INFINITY;
-    double right = Double.NEGATIVE_INFINITY;
+    double least = Double.POSITIVE_INFINITY;
+    double greatest = Double.NEGATIVE_INFINITY;
+    boolean isPolygon = type == GeometricTypes.POLYGON;
     if (type == GeometricTypes.CIRCLE) {
       double radius = in.getDouble(2 * Double.BYTES);
-      left = in.getDouble(0) - radius;
-      right = in.getDouble(0) + radius;
-    } else if (type == GeometricTypes.POLYGON) {
-      for (int at = Integer.BYTES; at < value.length; at += 2 * Double.BYTES) {
-        left = Math.min(left, in.getDouble(at));
-        right = Math.max(right, in.getDouble(at));
+      least = in.getDouble(axis) - radius;
+      greatest = in.getDouble(axis) + radius;
+    } else if (isPolygon || type == GeometricTypes.POINT || type == GeometricTypes.BOX) {
+      for (int at = isPolygon ? Integer.BYTES : 0; at < value.length; at += 2 * Double.BYTES) {
+        least = Math.min(least, in.getDouble(at + axis));
+        greatest = Math.max(greatest, in.getDouble(at + axis));
       }
     }
-    target.add(sortable(left - NEAR), sortable(right + NEAR));
-    return left <= right;
+    target.add(sortable(least - NEAR), sortable(greatest + NEAR));
+    return least <= greatest;
   }
 
   /** What an operator asks with a value at its right. */
@@ -160,11 +177,7 @@ public final class Spans {
       ranges(value, 0, value.length, isNumeric, span);
     } else if (type == BuiltinTypes.INET || type == BuiltinTypes.CIDR) {
       network(value, 0, value.length, span);
-    } else if (type == GeometricTypes.POINT) {
-      point(value, 0, span);
-    } else if (type == GeometricTypes.BOX) {
-      box(value, 0, span);
-    } else if (!outline(type, value, span)) {
+    } else if (!outline(type, value, 0, span)) {
       return null;
     }
     long first = span.firsts()[0];

@@ -34,10 +34,14 @@ public enum TermKind {
   NUMERIC_MULTIRANGE(10, true, Spans.OF_RANGES),
   /** The first and last address of a network. */
   NETWORK(11, true, Set.of("&&", "=", "<<", "<<=", ">>", ">>=")),
-  /** Where a point is from left to right. */
-  POINT(12, true, Set.of("<@", "~=")),
+  /** Where a point is from left to right. Joins sort by it; indexes have {@link #PLACE}. */
+  POINT(12, true, Set.of()),
   /** Where a box begins and ends from left to right. */
-  BOX(13, true, Set.of("&&", "@>", "<@", "~="));
+  BOX(13, true, Set.of("&&", "@>", "<@", "~=")),
+  /** The whole of a {@code citext}, in lower case. */
+  FOLDED(14, false, Set.of("=")),
+  /** Both coordinates of a point, in the place of its beginning and its end. */
+  PLACE(15, true, Set.of("<@", "~="));
 
   private final int number;
   private final boolean isSpan;
@@ -119,7 +123,7 @@ public enum TermKind {
       return NETWORK;
     }
     if (type == GeometricTypes.POINT) {
-      return POINT;
+      return PLACE;
     }
     if (type == GeometricTypes.BOX) {
       return BOX;
@@ -143,7 +147,9 @@ public enum TermKind {
       case NUMERIC_MULTIRANGE -> Spans.ranges(data, offset, length, true, target);
       case NETWORK -> Spans.network(data, offset, length, target);
       case POINT -> Spans.point(data, offset, target);
+      case PLACE -> Spans.place(data, offset, target);
       case BOX -> Spans.box(data, offset, target);
+      case FOLDED -> target.add(Hashes.ofFolded(data, offset, offset + length));
     }
   }
 }

@@ -33,6 +33,8 @@ public final class TermQueries {
       case ELEMENTS -> Elements.query(operator, bytes);
       case JSON, JSON_PATHS -> ofJson(kind, operator, type, bytes);
       case WORDS -> Words.query(TsQuery.read(bytes, 0, bytes.length));
+      case FOLDED -> TermQuery.of(Hashes.ofFolded(bytes, 0, bytes.length));
+      case PLACE -> Spans.places(type, bytes);
       case TRIGRAMS -> ofText(operator, text(bytes), share);
       case PAIRS ->
           operator.equals("@>") ? Pairs.contained(bytes) : keys(operator, type, bytes, Pairs::key);

@@ -19,10 +19,16 @@ public final class FoldedText {
   /** The UTF-8 bytes of a text in lower case. */
   public static byte[] bytes(BytesVector vector, int row) {
     int start = vector.offsets()[row];
-    byte[] folded = Arrays.copyOfRange(vector.data(), start, start + vector.lengths()[row]);
+    return bytes(vector.data(), start, start + vector.lengths()[row]);
+  }
+
+  /** The lower case of some UTF-8 bytes. */
+  public static byte[] bytes(byte[] data, int from, int to) {
+    byte[] folded = Arrays.copyOfRange(data, from, to);
     for (int i = 0; i < folded.length; i++) {
       if (folded[i] < 0) {
-        return of(vector.getString(row)).getBytes(StandardCharsets.UTF_8);
+        return of(new String(data, from, to - from, StandardCharsets.UTF_8))
+            .getBytes(StandardCharsets.UTF_8);
       }
       folded[i] = lower(folded[i]);
     }

@@ -59,6 +59,11 @@ public final class IndexCommands {
   /** Tells these locks from those that applications ask for. */
   private static final int LOCK_FORM = 4;
 
+  /**
+   * A larger hypertable is not rewritten for look-ups: its readers and writers would wait too long.
+   */
+  private static final int REWRITTEN_ROWS_MAX = 10_000_000;
+
   private final SessionAccess session;
 
   public IndexCommands(SessionAccess session) {
@@ -281,8 +286,8 @@ public final class IndexCommands {
   }
 
   /**
-   * The same with columns for the keys that storage keeps: to enforce them, or to look rows of a
-   * plain table up by them.
+   * The same with columns for the keys that storage keeps: to enforce them, or to look rows up by
+   * them.
    */
   IndexEntry stored(TableEntry table, IndexEntry index) {
     if (index.isInvalid()) {
@@ -363,11 +368,12 @@ public final class IndexCommands {
     return type == BuiltinTypes.CITEXT;
   }
 
-  /** Whether rows are to be found by an expression; a hypertable's chunks are scanned instead. */
-  private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+  /** Whether rows are to be found by an expression. */
+  private boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
-    return table.hypertable() == null
-        && type != null
+    return type != null
+        && (table.hypertable() == null
+            || session.tables().rowsEstimate(table.storageId()) <= REWRITTEN_ROWS_MAX)
         && (index.method().equals(IndexEntry.BTREE)
             ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
             : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.Vector;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.RowStore;
@@ -14,6 +16,19 @@ public interface Subplans {
 
   /** The rows that a subquery finds by keys, shared within one execution. */
   Keyed keyed(PhysicalPlan.KeyedRows rows);
+
+  /**
+   * Reads the rows of a plan whose first columns have the keys of some outer rows. Other rows may
+   * come too.
+   *
+   * @return false when that does not pay or fails, so that the subquery must run for each outer row
+   */
+  boolean readListed(
+      PhysicalPlan plan,
+      Vector[] keys,
+      int @Nullable [] selection,
+      int count,
+      Predicate<Batch> reader);
 
   /** The rows of a subquery for all outer rows, in chains by key. */
   interface Keyed {

@@ -89,10 +89,9 @@ final class SubqueryEvaluator implements Evaluator {
       members(subquery.plan()).test(compared, selection, count, result);
       return result;
     }
-    Expr.Subquery.Membership membership = subquery.membership();
-    runs += count;
-    if (membership != null && runs * rowsARun >= membership.rows()) {
-      members(membership.plan()).test(compared, selection, count, result);
+    MemberRows known = existing(compared, selection, count);
+    if (known != null) {
+      known.test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         result.set(row, Long.valueOf(1).equals(result.get(row)) ? 1L : 0L);
@@ -208,6 +207,43 @@ final class SubqueryEvaluator implements Evaluator {
       remember(members.retainedBytes());
     }
     return members;
+  }
+
+  /**
+   * The rows of EXISTS for all keys, or for those of a batch; null when it must run for each row.
+   */
+  private @Nullable MemberRows existing(Vector[] keys, int @Nullable [] selection, int count) {
+    Expr.Subquery.Membership membership = subquery.membership();
+    if (membership == null) {
+      return null;
+    }
+    double charged = membership.isListable() ? Plans.runsOfListed(count, rowsARun) : count;
+    runs += charged;
+    if (runs * rowsARun >= membership.rows()) {
+      return members(membership.plan());
+    }
+    MemberRows listed = membership.isListable() ? listed(membership, keys, selection, count) : null;
+    runs += listed == null ? count - charged : 0;
+    return listed;
+  }
+
+  private @Nullable MemberRows listed(
+      Expr.Subquery.Membership membership, Vector[] keys, int @Nullable [] selection, int count) {
+    var rows = new RowStore(membership.plan().types());
+    try (QueryMemory.Share memory = context.memory().share(WHAT)) {
+      boolean isRead =
+          operators.readListed(
+              membership.plan(),
+              keys,
+              selection,
+              count,
+              batch -> {
+                rows.append(batch);
+                memory.set(rows.retainedBytes());
+                return !memory.isTight();
+              });
+      return isRead ? new MemberRows(rows) : null;
+    }
   }
 
   private static void scalar(RowStore rows, int row, Vector result) {

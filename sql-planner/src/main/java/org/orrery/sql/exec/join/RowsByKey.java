@@ -2,16 +2,20 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
-import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans;
 import org.orrery.sql.exec.group.GroupedCall;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
@@ -20,12 +24,13 @@ import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
- * the rows for all keys and from then on finds them in a hash table. Used by one thread.
+ * the rows for all keys and from then on finds them in a hash table. Until then it may read the
+ * rows for the keys of one batch together. Used by one thread.
  */
 public final class RowsByKey implements Subplans.Keyed {
 
   /** The classes of errors that values of single rows lead to. */
-  private static final String DATA_EXCEPTION = "22";
+  private static final Set<String> OF_VALUES = Set.of("21", "22", "23");
 
   /** How many times as long it takes to read rows that are sorted for a LIMIT. */
   private static final int SORT_COST = 3;
@@ -35,8 +40,9 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private final PhysicalPlan.KeyedRows plan;
   private final Operators factory;
-  private final RowStore rows;
-  private final KeyTable keys;
+  private final QueryMemory.Share memory;
+  private RowStore rows;
+  private KeyTable keys;
 
   /** The first and the last row of each key; the last slot is for keys without a row. */
   private int[] firstRow = new int[16];
@@ -76,27 +82,41 @@ public final class RowsByKey implements Subplans.Keyed {
             * (collects(plan.all())
                 ? COLLECT_COST
                 : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
+    this.memory = factory.context().shareOfExecution("A subquery");
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
     // A serializable transaction would count all rows as read.
     this.isHopeless = factory.context().snapshot().watch() != null;
   }
 
-  /** Whether a plan has an aggregate that takes each value in its turn. */
+  /** Whether a plan has an aggregate that takes each value in its turn, or builds JSON. */
   private static boolean collects(PhysicalPlan plan) {
     return Plans.has(
         plan,
         node ->
-            node instanceof PhysicalPlan.HashAggregate groups
-                && !groups.calls().stream().allMatch(GroupedCall::isMergeable));
+            switch (node) {
+              case PhysicalPlan.HashAggregate groups ->
+                  !groups.calls().stream().allMatch(GroupedCall::isMergeable);
+              case PhysicalPlan.Project project ->
+                  project.expressions().stream().anyMatch(RowsByKey::buildsJson);
+              default -> false;
+            });
+  }
+
+  private static boolean buildsJson(Expr column) {
+    return column instanceof Expr.Call
+        && (column.type() == BuiltinTypes.JSON || column.type() == BuiltinTypes.JSONB);
   }
 
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
-  private boolean isReady(int count) {
+  private boolean isReady(double count) {
     runs += count;
     if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= cost) {
       isRead = readAll();
       isHopeless = !isRead;
+      if (isHopeless) {
+        forget();
+      }
     }
     return isRead;
   }
@@ -104,14 +124,26 @@ public final class RowsByKey implements Subplans.Keyed {
   @Override
   public int @Nullable [] find(
       int correlation, Batch around, int @Nullable [] selection, int count) {
-    if (!isReady(count)) {
+    double charged = plan.isListable() ? Plans.runsOfListed(count, rowsARun) : count;
+    boolean isReady = isReady(charged);
+    if (!isReady && !plan.isListable()) {
       countedRuns = count;
       return null;
     }
     if (ofRowsAround == null) {
       ofRowsAround = factory.expressions().overOuter(correlation).compileAll(plan.keys());
     }
-    find(ofRowsAround, around, selection, count);
+    Vector[] key = evaluate(ofRowsAround, around, selection, count);
+    if (!isReady) {
+      forget();
+      if (!factory.readListed(plan.all(), key, selection, count, this::keep)) {
+        forget();
+        runs += count - charged;
+        countedRuns = count;
+        return null;
+      }
+    }
+    find(key, selection, count);
     for (int i = 0; i < count && !hasNothing; i++) {
       if (found[i] == keys.count()) {
         factory.context().bindOuter(correlation, around, selection == null ? i : selection[i]);
@@ -135,22 +167,26 @@ public final class RowsByKey implements Subplans.Keyed {
     if (ofBoundRow == null) {
       ofBoundRow = factory.expressions().compileAll(plan.keys());
     }
-    find(ofBoundRow, Batch.withoutColumns(1), null, 1);
+    find(evaluate(ofBoundRow, Batch.withoutColumns(1), null, 1), null, 1);
     if (found[0] == keys.count()) {
       readNothing();
     }
     return first(found[0]);
   }
 
-  /** Puts the number of each row's key into {@link #found}: one more than there are for none. */
-  private void find(
+  private static Vector[] evaluate(
       List<Evaluator> evaluators, Batch around, int @Nullable [] selection, int count) {
-    if (found.length < count) {
-      found = new int[Batch.ROWS_MAX];
-    }
     var key = new Vector[evaluators.size()];
     for (int i = 0; i < key.length; i++) {
       key[i] = evaluators.get(i).evaluate(around, selection, count);
+    }
+    return key;
+  }
+
+  /** Puts the number of each row's key into {@link #found}: one more than there are for none. */
+  private void find(Vector[] key, int @Nullable [] selection, int count) {
+    if (found.length < count) {
+      found = new int[Batch.ROWS_MAX];
     }
     keys.find(key, selection, count, found);
     for (int i = 0; i < count; i++) {
@@ -179,31 +215,54 @@ public final class RowsByKey implements Subplans.Keyed {
 
   /** Reads the rows for all keys; false when they do not fit or cannot be computed. */
   private boolean readAll() {
-    ExecutionContext context = factory.context();
-    QueryMemory.Share memory = context.shareOfExecution("A subquery");
-    try (Operator all = factory.create(plan.all())) {
-      for (Batch batch = all.next(); batch != null; batch = all.next()) {
-        context.checkCancelled();
-        add(batch);
-        memory.set(
-            rows.retainedBytes()
-                + keys.retainedBytes()
-                + Integer.BYTES * ((long) firstRow.length + lastRow.length + nextRow.length));
-        if (memory.isTight()) {
-          memory.close();
+    forget();
+    return read(() -> factory.create(plan.all()), this::keep);
+  }
+
+  /**
+   * Gives rows to a reader, as long as it accepts them. False when it does not, or when a value
+   * fails. Something like a division by zero may come from rows that nobody asks for. If it does
+   * not, running the subquery for the row that it concerns says so.
+   */
+  public static boolean read(Supplier<Operator> start, Predicate<Batch> reader) {
+    try (Operator rows = start.get()) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        if (!reader.test(batch)) {
           return false;
         }
       }
       return true;
     } catch (OrreryException e) {
-      if (!e.code().startsWith(DATA_EXCEPTION)) {
+      if (!OF_VALUES.contains(e.code().substring(0, 2))) {
         throw e;
       }
-      // Something like a division by zero may come from rows that nobody asks for. If it does not,
-      // running the subquery for the row that it concerns says so.
-      memory.close();
       return false;
     }
+  }
+
+  /** Drops the rows that were read for other keys. */
+  private void forget() {
+    if (rows.rowCount() > 0 || hasNothing) {
+      rows = new RowStore(plan.types());
+      keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
+      Arrays.fill(firstRow, 0);
+      Arrays.fill(lastRow, 0);
+      Arrays.fill(nextRow, 0);
+      Arrays.fill(rowCounts, 0);
+      hasNothing = false;
+      memory.set(0);
+    }
+  }
+
+  /** Keeps rows of the plan for all keys; false when memory is short. */
+  private boolean keep(Batch batch) {
+    factory.context().checkCancelled();
+    add(batch);
+    memory.set(
+        rows.retainedBytes()
+            + keys.retainedBytes()
+            + Integer.BYTES * ((long) firstRow.length + lastRow.length + nextRow.length));
+    return !memory.isTight();
   }
 
   private void add(Batch batch) {

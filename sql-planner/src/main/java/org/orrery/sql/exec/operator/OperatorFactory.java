@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ReadableColumns;
@@ -43,6 +45,7 @@ import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
 import org.orrery.sql.exec.stream.ValuesOperator;
+import org.orrery.sql.exec.top.NearestRows;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.RepeatedOrder;
 import org.orrery.sql.exec.top.TimedGroups;
@@ -228,6 +231,16 @@ public final class OperatorFactory implements Operators {
     return keyed.computeIfAbsent(rows, _ -> new RowsByKey(rows, this));
   }
 
+  @Override
+  public boolean readListed(
+      PhysicalPlan plan,
+      Vector[] keys,
+      int @Nullable [] selection,
+      int count,
+      Predicate<Batch> reader) {
+    return ListedKeys.read(plan, keys, selection, count, reader, this);
+  }
+
   /** The input of expressions, read in advance when they may write what it scans. */
   Operator input(PhysicalPlan input, List<Expr> computed) {
     for (Expr each : computed) {
@@ -258,11 +271,23 @@ public final class OperatorFactory implements Operators {
               wanted ->
                   wanted.getAsLong() < Long.MAX_VALUE
                       ? new NeededRows(this, wanted).of(query)
-                      : create(query));
+                      : perhapsInPart(query));
       context.whenClosed(rows::close);
       shared.put(spool.number(), rows);
     }
     return rows == null ? new SpoolOperator(spool, this) : rows.reader(needed);
+  }
+
+  /** Starts a shared query whose first rows may be enough, as a cursor's may. */
+  private Operator perhapsInPart(PhysicalPlan query) {
+    // A cursor's sort may read its table twice, and row ids may change in between.
+    return whole != null
+            && isOverSort(query)
+            && !NeededRows.matter(query)
+            && !Plans.has(
+                whole, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds())
+        ? overSort(query, this::ofCursor)
+        : create(query);
   }
 
   /** Whether a shared query may stay unfinished while the rest of the plan runs. */
@@ -407,6 +432,10 @@ public final class OperatorFactory implements Operators {
     Operator groups = TimedGroups.of(sort, rows, this, () -> topOfAll(sort, rows));
     if (groups != null) {
       return groups;
+    }
+    Operator nearest = NearestRows.of(sort, rows, this, () -> topOfAll(sort, rows));
+    if (nearest != null) {
+      return nearest;
     }
     Operator ordered =
         OrderedScanOperator.first(sort, rows, this, () -> TopByKeys.of(sort, rows, this));

@@ -281,8 +281,10 @@ public sealed interface Expr {
      * row of the plan, as keys of a hash table.
      *
      * @param rows how many rows the plan reads, roughly
+     * @param isListable see {@link PhysicalPlan.KeyedRows#isListable}
      */
-    public record Membership(PhysicalPlan plan, List<Expr> operands, double rows) {
+    public record Membership(
+        PhysicalPlan plan, List<Expr> operands, double rows, boolean isListable) {
       public Membership {
         operands = List.copyOf(operands);
       }

@@ -494,10 +494,17 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    *     nothing that changes during an execution.
    * @param keys expressions over rows around, comparable with the key columns in a hash table
    * @param rowsRead how many rows {@code all} reads, roughly
+   * @param isListable whether each key has so few rows that the keys of a batch are best looked up
+   *     together
    * @param rowsMax how many of each key's rows in {@code all} count: the first ones
    */
   record KeyedRows(
-      PhysicalPlan each, PhysicalPlan all, List<Expr> keys, double rowsRead, long rowsMax)
+      PhysicalPlan each,
+      PhysicalPlan all,
+      List<Expr> keys,
+      double rowsRead,
+      boolean isListable,
+      long rowsMax)
       implements Node {
     public KeyedRows {
       keys = List.copyOf(keys);
@@ -505,7 +512,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
 
     /** These keys with other plans, which put further operators above the present ones. */
     public KeyedRows with(PhysicalPlan newEach, PhysicalPlan newAll) {
-      return new KeyedRows(newEach, newAll, keys, rowsRead, rowsMax);
+      return new KeyedRows(newEach, newAll, keys, rowsRead, isListable, rowsMax);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
 
@@ -19,6 +20,9 @@ public final class Plans {
 
   /** A table is searched so often in the time of reading it into a hash table. */
   private static final double SEARCHES_A_TABLE = 4;
+
+  /** So many rows go into a hash table while one more key of a list is looked up. */
+  private static final double ROWS_A_LISTED_KEY = 64;
 
   private Plans() {}
 
@@ -213,6 +217,14 @@ public final class Plans {
           }
         });
     return rows[0];
+  }
+
+  /**
+   * As how many runs of a correlated plan some outer rows count whose keys are looked up together.
+   * A full batch counts in full, because many more are likely to follow.
+   */
+  public static double runsOfListed(int rowCount, double rowsARun) {
+    return rowCount > Batch.ROWS_MAX / 2 ? rowCount : rowCount * ROWS_A_LISTED_KEY / rowsARun;
   }
 
   /** Whether a scan without an index goes through a whole plain table for an outer row's value. */

@@ -16,6 +16,7 @@ import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermList;
 import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.GeometricTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -48,7 +49,8 @@ final class Ranks {
    * range begins after everything and ends before it.
    */
   static @Nullable Expr ofEnd(Expr value, boolean isLast) {
-    TermKind kind = TermKind.of(value.type(), null);
+    TermKind kind =
+        value.type() == GeometricTypes.POINT ? TermKind.POINT : TermKind.of(value.type(), null);
     if (kind == null || !kind.isSpan()) {
       return null;
     }

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,14 @@ public record ScanIndexes(
   /** The same conditions, looked up in other indexes. */
   public ScanIndexes by(int index, Map<Integer, Integer> firstColumns) {
     return new ScanIndexes(index, firstColumns, asked, optional, kept, widths, firstOf);
+  }
+
+  /** These indexes, asked for terms too. */
+  public ScanIndexes with(TermBound further) {
+    var terms = new ArrayList<>(asked.terms);
+    terms.add(further);
+    var more = new Asked(terms, asked.nullColumns, asked.excluded, asked.tids);
+    return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 
   /** These indexes for a scan of which the first rows of each key are enough. */

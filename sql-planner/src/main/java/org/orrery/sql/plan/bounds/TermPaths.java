@@ -2,6 +2,7 @@ package org.orrery.sql.plan.bounds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.type.BuiltinTypes;
@@ -28,8 +29,15 @@ public record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegis
     return switch (condition) {
       case Expr.Call(FunctionDef function, List<Expr> operands, var _) when operands.size() == 2 ->
           of(function, operands.getFirst(), operands.getLast(), condition);
+      case Expr.In in when in.operand().type() == BuiltinTypes.CITEXT ->
+          bounds(
+              in.operand(),
+              "=",
+              Objects.requireNonNull(ConditionBounds.listed(in)),
+              true,
+              condition);
       case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
-          when !isAll && "=".equals(functions.symbol(operator)) -> {
+          when !isAll && "=".equals(functions.symbol(operator)) && !isFolded(operand) -> {
         SqlType type = BuiltinTypes.arrayOf(operand.type());
         yield type == null || type != array.type()
             ? List.of()
@@ -75,9 +83,14 @@ public record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegis
       Expr column, String operator, Expr value, boolean isAny, Expr condition) {
     int position = Exprs.isKnownAtStart(value) ? position(column) : -1;
     TermKind kind = position < 0 ? null : kindOf(position, operator);
-    return kind == null
+    // A cast to another type has another equality.
+    return kind == null || (kind == TermKind.FOLDED && column.type() != BuiltinTypes.CITEXT)
         ? List.of()
         : List.of(new TermBound(position, kind, operator, value, isAny, condition));
+  }
+
+  private boolean isFolded(Expr operand) {
+    return operand.type() == BuiltinTypes.CITEXT && position(operand) >= 0;
   }
 
   /** Position in the schema of what an expression reads; -1 when it is not kept as it is. */

@@ -30,6 +30,9 @@ public final class RowEstimates {
   /** An anti-join leaves at least this share of its rows. */
   private static final double UNMATCHED_SHARE_MIN = 0.25;
 
+  /** So many rows are read in the time of starting a look-up. */
+  private static final double FEW_ROWS_A_VALUE = 32;
+
   private static final double SYSTEM_ROWS = 1_000;
   private static final double FUNCTION_ROWS = 1_000;
 
@@ -134,6 +137,23 @@ public final class RowEstimates {
             .allMatch(each -> each.plan() == scan && each.column() < scan.columns().size())
         && isKey(
             scan.table(), columns.stream().map(each -> scan.columns().get(each.column())).toList());
+  }
+
+  /**
+   * Whether one of some keys over a plan's rows is a column of a plain table with few rows for each
+   * value.
+   */
+  public boolean areFewForEach(PhysicalPlan plan, List<Expr> keys) {
+    for (Expr key : keys) {
+      ColumnSource source = ColumnSource.of(plan, key);
+      if (source != null
+          && source.plan() instanceof PhysicalPlan.TableScan scan
+          && scan.table().partitioning() == null
+          && rowsOf(scan.table().tableOid()) <= FEW_ROWS_A_VALUE * values(List.of(source))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The share of all pairs of rows in which some columns are equal to some others. */

@@ -1,0 +1,65 @@
+package org.orrery.sql.exec.operator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.orrery.data.Batch;
+import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.eval.Subplans;
+import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.RowsByKey;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.KeyFilter;
+
+/**
+ * Runs a subquery once for a batch of outer rows: its plan for all keys gets their keys as {@link
+ * KeyFilter}s. Starting a join costs much more than looking up one more key.
+ */
+final class ListedKeys {
+
+  /** Fewer outer rows are served as fast one by one. */
+  private static final int ROWS_MIN = 4;
+
+  private ListedKeys() {}
+
+  /** See {@link Subplans#readListed}. */
+  static boolean read(
+      PhysicalPlan plan,
+      Vector[] keys,
+      int @Nullable [] selection,
+      int count,
+      Predicate<Batch> reader,
+      OperatorFactory factory) {
+    // A serializable transaction would count other rows as read.
+    if (count < ROWS_MIN || factory.context().snapshot().watch() != null) {
+      return false;
+    }
+    List<SqlType> types = plan.types();
+    var filters = new ArrayList<KeyFilter>();
+    for (int key = 0; key < keys.length; key++) {
+      if (KeyFilter.canList(types.get(key))) {
+        filters.add(KeyFilter.ofValues(key, types.get(key), values(keys[key], selection, count)));
+      }
+    }
+    return new FewRows(factory.context().access(), List.of()).of(plan, filters)
+        // A user's function may raise any error for a row that no outer row would reach.
+        && !Plans.hasExpression(
+            plan, each -> each instanceof Expr.Call call && call.function().runsStatements())
+        && RowsByKey.read(() -> SharedInput.alone(plan, factory, filters), reader);
+  }
+
+  private static List<Object> values(Vector column, int @Nullable [] selection, int count) {
+    var values = new ArrayList<Object>(count);
+    for (int i = 0; i < count; i++) {
+      Object value = column.get(selection == null ? i : selection[i]);
+      if (value != null) {
+        values.add(value);
+      }
+    }
+    return values;
+  }
+}
