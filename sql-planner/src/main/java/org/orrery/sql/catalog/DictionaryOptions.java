@@ -1,13 +1,20 @@
 package org.orrery.sql.catalog;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.search.Lexeme;
+import org.orrery.data.text.FoldedText;
 import org.orrery.sql.catalog.SearchDictionaryEntry.Option;
 import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
 import org.orrery.sql.function.kernel.Errors;
@@ -15,15 +22,19 @@ import org.orrery.sql.function.search.Accents;
 import org.orrery.sql.function.search.Language;
 import org.orrery.sql.function.search.SearchDictionary;
 
-/** Makes a dictionary of a template and its options. The only files are the built-in lists. */
+/** Makes a dictionary of a template and its options. */
 final class DictionaryOptions {
 
   private static final String STOP_WORDS = "StopWords";
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
+
+  private final Template template;
 
   /** The options' values, by the names that messages use. */
   private final Map<String, String> values = new HashMap<>();
 
-  private DictionaryOptions(List<Option> options, String sort, String... known) {
+  private DictionaryOptions(Template template, List<Option> options, String sort, String... known) {
+    this.template = template;
     for (Option option : options) {
       String name =
           Arrays.stream(known)
@@ -39,33 +50,87 @@ final class DictionaryOptions {
     }
   }
 
-  /** Throws {@code 22023} for an option that is wrong, {@code F0000} for an unknown file. */
-  static SearchDictionary dictionary(Template template, List<Option> options) {
+  /** Throws {@code 22023} for an option that the template does not have. */
+  static DictionaryOptions of(Template template, List<Option> options) {
     return switch (template) {
       case SIMPLE ->
-          new DictionaryOptions(options, "simple dictionary", STOP_WORDS, "Accept").simple();
-      case SNOWBALL ->
-          new DictionaryOptions(options, "Snowball", STOP_WORDS, "Language").stemming();
-      case UNACCENT -> new DictionaryOptions(options, "Unaccent", "Rules").filter();
+          new DictionaryOptions(template, options, "simple dictionary", STOP_WORDS, "Accept");
+      case SNOWBALL -> new DictionaryOptions(template, options, "Snowball", STOP_WORDS, "Language");
+      case SYNONYM ->
+          new DictionaryOptions(template, options, "synonym", "Synonyms", "CaseSensitive");
+      case UNACCENT -> new DictionaryOptions(template, options, "Unaccent", "Rules");
     };
   }
 
-  private SearchDictionary simple() {
-    return new SearchDictionary.Simple(
-        stopWords(),
-        switch (values.getOrDefault("Accept", "on").toLowerCase(Locale.ROOT)) {
-          case "on", "true", "1" -> true;
-          case "off", "false", "0" -> false;
-          default ->
-              throw OrreryException.of(SqlState.SYNTAX_ERROR, "accept requires a Boolean value");
-        });
+  /** The dictionary with what {@link #fileWords} gave; throws for a value that is wrong. */
+  SearchDictionary dictionary(Map<String, String> fileWords) {
+    Set<String> stopWords =
+        Objects.requireNonNullElse(
+            Language.stopWords(values.getOrDefault(STOP_WORDS, "")), fileWords.keySet());
+    return switch (template) {
+      case SIMPLE -> new SearchDictionary.Simple(stopWords, isOn("Accept", "on"));
+      case SNOWBALL -> stemming(stopWords);
+      case SYNONYM -> new SearchDictionary.Synonyms(fileWords, isOn("CaseSensitive", "off"));
+      case UNACCENT -> filter();
+    };
   }
 
-  private SearchDictionary stemming() {
+  /**
+   * The words of the file that the options name; none for a built-in list of stop words.
+   *
+   * @throws OrreryException {@code F0000} when there is no such file
+   */
+  Map<String, String> fileWords(Function<String, @Nullable List<String>> files) {
+    var words = new HashMap<String, String>();
+    String stopWords = values.getOrDefault(STOP_WORDS, "");
+    if (template == Template.SYNONYM) {
+      boolean keepsCase = isOn("CaseSensitive", "off");
+      for (String line : lines(files, "synonym", required("Synonyms"), "syn")) {
+        String[] parts = BLANKS.split(keepsCase ? line : FoldedText.of(line), 3);
+        if (parts.length > 1) {
+          words.putIfAbsent(parts[0], checked(parts[1]));
+        }
+      }
+    } else if (!stopWords.isEmpty() && Language.stopWords(stopWords) == null) {
+      for (String line : lines(files, "stop-word", stopWords, "stop")) {
+        words.put(BLANKS.split(FoldedText.of(line), 2)[0], SearchDictionary.STOP);
+      }
+    }
+    return words;
+  }
+
+  /** A longer word would make documents whose text cannot be read again. */
+  private static String checked(String synonym) {
+    if (synonym.getBytes(StandardCharsets.UTF_8).length > Lexeme.WORD_BYTES_MAX) {
+      throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "word is too long to be indexed");
+    }
+    return synonym;
+  }
+
+  private static List<String> lines(
+      Function<String, @Nullable List<String>> files, String sort, String name, String extension) {
+    List<String> lines = isFileName(name) ? files.apply(name + "." + extension) : null;
+    if (lines == null) {
+      throw noFile(sort, name, extension);
+    }
+    return lines.stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
+  }
+
+  private boolean isOn(String name, String otherwise) {
+    return switch (values.getOrDefault(name, otherwise).toLowerCase(Locale.ROOT)) {
+      case "on", "true", "1" -> true;
+      case "off", "false", "0" -> false;
+      default ->
+          throw OrreryException.of(
+              SqlState.SYNTAX_ERROR, "%s requires a Boolean value", name.toLowerCase(Locale.ROOT));
+    };
+  }
+
+  private SearchDictionary stemming(Set<String> stopWords) {
     String name = required("Language");
     for (Language language : Language.values()) {
       if (language.configuration().equalsIgnoreCase(name)) {
-        return new SearchDictionary.Stemming(language, stopWords());
+        return new SearchDictionary.Stemming(language, stopWords);
       }
     }
     throw OrreryException.of(
@@ -89,17 +154,13 @@ final class DictionaryOptions {
     return value;
   }
 
-  private Set<String> stopWords() {
-    String name = values.getOrDefault(STOP_WORDS, "");
-    Set<String> words = name.isEmpty() ? Set.of() : Language.stopWords(name);
-    if (words == null) {
-      throw noFile("stop-word", name, "stop");
-    }
-    return words;
+  /** Any role may name a file, so a name must not lead out of the directory. */
+  private static boolean isFileName(String name) {
+    return name.matches("[a-z0-9_]*");
   }
 
   private static OrreryException noFile(String sort, String name, String extension) {
-    return name.matches("[a-z0-9_]*")
+    return isFileName(name)
         ? OrreryException.of(
             SqlState.CONFIG_FILE_ERROR,
             "could not open %s file \"%s.%s\": No such file or directory",

@@ -2,7 +2,10 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.search.Language;
 import org.orrery.sql.function.search.SearchDictionary;
 import org.orrery.sql.function.search.StandardSearch;
@@ -11,6 +14,8 @@ import org.orrery.sql.function.search.StandardSearch;
  * A text search dictionary: a template with options.
  *
  * @param ownTemplateOid a user's template with the functions of {@code template}; 0 for none
+ * @param fileWords the words of the file that its options name, as they were when the dictionary
+ *     was last defined; each with its synonym, or with an empty text for a stop word
  */
 public record SearchDictionaryEntry(
     int oid,
@@ -19,7 +24,8 @@ public record SearchDictionaryEntry(
     int ownerOid,
     Template template,
     int ownTemplateOid,
-    List<Option> options)
+    List<Option> options,
+    Map<String, String> fileWords)
     implements TextObjectEntry {
 
   /** OID of the dictionary that the extension {@code unaccent} brings. */
@@ -30,12 +36,14 @@ public record SearchDictionaryEntry(
 
   public SearchDictionaryEntry {
     options = List.copyOf(options);
+    fileWords = Map.copyOf(fileWords);
   }
 
   /** The kinds of dictionaries. */
   public enum Template {
     SIMPLE(3727),
     SNOWBALL(13_150),
+    SYNONYM(3730),
     /** The template of the extension {@code unaccent}. */
     UNACCENT(AvailableExtension.UNACCENT.oidFirst() + 90);
 
@@ -75,13 +83,19 @@ public record SearchDictionaryEntry(
   @Override
   public SearchDictionaryEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
     return new SearchDictionaryEntry(
-        oid, newSchemaOid, newName, newOwnerOid, template, ownTemplateOid, options);
+        oid, newSchemaOid, newName, newOwnerOid, template, ownTemplateOid, options, fileWords);
   }
 
-  /** A copy with other options. */
-  public SearchDictionaryEntry withOptions(List<Option> newOptions) {
+  /**
+   * A copy with other options, and with the words that their file has now.
+   *
+   * @param files gives the lines of a file by its name; null when there is no such file
+   */
+  public SearchDictionaryEntry withOptions(
+      List<Option> newOptions, Function<String, @Nullable List<String>> files) {
+    Map<String, String> words = DictionaryOptions.of(template, newOptions).fileWords(files);
     return new SearchDictionaryEntry(
-        oid, schemaOid, name, ownerOid, template, ownTemplateOid, newOptions);
+        oid, schemaOid, name, ownerOid, template, ownTemplateOid, newOptions, words);
   }
 
   /** {@code pg_ts_dict.dicttemplate}. */
@@ -96,7 +110,7 @@ public record SearchDictionaryEntry(
 
   /** The dictionary at work; throws when its options are wrong. */
   public SearchDictionary dictionary() {
-    return DictionaryOptions.dictionary(template, options);
+    return DictionaryOptions.of(template, options).dictionary(fileWords);
   }
 
   @Override
@@ -117,7 +131,8 @@ public record SearchDictionaryEntry(
                 SystemSchemas.POSTGRES_ROLE,
                 Template.UNACCENT,
                 0,
-                List.of(new Option("rules", name))));
+                List.of(new Option("rules", name)),
+                Map.of()));
   }
 
   static List<SearchDictionaryEntry> builtIn() {
@@ -131,7 +146,8 @@ public record SearchDictionaryEntry(
                     SystemSchemas.POSTGRES_ROLE,
                     each.language() == null ? Template.SIMPLE : Template.SNOWBALL,
                     0,
-                    options(each)))
+                    options(each),
+                    Map.of()))
         .toList();
   }
 

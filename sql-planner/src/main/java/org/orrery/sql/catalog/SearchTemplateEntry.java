@@ -29,7 +29,7 @@ public record SearchTemplateEntry(
   }
 
   static List<SearchTemplateEntry> builtIn() {
-    return Stream.of(Template.SIMPLE, Template.SNOWBALL)
+    return Stream.of(Template.SIMPLE, Template.SYNONYM, Template.SNOWBALL)
         .map(each -> of(each, SystemSchemas.PG_CATALOG))
         .toList();
   }

@@ -278,30 +278,34 @@ final class TextObjectCommands {
     if (ownTemplateOid != 0) {
       needed.add(template);
     }
-    return checked(
+    return defined(
         new SearchDictionaryEntry(
-            named.newOid(), 0, "", 0, template.functions(), ownTemplateOid, options));
+            named.newOid(), 0, "", 0, template.functions(), ownTemplateOid, List.of(), Map.of()),
+        options);
   }
 
-  private SearchDictionaryEntry checked(SearchDictionaryEntry entry) {
+  /** A dictionary with new options, which are checked, and with the words of their file. */
+  private SearchDictionaryEntry defined(
+      SearchDictionaryEntry entry, List<SearchDictionaryEntry.Option> options) {
     SearchTemplateEntry template =
         TextObjects.TEMPLATES.find(session.catalog(), entry.templateOid());
-    if (template != null && !template.hasInit() && !entry.options().isEmpty()) {
+    if (template != null && !template.hasInit() && !options.isEmpty()) {
       throw OrreryException.of(
           SqlState.SYNTAX_ERROR,
           "text search template \"%s\" does not accept options",
           template.name());
     }
-    var _ = entry.dictionary();
-    return entry;
+    SearchDictionaryEntry defined =
+        entry.withOptions(options, name -> DictionaryFiles.lines(session, name));
+    var _ = defined.dictionary();
+    return defined;
   }
 
   private SearchTemplateEntry template(List<String> name) {
     if (TextObjects.TEMPLATES.find(session.catalog(), session.searchPath(), name) == null
-        && Set.of("synonym", "ispell", "thesaurus").contains(name.getLast())) {
+        && Set.of("ispell", "thesaurus").contains(name.getLast())) {
       throw OrreryException.notSupported(
-              "text search template \"%s\" is not supported", name.getLast())
-          .withDetail("The server reads no dictionary files.");
+          "text search template \"%s\" is not supported", name.getLast());
     }
     return existing(TextObjects.TEMPLATES, name);
   }
@@ -315,7 +319,7 @@ final class TextObjectCommands {
         options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
     }
-    named.put(checked(entry.withOptions(options)));
+    named.put(defined(entry, options));
   }
 
   private SearchConfigurationEntry configuration(List<Option> options, List<CatalogEntry> needed) {

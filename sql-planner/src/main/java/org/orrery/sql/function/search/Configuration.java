@@ -15,6 +15,9 @@ public record Configuration(Map<Token.Kind, List<Step>> mappings) {
   /** A dictionary and its OID. */
   public record Step(int oid, SearchDictionary dictionary) {}
 
+  /** A word; in a query, a prefix also finds the words that begin with it. */
+  record Found(String word, boolean isPrefix) {}
+
   List<Step> stepsOf(Token.Kind kind) {
     return mappings.getOrDefault(kind, List.of());
   }
@@ -23,12 +26,12 @@ public record Configuration(Map<Token.Kind, List<Step>> mappings) {
    * The word that a token stands for. A stop word is {@link SearchDictionary#STOP} and has a
    * position; null stands for a token that no dictionary knows, which has none.
    */
-  @Nullable String word(Token token) {
+  @Nullable Found find(Token token) {
     String text = token.text();
     for (Step step : stepsOf(token.kind())) {
       String word = step.dictionary.lexize(text);
       if (word != null && !(step.dictionary instanceof SearchDictionary.Filter)) {
-        return word;
+        return new Found(word, step.dictionary.givesPrefix(text));
       }
       text = word == null ? text : word;
     }

@@ -55,12 +55,12 @@ record Documents(EvaluationContext context, Configuration configuration) {
   }
 
   /** The words of a text by position, with its stop words. */
-  private List<String> words(String text) {
-    var words = new ArrayList<String>();
+  private List<Configuration.Found> words(String text) {
+    var words = new ArrayList<Configuration.Found>();
     for (Token token : tokens(text)) {
-      String word = configuration.word(token);
-      if (word != null) {
-        words.add(word);
+      Configuration.Found found = configuration.find(token);
+      if (found != null) {
+        words.add(found);
       }
     }
     return words;
@@ -76,7 +76,8 @@ record Documents(EvaluationContext context, Configuration configuration) {
     int position = 0;
     for (String text : texts) {
       boolean hasWords = false;
-      for (String word : words(text)) {
+      for (Configuration.Found found : words(text)) {
+        String word = found.word();
         position++;
         if (!word.equals(SearchDictionary.STOP)) {
           builder.add(word, List.of(Position.of(position, 0)));
@@ -161,10 +162,11 @@ record Documents(EvaluationContext context, Configuration configuration) {
   private QueryPart joined(Word written, Operator operator) {
     TsQuery.Node all = null;
     int distance = 0;
-    for (String word : words(written.word())) {
+    for (Configuration.Found found : words(written.word())) {
+      String word = found.word();
       distance += operator == Operator.PHRASE ? 1 : 0;
       if (!word.equals(SearchDictionary.STOP)) {
-        var node = new Word(word, written.weights(), written.isPrefix());
+        var node = new Word(word, written.weights(), written.isPrefix() || found.isPrefix());
         all = TsQuery.join(operator, all, node, distance);
         distance = 0;
       }

@@ -112,7 +112,8 @@ final class Headline {
     List<Word> wanted = query.words();
     int position = 0;
     for (Token token : documents.tokens(text)) {
-      String word = documents.configuration().word(token);
+      Configuration.Found found = documents.configuration().find(token);
+      String word = found == null ? null : found.word();
       position += word == null ? 0 : 1;
       int first = items.size();
       for (Word each : wanted) {

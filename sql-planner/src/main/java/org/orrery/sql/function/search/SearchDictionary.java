@@ -1,5 +1,6 @@
 package org.orrery.sql.function.search;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,33 @@ public sealed interface SearchDictionary {
 
   /** The word of a token; {@link #STOP} for a stop word, null for a token that it does not know. */
   @Nullable String lexize(String token);
+
+  /** Whether, in a query, the word of a token also finds the words that begin with it. */
+  default boolean givesPrefix(String token) {
+    return false;
+  }
+
+  /** Replaces the words that it knows. A synonym that ends in a star is a prefix. */
+  record Synonyms(Map<String, String> synonyms, boolean isCaseSensitive)
+      implements SearchDictionary {
+    @Override
+    public @Nullable String lexize(String token) {
+      String synonym = written(token);
+      return synonym != null && synonym.endsWith("*")
+          ? synonym.substring(0, synonym.length() - 1)
+          : synonym;
+    }
+
+    @Override
+    public boolean givesPrefix(String token) {
+      String synonym = written(token);
+      return synonym != null && synonym.endsWith("*");
+    }
+
+    private @Nullable String written(String token) {
+      return synonyms.get(isCaseSensitive ? token : FoldedText.of(token));
+    }
+  }
 
   /** Makes letters small, and drops stop words; passes other words on unless it accepts them. */
   record Simple(Set<String> stopWords, boolean accepts) implements SearchDictionary {
