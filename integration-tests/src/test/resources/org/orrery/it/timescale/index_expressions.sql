@@ -1,4 +1,4 @@
--- A row that an index's expression fails for is refused, although no hypertable keeps the values.
+-- A row that an index's expression fails for is refused, also where a hypertable does not keep the values.
 
 CREATE TABLE events (t int NOT NULL, kind text, body jsonb) WITH (tsdb.hypertable, tsdb.partition_column = 't');
 INSERT INTO events VALUES (1, 'number', '{"v": "1"}'), (2, 'word', '{"v": "one"}');
@@ -23,3 +23,18 @@ CREATE INDEX ON events (lower(kind));
 SELECT count(*) FROM before WHERE chunk IN (SELECT show_chunks('events')::oid);
 --> (count int8)
 --> 1
+
+-- An index that is older than the rows keeps their values, through all changes.
+CREATE TABLE logs (t int NOT NULL, name text, n int) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 3000);
+CREATE INDEX ON logs (lower(name), t DESC);
+INSERT INTO logs SELECT g, 'Name' || g % 500, g FROM generate_series(1, 5000) g;
+--> 5000 rows
+SELECT count(compress_chunk(c)) FROM show_chunks('logs') c;
+--> (count int8)
+--> 2
+UPDATE logs SET name = 'NAME7' WHERE t = 4999;
+--> 1 rows
+ALTER TABLE logs ADD COLUMN note text DEFAULT 'none';
+SELECT count(*), (SELECT n FROM logs WHERE lower(name) = 'name7' ORDER BY t DESC LIMIT 1) FROM logs WHERE lower(name) = 'name7';
+--> (count int8, n int4)
+--> 11 | 4999

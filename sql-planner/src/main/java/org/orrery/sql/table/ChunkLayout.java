@@ -56,6 +56,10 @@ public final class ChunkLayout {
             : VisibleChunks.of(catalog, tables, snapshot, table));
   }
 
+  public boolean isEmpty() {
+    return chunks.isEmpty();
+  }
+
   /** Makes the chunks in the new storage of a table that the session's catalog has now. */
   public void restore(TransactionAccess session, TableEntry moved) {
     if (!chunks.isEmpty()) {

@@ -41,6 +41,7 @@ import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.ChunkLayout;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
@@ -58,11 +59,6 @@ public final class IndexCommands {
 
   /** Tells these locks from those that applications ask for. */
   private static final int LOCK_FORM = 4;
-
-  /**
-   * A larger hypertable is not rewritten for look-ups: its readers and writers would wait too long.
-   */
-  private static final int REWRITTEN_ROWS_MAX = 10_000_000;
 
   private final SessionAccess session;
 
@@ -368,12 +364,11 @@ public final class IndexCommands {
     return type == BuiltinTypes.CITEXT;
   }
 
-  /** Whether rows are to be found by an expression. */
+  /** Whether rows are to be found by an expression. No chunk is rewritten for that. */
   private boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
     return type != null
-        && (table.hypertable() == null
-            || session.tables().rowsEstimate(table.storageId()) <= REWRITTEN_ROWS_MAX)
+        && (key.storedAs() != 0 || ChunkLayout.of(session, table).isEmpty())
         && (index.method().equals(IndexEntry.BTREE)
             ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
             : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
