@@ -48,6 +48,8 @@
     <fault.points>500</fault.points>
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
+    <!-- Whether PostgreSQL checks again the recorded scripts that it has confirmed. -->
+    <it.confirm>false</it.confirm>
     <!-- The third of the integration tests that runs a second time, through a follower. -->
     <it.follower>ApplicationsIT,CatalogIT,CopyTargetsIT,DumpIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,SequencesIT,TransactionsIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,ErrorsIT,ExplainIT,GrafanaIT,HypertableIT,JobsIT,JoinPlansIT,LogInSettingsIT,NumbersIT,SerializableIT</it.follower>
     <!-- How often model checks run; each has a default of its own. -->
@@ -411,6 +413,9 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
+              <!-- As fast as with the optimizing compiler, and leaves a processor to another module. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -507,7 +512,8 @@
   </build>
 
   <profiles>
-    <!-- The static gates are on unless -Dquick is given: `./mvnw -Dquick …` is for the edit-compile loop only. -->
+    <!-- The static gates are on unless -Dquick is given: `./mvnw -Dquick …` is for the edit-compile loop,
+         and for the tests of .ci/run, which runs the gates beside them. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -615,9 +621,6 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF</arg>
-                <!-- As fast as with the optimizing compiler, and leaves a processor to another module. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseParallelGC</arg>
                 <arg>-J-Xms1g</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
@@ -664,6 +667,7 @@
         <fault.points>10000</fault.points>
         <it.queries>20000</it.queries>
         <it.flights.step>1</it.flights.step>
+        <it.confirm>true</it.confirm>
         <it.follower>*IT</it.follower>
         <model.flags>-Dorrery.node.seeds=1000 -Dorrery.log.rounds=3000 -Dorrery.cluster.seeds=10000</model.flags>
       </properties>

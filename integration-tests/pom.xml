@@ -122,6 +122,7 @@
             <orrery.it.kills>${it.kills}</orrery.it.kills>
             <orrery.it.big.rows>${it.big.rows}</orrery.it.big.rows>
             <orrery.it.mixed.seconds>${it.mixed.seconds}</orrery.it.mixed.seconds>
+            <orrery.it.confirm>${it.confirm}</orrery.it.confirm>
             <orrery.it.queries>${it.queries}</orrery.it.queries>
             <orrery.it.flights.step>${it.flights.step}</orrery.it.flights.step>
           </systemPropertyVariables>

@@ -15,6 +15,8 @@ import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RecordedScript;
 import org.orrery.it.harness.SqlFile;
 import org.orrery.it.harness.Subject;
+import java.util.function.Predicate;
+import org.orrery.it.harness.ConfirmedScripts;
 
 /**
  * Scripts whose statements, run in order, answer as PostgreSQL 15's do: rows, counts, errors with
@@ -22,16 +24,19 @@ import org.orrery.it.harness.Subject;
  * own, and works in a schema of its name.
  *
  * <p>{@code -Dorrery.it.write=true} records the answers anew; {@code -Dorrery.it.scripts=REGEX}
- * chooses scripts by name.
+ * chooses scripts by name. PostgreSQL checks the records that are not among the {@link ConfirmedScripts};
+ * with {@code -Dit.confirm=true} it checks all, and they join that list.
  */
 class ScriptsIT {
 
   private static final boolean RECORDS = Boolean.getBoolean("orrery.it.write");
+  private static final boolean CONFIRMS = Boolean.getBoolean("orrery.it.confirm");
 
   @TestFactory
   Stream<DynamicTest> scriptsAnswerAsRecorded() {
     Assumptions.assumeFalse(RECORDS, "skipped: the answers are being recorded");
     return tests(
+        _ -> true,
         name -> {
           try (Subject subject = Subject.share()) {
             try (Connection orrery = subject.connectSimply()) {
@@ -46,7 +51,9 @@ class ScriptsIT {
   @TestFactory
   Stream<DynamicTest> postgresAnswersAsRecorded() {
     Oracle oracle = Oracle.require();
+    var confirmed = new ConfirmedScripts();
     return tests(
+        name -> RECORDS || CONFIRMS || !confirmed.has(name),
         name -> {
           String database = oracle.createDatabase();
           try (Connection postgres = oracle.connect(database)) {
@@ -55,6 +62,9 @@ class ScriptsIT {
               script.record(postgres);
             } else {
               assertThat(script.differencesOfPostgres(postgres)).as(name).isEmpty();
+              if (CONFIRMS) {
+                confirmed.add(name);
+              }
             }
           } finally {
             oracle.dropDatabase(database);
@@ -62,8 +72,8 @@ class ScriptsIT {
         });
   }
 
-  private static Stream<DynamicTest> tests(ThrowingConsumer<String> test) {
-    return DynamicTest.stream(SqlFile.chosen("scripts"), name -> name, test);
+  private static Stream<DynamicTest> tests(Predicate<String> isWanted, ThrowingConsumer<String> test) {
+    return DynamicTest.stream(SqlFile.chosen("scripts").filter(isWanted), name -> name, test);
   }
 
   /** Makes the schema of a script, and lets a session work in it. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordedScript {
 
-  private static final Path SOURCES = Path.of("src/test/resources/org/orrery/it");
+  static final Path SOURCES = Path.of("src/test/resources/org/orrery/it");
 
   /** A longer result is recorded by its first rows, its length and a checksum. */
   private static final int ROWS_MAX = 100;
