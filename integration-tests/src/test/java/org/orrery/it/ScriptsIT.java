@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.orrery.it.harness.ConfirmedScripts;
 import org.orrery.it.harness.Oracle;
 import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RecordedScript;
 import org.orrery.it.harness.SqlFile;
 import org.orrery.it.harness.Subject;
-import java.util.function.Predicate;
-import org.orrery.it.harness.ConfirmedScripts;
 
 /**
  * Scripts whose statements, run in order, answer as PostgreSQL 15's do: rows, counts, errors with
@@ -24,8 +24,8 @@ import org.orrery.it.harness.ConfirmedScripts;
  * own, and works in a schema of its name.
  *
  * <p>{@code -Dorrery.it.write=true} records the answers anew; {@code -Dorrery.it.scripts=REGEX}
- * chooses scripts by name. PostgreSQL checks the records that are not among the {@link ConfirmedScripts};
- * with {@code -Dit.confirm=true} it checks all, and they join that list.
+ * chooses scripts by name. PostgreSQL checks the records that are not among the {@link
+ * ConfirmedScripts}; with {@code -Dit.confirm=true} it checks all, and they join that list.
  */
 class ScriptsIT {
 
@@ -72,7 +72,8 @@ class ScriptsIT {
         });
   }
 
-  private static Stream<DynamicTest> tests(Predicate<String> isWanted, ThrowingConsumer<String> test) {
+  private static Stream<DynamicTest> tests(
+      Predicate<String> isWanted, ThrowingConsumer<String> test) {
     return DynamicTest.stream(SqlFile.chosen("scripts").filter(isWanted), name -> name, test);
   }
 

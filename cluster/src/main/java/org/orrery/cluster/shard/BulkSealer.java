@@ -174,9 +174,9 @@ public final class BulkSealer {
         var bulk =
             new NewPending.Bulk(
                 transactionId, sub, index, segment.file(), segment.rows(), segment.lastOrdinals());
-        ChunkState state = Objects.requireNonNull(entry.chunk.prepareStaged(bulk, index));
+        ChunkState state = Objects.requireNonNull(entry.chunk.upkeep().prepareStaged(bulk, index));
         manifest.put(state);
-        entry.chunk.publishStaged(bulk, state);
+        entry.chunk.upkeep().publishStaged(bulk, state);
         entry.isDurable(index);
         shard.changed(entry);
       } finally {

@@ -145,7 +145,7 @@ public final class DataShard implements LogStateMachine {
     try {
       // Only now are both the old and the present row ids known.
       held.forEach((transactionId, rows) -> recoveredRows.put(transactionId, renamed(rows)));
-      chunks.values().forEach(each -> each.chunk.finishReplay());
+      chunks.values().forEach(each -> each.chunk.upkeep().finishReplay());
       isReplayed = true;
     } finally {
       lock.unlock();

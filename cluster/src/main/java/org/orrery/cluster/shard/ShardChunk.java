@@ -103,7 +103,7 @@ final class ShardChunk {
 
   /** Takes the active hot table out, if it has rows. */
   void rotate(long index) {
-    FrozenHot table = chunk.rotate(index);
+    FrozenHot table = chunk.upkeep().rotate(index);
     if (table != null) {
       frozen.addLast(new Frozen(table, countedBytes));
       countedBytes = 0;

@@ -82,7 +82,8 @@ public final class ShardCompactor {
       shard.lock.lock();
       try {
         if (shard.isPresent(entry) && canMerge(entry)) {
-          MergeInput input = entry.chunk.planMerge(limitsOf(entry, segmentsMax), isQuiet(entry));
+          MergeInput input =
+              entry.chunk.upkeep().planMerge(limitsOf(entry, segmentsMax), isQuiet(entry));
           if (input != null) {
             attention.add(entry);
             attention.restart();
@@ -108,7 +109,7 @@ public final class ShardCompactor {
       MergeInput input =
           entry == null || !canMerge(entry)
               ? null
-              : entry.chunk.planFullMerge(limitsOf(entry, limits.segmentsMax()));
+              : entry.chunk.upkeep().planFullMerge(limitsOf(entry, limits.segmentsMax()));
       return entry == null || input == null ? null : new Merge(entry, input, clock.nanos());
     } finally {
       shard.lock.unlock();
@@ -228,7 +229,7 @@ public final class ShardCompactor {
         return;
       }
       index = shard.appliedIndex();
-      state = entry.chunk.prepareMerge(merged, index);
+      state = entry.chunk.upkeep().prepareMerge(merged, index);
     } finally {
       shard.lock.unlock();
     }
@@ -236,7 +237,7 @@ public final class ShardCompactor {
     shard.lock.lock();
     try {
       // A chunk that was dropped meanwhile is retired: it takes the segment along.
-      entry.chunk.publishMerge(merged, state, oracle::last);
+      entry.chunk.upkeep().publishMerge(merged, state, oracle::last);
       entry.isDurable(index);
       shard.changed(entry);
     } finally {

@@ -151,7 +151,7 @@ public final class ShardSealer {
           ? Frozen.NONE
           : new Frozen(
               entry.frozen.stream().map(ShardChunk.Frozen::table).toList(),
-              entry.chunk.frozenStaged());
+              entry.chunk.upkeep().frozenStaged());
     } finally {
       shard.lock.unlock();
     }
@@ -186,7 +186,7 @@ public final class ShardSealer {
     shard.lock.lock();
     try {
       if (shard.isPresent(entry)) {
-        entry.chunk.freezeStaged(shard.appliedIndex(), wanted);
+        entry.chunk.upkeep().freezeStaged(shard.appliedIndex(), wanted);
         if (hasFullTable(entry, wanted)) {
           entry.rotate(shard.appliedIndex());
         }
@@ -276,7 +276,7 @@ public final class ShardSealer {
   public void retireRowIds() {
     List<ShardChunk> changed = attention.changed();
     List<ShardChunk> retired =
-        changed.stream().filter(entry -> entry.chunk.hasRetiredIds()).toList();
+        changed.stream().filter(entry -> entry.chunk.upkeep().hasRetiredIds()).toList();
     for (int from = 0; from < retired.size(); from += GROUP_MAX) {
       checkpoint(retired.subList(from, Math.min(retired.size(), from + GROUP_MAX)));
     }
@@ -288,7 +288,7 @@ public final class ShardSealer {
     shard.lock.lock();
     try {
       boolean isSettled =
-          !isFull(entry) && !entry.chunk.hasAnyIntents() && !entry.chunk.hasFormerIds();
+          !isFull(entry) && !entry.chunk.hasAnyIntents() && !entry.chunk.upkeep().hasFormerIds();
       if (isSettled || !shard.isPresent(entry)) {
         attention.remove(entry);
       }
@@ -305,8 +305,8 @@ public final class ShardSealer {
       if (!shard.isPresent(entry)) {
         return false;
       }
-      entry.chunk.freezeStaged(shard.appliedIndex(), wanted);
-      parts = entry.chunk.frozenStaged();
+      entry.chunk.upkeep().freezeStaged(shard.appliedIndex(), wanted);
+      parts = entry.chunk.upkeep().frozenStaged();
     } finally {
       shard.lock.unlock();
     }
@@ -331,12 +331,13 @@ public final class ShardSealer {
         .orElse(null);
   }
 
-  /** Holds the lock while it writes the manifest: see {@link Chunk#prepareStaged}. */
+  /** Holds the lock while it writes the manifest: see {@code ChunkUpkeep.prepareStaged}. */
   private void publish(ShardChunk entry, SealedStaged sealed) {
     shard.lock.lock();
     try {
       long index = shard.appliedIndex();
-      ChunkState state = shard.isPresent(entry) ? entry.chunk.prepareStaged(sealed, index) : null;
+      ChunkState state =
+          shard.isPresent(entry) ? entry.chunk.upkeep().prepareStaged(sealed, index) : null;
       if (state == null || !sealed.publishBy(() -> publish(entry.chunk, sealed, state))) {
         sealed.rows().discard();
         return;
@@ -351,7 +352,7 @@ public final class ShardSealer {
 
   private void publish(Chunk chunk, SealedStaged sealed, ChunkState state) {
     manifest.put(state);
-    chunk.publishStaged(sealed, state);
+    chunk.upkeep().publishStaged(sealed, state);
   }
 
   /** Seals chunks in groups: what they wait for the disk is shared. */
@@ -442,7 +443,7 @@ public final class ShardSealer {
       written.forEach(
           (entry, segment) -> {
             if (shard.isPresent(entry)) {
-              states.add(entry.chunk.prepareSeal(segment, index));
+              states.add(entry.chunk.upkeep().prepareSeal(segment, index));
               sealed.put(entry, segment);
             } else {
               release(segment);
@@ -467,7 +468,7 @@ public final class ShardSealer {
 
   private void publish(ShardChunk entry, SealedHot segment, long index) {
     // A chunk that was dropped meanwhile is retired: it takes the segment along.
-    entry.chunk.publishSegment(segment, oracle::last);
+    entry.chunk.upkeep().publishSegment(segment, oracle::last);
     if (shard.isPresent(entry)) {
       entry.published();
       entry.isDurable(index);
@@ -495,8 +496,8 @@ public final class ShardSealer {
       index = shard.appliedIndex();
       for (ShardChunk entry : entries) {
         if (shard.isPresent(entry)) {
-          ChunkState state = entry.chunk.checkpoint(index);
-          checkpoints.add(new Checkpoint(entry, state, entry.chunk.dropped()));
+          ChunkState state = entry.chunk.upkeep().checkpoint(index);
+          checkpoints.add(new Checkpoint(entry, state, entry.chunk.upkeep().dropped()));
         }
       }
     } finally {
@@ -506,8 +507,8 @@ public final class ShardSealer {
     shard.lock.lock();
     try {
       for (Checkpoint each : checkpoints) {
-        each.entry.chunk.checkpointed(each.state);
-        each.entry.chunk.removeDropped(each.dropped);
+        each.entry.chunk.upkeep().checkpointed(each.state);
+        each.entry.chunk.upkeep().removeDropped(each.dropped);
         each.entry.isDurable(index);
       }
     } finally {

@@ -11,7 +11,8 @@ import java.util.zip.CRC32;
 
 /**
  * The scripts whose records PostgreSQL has confirmed, each with a checksum of its text and of the
- * prelude. A build asks PostgreSQL only about the others, since it would answer these the same again.
+ * prelude. A build asks PostgreSQL only about the others, since it would answer these the same
+ * again.
  */
 public final class ConfirmedScripts {
 

@@ -30,7 +30,7 @@ public record BulkRows(
       Chunk chunk, long transactionId, long index, List<HotRows.Body> bodies, long decodedBytes) {
     return new BulkRows(
         chunk.info().chunkId(),
-        chunk.takeContainer(),
+        chunk.upkeep().takeContainer(),
         transactionId,
         chunk.schema(),
         index,

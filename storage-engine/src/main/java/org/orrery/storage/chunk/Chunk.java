@@ -1,15 +1,9 @@
 package org.orrery.storage.chunk;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ChunkInfo;
@@ -25,59 +19,40 @@ import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentOpener;
-import org.orrery.storage.chunk.container.SegmentView;
-import org.orrery.storage.chunk.row.Translation;
 import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
 import org.orrery.storage.chunk.scan.RowFetch;
 import org.orrery.storage.chunk.scan.RowLookup;
-import org.orrery.storage.chunk.seal.CompactionLimits;
-import org.orrery.storage.chunk.seal.CompactionPolicy;
-import org.orrery.storage.chunk.seal.FrozenHot;
-import org.orrery.storage.chunk.seal.FrozenStaged;
-import org.orrery.storage.chunk.seal.MergeInput;
-import org.orrery.storage.chunk.seal.MergedSegments;
-import org.orrery.storage.chunk.seal.NewPending;
-import org.orrery.storage.chunk.seal.SealedHot;
 import org.orrery.storage.chunk.seal.Sealing;
-import org.orrery.storage.chunk.seal.ToSeal;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.mvcc.GcHorizon;
 import org.orrery.storage.mvcc.StagedDeletes;
 import org.orrery.storage.mvcc.StagedRows;
 
 /**
- * The rows of one chunk. Methods named {@code apply…} and methods that seal run on the shard's
- * apply thread, in log order; all others on any thread, against the version published last.
+ * The rows of one chunk. Methods named {@code apply…} run on the shard's apply thread, in log
+ * order; all others on any thread, against the version published last.
  *
  * <p>Each apply method takes the index of its log entry. An entry may call several. On replay after
  * a restart all entries from {@link #minReplayIndex()} on are applied again: what the recovered
  * segments and delete sets hold already is skipped by index, intents are always staged again, and
  * the resolution of a transaction that the segments hold just drops its intents.
  *
- * <p>Sealing: {@link #rotate}, then {@code Sealer.seal} on another thread, {@link #prepareSeal},
- * write that state to the manifest, {@link #publishSegment}. In this order a row's new id is
- * durable before anyone can learn it. Chunks are sealed oldest hot table first. Compaction goes the
- * same way: {@link #planMerge}, {@code Compactor.merge} on another thread, {@link #prepareMerge},
- * manifest, {@link #publishMerge}.
+ * <p>{@link ChunkUpkeep} moves the rows into segments.
  */
 public final class Chunk implements AutoCloseable {
 
   private final ChunkInfo info;
   private final GcHorizon horizon;
-  private final Deque<FrozenHot> frozen = new ArrayDeque<>(1);
   private final PendingRows pending = new PendingRows();
   private volatile ChunkVersion version;
-  private final Coverage coverage;
+  private final ReplayBounds replay;
   private volatile long firstCsn = Long.MAX_VALUE;
   private volatile long rowCount;
   private volatile long hotBytes;
   private final IndexNeeds indexes = new IndexNeeds();
 
-  /** Whether the manifest has maps of row ids from before the last restart. */
-  private volatile boolean hasRecoveredMaps;
-
-  private int nextContainer = 1;
+  private final ChunkUpkeep upkeep;
 
   /**
    * A new, empty chunk.
@@ -87,19 +62,19 @@ public final class Chunk implements AutoCloseable {
   public Chunk(ChunkInfo info, TableSchema schema, GcHorizon horizon, long index) {
     this.info = info;
     this.horizon = horizon;
-    this.coverage = new Coverage(index);
+    this.replay = new ReplayBounds(index);
     this.version = ChunkVersion.empty(schema, 0);
+    this.upkeep = new ChunkUpkeep(this, horizon, replay, pending, indexes, 1);
   }
 
   private Chunk(ChunkState state, GcHorizon horizon, SegmentOpener opener) {
     this.info = state.info();
     this.horizon = horizon;
-    this.coverage = new Coverage(state);
-    this.nextContainer = state.nextContainer();
+    this.replay = new ReplayBounds(state);
     this.firstCsn = state.firstCsn();
     HotView active = HotView.empty(state.schema(), state.sealedArrivals());
     this.version = Sealing.recovered(state, active, opener);
-    this.hasRecoveredMaps = version.translations().length > 0;
+    this.upkeep = new ChunkUpkeep(this, horizon, replay, pending, indexes, state.nextContainer());
     for (ChunkState.Intents each : state.intents()) {
       if (each.endIndex() != ChunkState.Intents.OPEN) {
         pending.ended(version.begunBy(each.transactionId()), each.endIndex());
@@ -112,7 +87,7 @@ public final class Chunk implements AutoCloseable {
 
   /**
    * A chunk as the manifest has it. Apply the log from {@link #minReplayIndex()} on, then call
-   * {@link #finishReplay}.
+   * {@link ChunkUpkeep#finishReplay}.
    *
    * @throws OrreryException {@code XX001} when former row ids are missing or damaged
    */
@@ -138,9 +113,7 @@ public final class Chunk implements AutoCloseable {
    */
   public boolean isSealed(long index, long transactionId) {
     return index
-        <= (transactionId == 0
-            ? coverage.rowsIndex()
-            : version.begunBy(transactionId).sealedIndex());
+        <= (transactionId == 0 ? replay.rowsIndex() : version.begunBy(transactionId).sealedIndex());
   }
 
   /** Adds committed rows: the selected rows of a batch of {@link #schema()}. */
@@ -188,7 +161,7 @@ public final class Chunk implements AutoCloseable {
   /** Stages deletions, also of rows that the transaction itself has staged. */
   public void applyStageDelete(long index, long transactionId, int sub, long[] rowIds) {
     StagedRows staged = version.begunBy(transactionId);
-    long[] names = coverage.presentIds(version, info.chunkId(), index, rowIds, staged.sealedRows());
+    long[] names = replay.presentIds(version, info.chunkId(), index, rowIds, staged.sealedRows());
     version = version.with(staged.withDeletes(sub, index, names));
   }
 
@@ -208,7 +181,7 @@ public final class Chunk implements AutoCloseable {
     }
     pending.ended(staged, index);
     ChunkVersion next = version.without(transactionId);
-    if (index <= coverage.rowsIndex()) {
+    if (index <= replay.rowsIndex()) {
       version = next;
       return;
     }
@@ -276,265 +249,27 @@ public final class Chunk implements AutoCloseable {
     indexes.drop(version, columnIds);
   }
 
-  // ---------------------------------------------------------------- sealing
+  // ---------------------------------------------------------------- upkeep
 
-  /**
-   * Freezes the active hot table and starts a new one.
-   *
-   * @param index the log index applied last
-   * @return what to seal; null when there are no rows
-   */
-  public @Nullable FrozenHot rotate(long index) {
-    HotView active = version.active();
-    if (active.rowCount() == 0) {
-      return null;
-    }
-    TableSchema schema = version.schema();
-    var table =
-        new FrozenHot(
-            info.chunkId(),
-            nextContainer++,
-            active,
-            indexes.of(schema),
-            index,
-            version.replayFrom(index));
-    frozen.add(table);
-    HotView[] hot = Arrays.copyOf(version.hot(), version.hot().length + 1);
-    hot[hot.length - 1] = HotView.empty(schema, active.firstArrival() + active.rowCount());
-    version = version.withHot(hot);
+  /** What seals and merges its rows. */
+  public ChunkUpkeep upkeep() {
+    return upkeep;
+  }
+
+  /** Shows readers a version with the same rows in other places. */
+  void publish(ChunkVersion next) {
+    version = next;
+  }
+
+  /** The same for a version whose active hot table is new. */
+  void publishRotated(ChunkVersion next) {
+    version = next;
     hotBytes = 0;
-    return table;
   }
 
-  /**
-   * The chunk's state with {@code sealed} (of the oldest frozen hot table) in it, to be written to
-   * the manifest before {@link #publishSegment}.
-   *
-   * @param index the log index applied last
-   */
-  public ChunkState prepareSeal(SealedHot sealed, long index) {
-    FrozenHot source = requireOldest(sealed);
-    ChunkVersion after = Sealing.replaceOldest(version, sealed, horizon.timestamp());
-    return state(after, source.index(), index, source.replayFrom());
-  }
-
-  private FrozenHot requireOldest(SealedHot sealed) {
-    FrozenHot oldest = frozen.peekFirst();
-    Invariant.check(
-        oldest != null && oldest.container() == sealed.source().container(),
-        "hot tables are sealed oldest first");
-    return sealed.source();
-  }
-
-  private ChunkState state(ChunkVersion of, long covered, long deletes, long replayFrom) {
-    return new ChunkState(
-        info,
-        of.schema(),
-        Sealing.segments(of),
-        intents(of, replayFrom),
-        covered,
-        deletes,
-        replayFrom,
-        of.hot()[0].firstArrival(),
-        nextContainer,
-        firstCsn);
-  }
-
-  private List<ChunkState.Intents> intents(ChunkVersion of, long replayFrom) {
-    var intents = new ArrayList<>(Sealing.intents(of));
-    intents.addAll(pending.endedFrom(replayFrom));
-    return intents;
-  }
-
-  /**
-   * Puts a segment in the place of the hot table it was made from. The manifest must hold {@link
-   * #prepareSeal}'s state durably.
-   *
-   * @param latest the newest timestamp that any snapshot may have; it is asked once the rows have
-   *     their new ids, and the old ids are kept until the horizon has passed it
-   */
-  public void publishSegment(SealedHot sealed, LongSupplier latest) {
-    FrozenHot source = requireOldest(sealed);
-    long timestamp = horizon.timestamp();
-    version = Sealing.replaceOldest(version, sealed, timestamp).fold(timestamp);
-    // Asked only now, so that no reader of an old row id has a newer snapshot.
-    version = version.withTranslations(Sealing.dated(version.translations(), latest.getAsLong()));
-    hasRecoveredMaps = false;
-    frozen.removeFirst();
-    coverage.sealed(source);
-    pending.forget(coverage.replayFrom());
-  }
-
-  /**
-   * The chunk's state now, for the manifest: with it the log keeps less. Covers everything when no
-   * row is hot.
-   *
-   * @param index the log index applied last
-   */
-  public ChunkState checkpoint(long index) {
-    version =
-        version
-            .withTranslations(Sealing.live(version.translations(), horizon.timestamp()))
-            .fold(horizon.timestamp());
-    return checkpoint(version, index);
-  }
-
-  private ChunkState checkpoint(ChunkVersion of, long index) {
-    boolean hasHotRows = of.hot().length > 1 || of.active().rowCount() > 0;
-    return state(
-        of,
-        hasHotRows ? coverage.rowsIndex() : index,
-        index,
-        hasHotRows ? coverage.replayFrom() : of.replayFrom(index));
-  }
-
-  /** Called once {@link #checkpoint}'s state is durable. */
-  public void checkpointed(ChunkState state) {
-    hasRecoveredMaps = false;
-    coverage.checkpointed(state);
-    pending.forget(coverage.replayFrom());
-  }
-
-  /** Whether a {@link #checkpoint} would rid the manifest of unused row ids or files. */
-  public boolean hasRetiredIds() {
-    Translation[] known = version.translations();
-    return hasRecoveredMaps
-        || pending.hasDropped()
-        || Sealing.live(known, horizon.timestamp()).length < known.length;
-  }
-
-  /** Whether there are old row ids, or files of undone transactions, to get rid of. */
-  public boolean hasFormerIds() {
-    return hasRecoveredMaps || version.translations().length > 0 || pending.hasDropped();
-  }
-
-  /** Called once the log was replayed: row ids from before the restart are not used any more. */
-  public void finishReplay() {
-    if (version.translations().length > 0) {
-      version = version.withTranslations(new Translation[0]);
-    }
-  }
-
-  // ---------------------------------------------------------------- sealing of staged rows
-
-  /**
-   * Takes rows out that open transactions have staged, for {@link #frozenStaged}.
-   *
-   * @param index the log index applied last
-   */
-  public void freezeStaged(long index, ToSeal toSeal) {
-    version = PendingRows.freeze(version, index, toSeal);
-  }
-
-  /** The staged rows to seal. One transaction's rows are published in this order. */
-  public List<FrozenStaged> frozenStaged() {
-    return pending.frozen(version, info.chunkId(), this::takeContainer);
-  }
-
-  int takeContainer() {
-    return nextContainer++;
-  }
-
-  /**
-   * The chunk's state with staged rows in a pending segment, to be written to the manifest before
-   * {@link #publishStaged}. Nothing may be applied between the two: a commit gives the rows ids
-   * that depend on where they are.
-   *
-   * @param index the log index applied last
-   * @return null when the transaction has ended
-   */
-  public @Nullable ChunkState prepareStaged(NewPending segment, long index) {
-    ChunkVersion next = PendingRows.put(version, segment);
-    return next == null ? null : checkpoint(next, index);
-  }
-
-  /** Puts a pending segment in the place of the rows in memory. */
-  public void publishStaged(NewPending segment, ChunkState state) {
-    version = Objects.requireNonNull(PendingRows.put(version, segment));
-    checkpointed(state);
-  }
-
-  /** Heap that open transactions' rows take. */
-  public long stagedBytes() {
-    return version.stagedBytes();
-  }
-
-  /** Rows of open transactions that are in memory. */
-  public long stagedRows() {
-    return Arrays.stream(version.staged()).mapToLong(StagedRows::rowsInMemory).sum();
-  }
-
-  /** The files of transactions that were undone, which no state taken from now on names. */
-  public List<SealedRows> dropped() {
-    return pending.dropped();
-  }
-
-  /** Removes such files; the manifest must not name them any more. */
-  public void removeDropped(List<SealedRows> rows) {
-    rows.forEach(SealedRows::discard);
-    pending.removed(rows);
-  }
-
-  // ---------------------------------------------------------------- compaction
-
-  /**
-   * Chooses segments to merge.
-   *
-   * @param isQuiet whether nothing was written for a while, so that few are worth it too
-   * @return null when none are worth it
-   */
-  public @Nullable MergeInput planMerge(CompactionLimits limits, boolean isQuiet) {
-    long timestamp = horizon.timestamp();
-    if (Arrays.stream(version.segments()).anyMatch(each -> each.isOldBy(timestamp))) {
-      version = version.fold(timestamp);
-    }
-    return mergeOf(new CompactionPolicy(limits, isQuiet).choose(version, timestamp), timestamp);
-  }
-
-  /**
-   * Chooses segments to merge on the way to as few as the limits allow, in order throughout.
-   *
-   * @return null when there is nothing left to do, or snapshots are in the way
-   */
-  public @Nullable MergeInput planFullMerge(CompactionLimits limits) {
-    long timestamp = horizon.timestamp();
-    version = version.fold(horizon.timestamp());
-    return mergeOf(new CompactionPolicy(limits, true).chooseAny(version, timestamp), timestamp);
-  }
-
-  private @Nullable MergeInput mergeOf(List<SegmentView> sources, long timestamp) {
-    if (sources.isEmpty()) {
-      return null;
-    }
-    TableSchema schema = version.schema();
-    int container = nextContainer;
-    nextContainer += 1 + MergeInput.scratchCount(sources, schema);
-    Translation[] names = Sealing.live(version.translations(), timestamp);
-    return new MergeInput(
-        info.chunkId(), container, indexes.of(schema), sources, List.of(names), timestamp);
-  }
-
-  /**
-   * The chunk's state with {@code merged} in the place of its sources, to be written to the
-   * manifest before {@link #publishMerge}.
-   *
-   * @param index the log index applied last
-   */
-  public ChunkState prepareMerge(MergedSegments merged, long index) {
-    return checkpoint(Sealing.replaceMerged(version, merged, horizon.timestamp()), index);
-  }
-
-  /**
-   * Puts a merged segment in the place of its sources, whose files may be discarded then. The
-   * manifest must hold {@code state}, of {@link #prepareMerge}, durably.
-   *
-   * @param latest as for {@link #publishSegment}
-   */
-  public void publishMerge(MergedSegments merged, ChunkState state, LongSupplier latest) {
-    long timestamp = horizon.timestamp();
-    version = Sealing.replaceMerged(version, merged, timestamp).fold(timestamp);
-    version = version.withTranslations(Sealing.dated(version.translations(), latest.getAsLong()));
-    checkpointed(state);
+  /** The timestamp of the first commit of rows. */
+  long firstCsn() {
+    return firstCsn;
   }
 
   // ---------------------------------------------------------------- reading
@@ -627,6 +362,16 @@ public final class Chunk implements AutoCloseable {
     return version.active().rowCount();
   }
 
+  /** Heap that open transactions' rows take. */
+  public long stagedBytes() {
+    return version.stagedBytes();
+  }
+
+  /** Rows of open transactions that are in memory. */
+  public long stagedRows() {
+    return Arrays.stream(version.staged()).mapToLong(StagedRows::rowsInMemory).sum();
+  }
+
   /** Memory of the active hot table. */
   public long hotBytes() {
     return hotBytes + version.active().indexes().bytes();
@@ -634,18 +379,18 @@ public final class Chunk implements AutoCloseable {
 
   /** The first log index this chunk needs after a restart. */
   public long minReplayIndex() {
-    return coverage.replayFrom();
+    return replay.replayFrom();
   }
 
   /** Removes the chunk's files once its readers are done; the manifest must have dropped it. */
   public void drop() {
     version.files().forEach(SealedRows::discard);
-    removeDropped(dropped());
+    upkeep.removeDropped(upkeep.dropped());
   }
 
   @Override
   public void close() {
     version.files().forEach(SealedRows::release);
-    dropped().forEach(SealedRows::release);
+    upkeep.dropped().forEach(SealedRows::release);
   }
 }

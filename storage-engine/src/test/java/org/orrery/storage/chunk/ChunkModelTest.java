@@ -404,7 +404,7 @@ class ChunkModelTest {
   private int schemaVersion = 1;
 
   private void rotate() {
-    FrozenHot frozen = shard.chunk.rotate(shard.index);
+    FrozenHot frozen = shard.chunk.upkeep().rotate(shard.index);
     if (frozen != null) {
       sealed.add(shard.sealer.seal(frozen));
     }
@@ -441,8 +441,8 @@ class ChunkModelTest {
     if (merged == null) {
       MergeInput input =
           random.nextBoolean()
-              ? shard.chunk.planMerge(LIMITS, true)
-              : shard.chunk.planFullMerge(LIMITS);
+              ? shard.chunk.upkeep().planMerge(LIMITS, true)
+              : shard.chunk.upkeep().planFullMerge(LIMITS);
       merged = input == null ? null : shard.merge(input);
     }
   }

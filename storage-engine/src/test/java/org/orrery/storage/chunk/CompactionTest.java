@@ -161,9 +161,9 @@ class CompactionTest {
     for (int i = 0; i < 7; i++) {
       addSegment(i * 10, 10);
     }
-    assertThat(shard.chunk.planMerge(LIMITS, false)).isNull();
+    assertThat(shard.chunk.upkeep().planMerge(LIMITS, false)).isNull();
     addSegment(70, 10);
-    assertThat(shard.chunk.planMerge(LIMITS, false)).isNotNull();
+    assertThat(shard.chunk.upkeep().planMerge(LIMITS, false)).isNotNull();
   }
 
   @Test
@@ -230,7 +230,7 @@ class CompactionTest {
     addSegment(3000, 3000);
     long[] staged =
         Tables.scan(shard.chunk, NOW).stream().skip(100).limit(7).mapToLong(Named::rowId).toArray();
-    MergeInput input = requireNonNull(shard.chunk.planMerge(LIMITS, true));
+    MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
     MergedSegments merged = shard.merge(input);
     delete(10, 50);
     shard.apply((chunk, index) -> chunk.applyStageDelete(index, 5, 0, staged));
@@ -274,7 +274,7 @@ class CompactionTest {
     addSegment(0, 3000);
     shard.apply((chunk, _) -> chunk.applySchema(Tables.sortedBy(2, 1)));
 
-    assertThat(shard.chunk.planMerge(LIMITS, false)).isNull();
+    assertThat(shard.chunk.upkeep().planMerge(LIMITS, false)).isNull();
     assertThat(shard.compact(LIMITS, csn)).isTrue();
 
     assertThat(Tables.rows(shard.chunk, NOW))
@@ -322,7 +322,7 @@ class CompactionTest {
     addSegment(0, 3000);
     addSegment(3000, 3000);
     List<String> before = files(store);
-    MergeInput input = requireNonNull(shard.chunk.planMerge(LIMITS, true));
+    MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
     var asked = new AtomicInteger();
 
     MergedSegments merged =
@@ -339,7 +339,7 @@ class CompactionTest {
     addSegment(0, 3000);
     addSegment(3000, 3000);
     List<String> before = files(store);
-    MergeInput input = requireNonNull(shard.chunk.planMerge(LIMITS, true));
+    MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
 
     assertThatThrownBy(() -> new Compactor(shard.files, 50_000).merge(input, () -> false))
         .isInstanceOfSatisfying(

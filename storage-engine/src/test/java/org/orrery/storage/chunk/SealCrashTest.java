@@ -237,15 +237,15 @@ class SealCrashTest {
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, Tables.batch(some(0, 20))));
     shard.seal(10);
     shard.horizon.advance(10);
-    assertThat(shard.chunk.hasRetiredIds()).isFalse();
+    assertThat(shard.chunk.upkeep().hasRetiredIds()).isFalse();
     shard.checkpoint();
     assertThat(formerIds(shard)).isEqualTo(20);
 
     shard.horizon.advance(11);
-    assertThat(shard.chunk.hasRetiredIds()).isTrue();
+    assertThat(shard.chunk.upkeep().hasRetiredIds()).isTrue();
     shard.checkpoint();
 
-    assertThat(shard.chunk.hasRetiredIds()).isFalse();
+    assertThat(shard.chunk.upkeep().hasRetiredIds()).isFalse();
     assertThat(formerIds(shard)).isZero();
     assertThat(Tables.rows(new ShardDouble(store.crash(1), shard.log).chunk, NOW)).hasSize(20);
   }
@@ -257,10 +257,10 @@ class SealCrashTest {
     fill(shard);
 
     var again = new ShardDouble(store.crash(1), shard.log);
-    assertThat(again.chunk.hasRetiredIds()).isTrue();
+    assertThat(again.chunk.upkeep().hasRetiredIds()).isTrue();
     again.checkpoint();
 
-    assertThat(again.chunk.hasRetiredIds()).isFalse();
+    assertThat(again.chunk.upkeep().hasRetiredIds()).isFalse();
     assertThat(formerIds(again)).isZero();
   }
 
@@ -302,7 +302,7 @@ class SealCrashTest {
   private static void assertCorrupted(SimFileStore store, ShardDouble shard) {
     var again = new ShardDouble(store, shard.log);
     again.apply((chunk, index) -> chunk.applyAppend(index, 50, Tables.batch(some(900, 1))));
-    assertThat(again.chunk.planMerge(CompactionLimits.DEFAULT, true)).isNull();
+    assertThat(again.chunk.upkeep().planMerge(CompactionLimits.DEFAULT, true)).isNull();
     assertThatThrownBy(() -> Tables.rows(again.chunk, NOW))
         .isInstanceOfSatisfying(
             OrreryException.class,

@@ -80,7 +80,7 @@ public final class ShardDouble {
             });
     // A log that was purged to its end goes on where it ended.
     index = Math.max(index, chunk.minReplayIndex() - 1);
-    chunk.finishReplay();
+    chunk.upkeep().finishReplay();
   }
 
   private static void createDirectories(FileStore store) {
@@ -106,27 +106,27 @@ public final class ShardDouble {
   }
 
   public void seal(long now) {
-    FrozenHot frozen = chunk.rotate(index);
+    FrozenHot frozen = chunk.upkeep().rotate(index);
     if (frozen != null) {
       publish(sealer.seal(frozen), now);
     }
   }
 
   void publish(SealedHot sealed, long now) {
-    put(chunk.prepareSeal(sealed, index));
-    chunk.publishSegment(sealed, () -> now);
+    put(chunk.upkeep().prepareSeal(sealed, index));
+    chunk.upkeep().publishSegment(sealed, () -> now);
   }
 
   /** Takes rows of open transactions out and seals those that wait longest; null for none. */
   @Nullable SealedStaged sealStaged(ToSeal wanted) {
-    chunk.freezeStaged(index, wanted);
-    List<FrozenStaged> frozen = chunk.frozenStaged();
+    chunk.upkeep().freezeStaged(index, wanted);
+    List<FrozenStaged> frozen = chunk.upkeep().frozenStaged();
     return frozen.isEmpty() ? null : sealer.sealStaged(frozen.getFirst());
   }
 
   /** False when the transaction has ended, or has looked at rows that were sorted. */
   boolean publish(SealedStaged sealed) {
-    ChunkState state = chunk.prepareStaged(sealed, index);
+    ChunkState state = chunk.upkeep().prepareStaged(sealed, index);
     if (state == null || !sealed.publishBy(() -> publish(sealed, state))) {
       sealed.rows().discard();
       return false;
@@ -136,12 +136,12 @@ public final class ShardDouble {
 
   private void publish(SealedStaged sealed, ChunkState state) {
     put(state);
-    chunk.publishStaged(sealed, state);
+    chunk.upkeep().publishStaged(sealed, state);
   }
 
   /** Merges what is worth it; false when nothing is. */
   public boolean compact(CompactionLimits limits, long now) {
-    MergeInput input = chunk.planMerge(limits, true);
+    MergeInput input = chunk.upkeep().planMerge(limits, true);
     if (input == null) {
       return false;
     }
@@ -152,11 +152,11 @@ public final class ShardDouble {
   /** Merges all there is; false when there is nothing to do. */
   boolean compactFully(CompactionLimits limits, long now) {
     boolean isAny = false;
-    MergeInput input = chunk.planFullMerge(limits);
+    MergeInput input = chunk.upkeep().planFullMerge(limits);
     while (input != null) {
       publish(merge(input), now);
       isAny = true;
-      input = chunk.planFullMerge(limits);
+      input = chunk.upkeep().planFullMerge(limits);
     }
     return isAny;
   }
@@ -170,18 +170,18 @@ public final class ShardDouble {
   }
 
   void publish(MergedSegments merged, long now) {
-    ChunkState state = chunk.prepareMerge(merged, index);
+    ChunkState state = chunk.upkeep().prepareMerge(merged, index);
     put(state);
-    chunk.publishMerge(merged, state, () -> now);
+    chunk.upkeep().publishMerge(merged, state, () -> now);
     merged.discardSources();
   }
 
   public void checkpoint() {
-    ChunkState state = chunk.checkpoint(index);
-    List<SealedRows> dropped = chunk.dropped();
+    ChunkState state = chunk.upkeep().checkpoint(index);
+    List<SealedRows> dropped = chunk.upkeep().dropped();
     put(state);
-    chunk.checkpointed(state);
-    chunk.removeDropped(dropped);
+    chunk.upkeep().checkpointed(state);
+    chunk.upkeep().removeDropped(dropped);
   }
 
   private void put(ChunkState state) {

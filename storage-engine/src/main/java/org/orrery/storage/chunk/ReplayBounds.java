@@ -12,7 +12,7 @@ import org.orrery.storage.manifest.ChunkState;
  * How much of the log a chunk's durable state holds already, so that a replay skips it. Only the
  * apply thread changes it; any thread may ask for {@link #replayFrom}.
  */
-final class Coverage {
+final class ReplayBounds {
 
   private long rowsIndex;
   private long deletesIndex;
@@ -20,14 +20,14 @@ final class Coverage {
   private volatile long replayFrom;
 
   /** Of a chunk that the log entry with this index creates. */
-  Coverage(long index) {
+  ReplayBounds(long index) {
     this.rowsIndex = index - 1;
     this.deletesIndex = index - 1;
     this.replayFrom = index;
   }
 
   /** As the manifest has it. */
-  Coverage(ChunkState state) {
+  ReplayBounds(ChunkState state) {
     this.rowsIndex = state.coveredIndex();
     this.deletesIndex = state.deletesIndex();
     this.replayFrom = state.replayFrom();
