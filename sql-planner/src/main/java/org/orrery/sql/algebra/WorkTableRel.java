@@ -5,7 +5,7 @@ import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.type.RelDataType;
 
-/** The last round of the recursive union of that number. */
+/** The last round of the recursive union of that number, or the rows of that WITH query. */
 public final class WorkTableRel extends AbstractRelNode {
   private final int number;
 

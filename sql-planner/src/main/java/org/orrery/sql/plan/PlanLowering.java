@@ -55,6 +55,7 @@ import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.algebra.ScanRel;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.algebra.WindowRel;
+import org.orrery.sql.algebra.WithRowsRel;
 import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -267,6 +268,8 @@ final class PlanLowering {
               lower(union.getLeft()),
               lower(union.getRight()),
               types(union.getRowType()));
+      case WithRowsRel with ->
+          new PhysicalPlan.WithRows(with.number(), lower(with.getLeft()), lower(with.getRight()));
       case CursorScan scan -> scans.current(scan);
       case WorkTableRel table ->
           new PhysicalPlan.WorkTable(table.number(), types(table.getRowType()));

@@ -20,6 +20,7 @@ public final class CommonTable {
   private final int spool;
   private final @Nullable OrreryException flaw;
   private Runnable whenRead = () -> {};
+  private int readers;
 
   private CommonTable(
       @Nullable RelNode rel, List<Target> columns, int spool, @Nullable OrreryException flaw) {
@@ -50,7 +51,13 @@ public final class CommonTable {
       throw Objects.requireNonNull(flaw).at(position);
     }
     whenRead.run();
+    readers++;
     return rel;
+  }
+
+  /** How many places have read it. */
+  public int readers() {
+    return readers;
   }
 
   /** Says what to do each time something reads it. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalIntersect;
 import org.apache.calcite.rel.logical.LogicalMinus;
@@ -40,6 +41,7 @@ import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.SortItem;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TargetItem;
+import org.orrery.sql.parser.ast.WithClause;
 
 /** Binds queries: WITH, VALUES, set operations, ORDER BY and LIMIT around SELECT. */
 public final class QueryBinder {
@@ -59,10 +61,27 @@ public final class QueryBinder {
           RowLocking.refuse(statement.locking(), "UNION/INTERSECT/EXCEPT");
     }
     Scope scope = Scope.inside(analysis, outer);
-    var with = statement.with();
-    if (with != null) {
-      new WithBinder(analysis, scope).bind(with);
+    WithClause with = statement.with();
+    if (with == null) {
+      return withinWith(statement, scope);
     }
+    var tables = new WithBinder(analysis, scope);
+    tables.bind(with);
+    QueryDraft draft = withinWith(statement, scope);
+    Set<String> unsettled = tables.unsettled();
+    if (!unsettled.isEmpty()) {
+      // Only now are the readers known. They are bound again, to read rows that are kept.
+      scope = Scope.inside(analysis, outer);
+      tables = new WithBinder(analysis, scope, unsettled);
+      tables.bind(with);
+      draft = withinWith(statement, scope);
+      draft.surround(tables::around);
+    }
+    return draft;
+  }
+
+  /** Binds all of a query but its WITH, which the scope knows. */
+  private QueryDraft withinWith(SelectStatement statement, Scope scope) {
     QueryDraft draft =
         switch (statement.body()) {
           case QueryBody.Select select ->

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -76,6 +77,7 @@ public final class QueryDraft {
   private boolean withTies;
   private List<LockRowsRel.Table> locks = List.of();
   private List<RowIdColumns> rowIds = List.of();
+  private UnaryOperator<RelNode> around = UnaryOperator.identity();
 
   /**
    * A draft.
@@ -235,7 +237,13 @@ public final class QueryDraft {
     if (isOffsetLast) {
       rel = new LimitRel(rel, offset, null, false);
     }
+    rel = around.apply(rel);
     return new BoundQuery(rel, Relations.references(analysis, rel, columns()));
+  }
+
+  /** Says what is put around the finished query; it must keep the columns. */
+  void surround(UnaryOperator<RelNode> newAround) {
+    around = newAround;
   }
 
   /** The rows up to the last one that LIMIT keeps. */

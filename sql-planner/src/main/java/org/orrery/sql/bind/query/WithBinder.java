@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -24,6 +26,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.RecursiveUnionRel;
+import org.orrery.sql.algebra.WithRowsRel;
 import org.orrery.sql.algebra.WorkTableRel;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -61,9 +64,40 @@ public final class WithBinder {
 
   private final Map<String, CommonTable> finished = new HashMap<>();
 
+  /** Names of the volatile queries that read an outer row, and that each reader would compute. */
+  private final Set<String> repeated = new HashSet<>();
+
+  /** Names of the queries whose rows are to be kept for each outer row. */
+  private final Set<String> toKeep;
+
+  /** These queries by number; each may read the ones before it. */
+  private final SequencedMap<Integer, RelNode> kept = new LinkedHashMap<>();
+
   public WithBinder(Analysis analysis, Scope scope) {
+    this(analysis, scope, Set.of());
+  }
+
+  /** A binder that has some queries computed once for each outer row, by {@link #around}. */
+  WithBinder(Analysis analysis, Scope scope, Set<String> toKeep) {
     this.analysis = analysis;
     this.scope = scope;
+    this.toKeep = toKeep;
+  }
+
+  /** Names of the queries that would give other rows to each of their readers. */
+  Set<String> unsettled() {
+    return repeated.stream()
+        .filter(name -> requireNonNull(finished.get(name)).readers() > 1)
+        .collect(Collectors.toSet());
+  }
+
+  /** The query that WITH stands before, with what computes the kept rows. */
+  RelNode around(RelNode query) {
+    RelNode rel = query;
+    for (Map.Entry<Integer, RelNode> each : kept.reversed().entrySet()) {
+      rel = new WithRowsRel(each.getValue(), rel, each.getKey());
+    }
+    return rel;
   }
 
   public void bind(WithClause with) {
@@ -180,7 +214,17 @@ public final class WithBinder {
           .at(expression.position());
     }
     List<Target> columns = renamed(expression, bound.columns());
-    return CommonTable.of(bound.rel(), columns, spool(expression, bound.rel()));
+    if (toKeep.contains(expression.name())) {
+      int number = analysis.nextNumber();
+      kept.put(number, bound.rel());
+      var rows = new WorkTableRel(analysis.cluster, number, bound.rel().getRowType());
+      return CommonTable.of(rows, Relations.references(analysis, rows, columns), -1);
+    }
+    int spool = spool(expression, bound.rel());
+    if (spool < 0 && Volatility.isVolatile(bound.rel()) && !OuterAggregate.isIn(bound.rel())) {
+      repeated.add(expression.name());
+    }
+    return CommonTable.of(bound.rel(), columns, spool);
   }
 
   /** The number of the shared result; -1 when it must be computed per outer row or is inlined. */

@@ -36,6 +36,7 @@ import org.orrery.sql.exec.spool.KeptInputOperator;
 import org.orrery.sql.exec.spool.RecursiveUnionOperator;
 import org.orrery.sql.exec.spool.SharedRows;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.spool.WithRowsOperator;
 import org.orrery.sql.exec.spool.WithWritesOperator;
 import org.orrery.sql.exec.spool.WorkTableOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
@@ -219,6 +220,7 @@ public final class OperatorFactory implements Operators {
       case PhysicalPlan.KeyedRows rows -> keyed(rows).start();
       case PhysicalPlan.RecursiveUnion union -> new RecursiveUnionOperator(union, this);
       case PhysicalPlan.WorkTable table -> new WorkTableOperator(table, context);
+      case PhysicalPlan.WithRows with -> new WithRowsOperator(with, this);
       case PhysicalPlan.WithWrites with -> new WithWritesOperator(with, this);
 
       case PhysicalPlan.Modify modify -> new ModifyOperator(modify, this);

@@ -530,6 +530,16 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
       implements Node {}
 
   /**
+   * A WITH query that is computed anew for each run; {@code input} reads it by {@link WorkTable}.
+   */
+  record WithRows(int number, PhysicalPlan definition, PhysicalPlan input) implements Node {
+    @Override
+    public List<SqlType> types() {
+      return input.types();
+    }
+  }
+
+  /**
    * Writes that WITH names, each run once to its end, then a plan that may read what they return.
    * All of them see the tables as they were before the first.
    *

@@ -52,6 +52,7 @@ public final class Plans {
       // Its other plan reads and computes nothing else.
       case PhysicalPlan.KeyedRows keyed -> List.of(keyed.each());
       case PhysicalPlan.RecursiveUnion union -> List.of(union.initial(), union.recursive());
+      case PhysicalPlan.WithRows with -> List.of(with.definition(), with.input());
       case PhysicalPlan.WithWrites with -> {
         var inputs = new ArrayList<PhysicalPlan>();
         with.writes().forEach(write -> inputs.add(write.plan()));
@@ -110,6 +111,7 @@ public final class Plans {
           PhysicalPlan.Spool _,
           PhysicalPlan.KeyedRows _,
           PhysicalPlan.RecursiveUnion _,
+          PhysicalPlan.WithRows _,
           PhysicalPlan.WithWrites _,
           PhysicalPlan.WorkTable _ -> {
         // These compute nothing themselves.

@@ -8,7 +8,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.RowStore;
 
-/** Reads the last round of a recursive union, or what a write in WITH returned. */
+/** Reads the last round of a recursive union, or the kept rows of a query or write in WITH. */
 public final class WorkTableOperator implements Operator {
 
   private final PhysicalPlan.WorkTable table;

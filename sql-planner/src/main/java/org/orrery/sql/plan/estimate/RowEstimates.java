@@ -244,6 +244,7 @@ public final class RowEstimates {
       case PhysicalPlan.KeyedRows keyed -> rows(keyed.each());
       case PhysicalPlan.RecursiveUnion union -> rows(union.initial()) * FUNCTION_ROWS;
       case PhysicalPlan.WorkTable _ -> FUNCTION_ROWS;
+      case PhysicalPlan.WithRows with -> rows(with.input());
       case PhysicalPlan.WithWrites with -> rows(with.input());
       case PhysicalPlan.Modify modify -> rows(modify.input());
       case GapFill gapFill -> rows(gapFill.input());
