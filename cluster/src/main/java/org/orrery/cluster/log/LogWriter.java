@@ -139,7 +139,7 @@ final class LogWriter implements Runnable {
     try {
       sync.requireIntact();
       try {
-        flush();
+        flush(true);
       } catch (IOException e) {
         failed = fail(e);
         throw e;
@@ -221,7 +221,7 @@ final class LogWriter implements Runnable {
     } else {
       ByteBuffer own = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
       encode(own, group.id().value(), LogRecord.ENTRY, index, entry);
-      write(own);
+      write(own, false);
     }
   }
 
@@ -248,17 +248,25 @@ final class LogWriter implements Runnable {
   }
 
   private void flush() throws IOException {
+    flush(false);
+  }
+
+  private void flush(boolean isForSync) throws IOException {
     if (buffer.position() > 0) {
-      write(buffer);
+      write(buffer, isForSync);
       buffer.clear();
     }
   }
 
   /** Writes what was put into a buffer. */
-  private void write(ByteBuffer records) throws IOException {
+  private void write(ByteBuffer records, boolean isForSync) throws IOException {
     int bytes = records.position();
     fillPage(records);
-    handle.write(offset, records.flip());
+    if (isForSync) {
+      handle.writeForSync(offset, records.flip());
+    } else {
+      handle.write(offset, records.flip());
+    }
     offset += bytes;
     sync.wrote(file.lsnAt(offset));
   }
