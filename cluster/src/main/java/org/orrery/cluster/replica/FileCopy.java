@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
@@ -44,14 +43,8 @@ final class FileCopy implements AutoCloseable {
 
   private static final byte[] NOTHING = {};
 
-  /** A sync begins after so many bytes, so that the disk works while further pieces come. */
-  private static final long UNSYNCED_BYTES_MAX = 16 << 20;
-
   /** Pieces that are asked for while an earlier one is written. */
   private static final int PIECES_AHEAD = 8;
-
-  /** Files that are synced at the same time, so that they share the file system's commits. */
-  private static final int SYNCS_MAX = 8;
 
   /** Well within the time after which a source ends a copy. */
   private static final long QUIET_NANOS_MAX = 2_000_000_000L;
@@ -164,10 +157,9 @@ final class FileCopy implements AutoCloseable {
    */
   private void copyAll(long copy, List<Path> paths, Predicate<Path> takesOneRequest)
       throws IOException {
-    List<TrailingSyncs> syncs =
-        Stream.generate(() -> new TrailingSyncs(threads)).limit(SYNCS_MAX).toList();
+
     Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
-    try {
+    try (var syncs = new CopySyncs(threads)) {
       for (int each = 0; each < paths.size(); each++) {
         int end = Math.min(paths.size(), each + PIECES_AHEAD);
         for (int next = each + asked.size();
@@ -175,13 +167,9 @@ final class FileCopy implements AutoCloseable {
             next++) {
           asked.add(ask(copy, paths.get(next), 0, NOTHING));
         }
-        copy(copy, paths.get(each), asked.poll(), syncs.get(each % SYNCS_MAX));
+        copy(copy, paths.get(each), asked.poll(), syncs);
       }
-    } finally {
-      syncs.forEach(TrailingSyncs::awaitEnd);
-    }
-    for (TrailingSyncs each : syncs) {
-      each.await();
+      syncs.await();
     }
   }
 
@@ -210,7 +198,7 @@ final class FileCopy implements AutoCloseable {
 
   /** Copies a file, whose first piece may have been asked for. */
   private void copy(
-      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, TrailingSyncs syncs)
+      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, CopySyncs syncs)
       throws IOException {
     // Files never get shorter, so one that is longer here has to be made anew.
     for (var first = asked; !overwrite(copy, path, first, syncs); first = null) {
@@ -220,7 +208,7 @@ final class FileCopy implements AutoCloseable {
 
   /** False when the file here is too long, and nothing was written. */
   private boolean overwrite(
-      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, TrailingSyncs syncs)
+      long copy, Path path, @Nullable CompletableFuture<byte[]> asked, CopySyncs syncs)
       throws IOException {
     StoredFile file = openOrCreate(path);
     boolean isHandedOver = false;
@@ -232,15 +220,13 @@ final class FileCopy implements AutoCloseable {
       }
       if (first.length() >= 0 || target.ownLength() > 0) {
         writeAll(target, first, syncs);
-        syncs.syncAndClose(file);
         isHandedOver = true;
+        syncs.finish(file, first.length());
         return true;
       }
     } finally {
       if (!isHandedOver) {
-        try (file) {
-          syncs.await();
-        }
+        syncs.giveUp(file);
       }
     }
     // The source lacks the file, and it was made here just now.
@@ -251,7 +237,7 @@ final class FileCopy implements AutoCloseable {
   /** A file here, as it was before its copy began. */
   private record Target(long copy, Path path, StoredFile file, long ownLength) {}
 
-  private void writeAll(Target target, Piece first, TrailingSyncs syncs) throws IOException {
+  private void writeAll(Target target, Piece first, CopySyncs syncs) throws IOException {
     Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
     long askedEnd = PIECE_BYTES;
     if (first.length() >= PIECE_BYTES) {
@@ -265,7 +251,7 @@ final class FileCopy implements AutoCloseable {
       if (piece.bytes().hasRemaining()) {
         target.file().write(offset, piece.bytes());
       }
-      if (offset % UNSYNCED_BYTES_MAX == 0 && offset > 0) {
+      if (offset % CopySyncs.UNSYNCED_BYTES_MAX == 0 && offset > 0) {
         syncs.sync(target.file());
       }
     }

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import org.orrery.base.seam.StoredFile;
 
 /**
  * Syncs files on another thread while their writer goes on, one sync at a time. Once a sync has
@@ -24,22 +23,7 @@ final class TrailingSyncs {
     this.threads = threads;
   }
 
-  /** Waits for the sync before, and begins one. The file must stay open until that has ended. */
-  void sync(StoredFile file) throws IOException {
-    begin(file::sync);
-  }
-
-  /** As {@link #sync}, and closes the file afterwards, unless this throws. */
-  void syncAndClose(StoredFile file) throws IOException {
-    begin(
-        () -> {
-          try (file) {
-            file.sync();
-          }
-        });
-  }
-
-  /** Waits for the sync before, and begins any other step. */
+  /** Waits for the step before, and begins one. Its files must stay open until it has ended. */
   void begin(Step step) throws IOException {
     await();
     last =
