@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.placement.ChunkIndex;
@@ -422,8 +421,7 @@ final class LocalTables implements TableAccess {
   }
 
   private Chunk chunk(Split split) {
-    ChunkPlace place = context.meta().place(split.chunk().chunkId());
-    Chunk chunk = place == null ? retired(split) : chunk(place);
+    Chunk chunk = written(split.chunk().chunkId());
     if (chunk == null) {
       // Dropped since the scan was planned.
       throw OwnerErrors.concurrentUpdate();
@@ -435,9 +433,9 @@ final class LocalTables implements TableAccess {
     return context.shard(place.shard()).shard().chunkOrRetired(place.info().chunkId());
   }
 
-  private @Nullable Chunk retired(Split split) {
+  private @Nullable Chunk retired(long chunkId) {
     for (var owners : context.shards()) {
-      Chunk chunk = owners.shard().chunkOrRetired(split.chunk().chunkId());
+      Chunk chunk = owners.shard().chunkOrRetired(chunkId);
       if (chunk != null) {
         return chunk;
       }
@@ -461,13 +459,10 @@ final class LocalTables implements TableAccess {
     return context;
   }
 
-  /** A chunk by its number; null when nothing was written to it yet. */
+  /** A chunk by its id, also a dropped one that is still kept; null when it has no rows here. */
   private @Nullable Chunk written(long chunkId) {
     ChunkPlace place = context.meta().place(chunkId);
-    if (place == null) {
-      throw OrreryException.of(SqlState.UNDEFINED_OBJECT, "chunk %d does not exist", chunkId);
-    }
-    return chunk(place);
+    return place == null ? retired(chunkId) : chunk(place);
   }
 
   @Override

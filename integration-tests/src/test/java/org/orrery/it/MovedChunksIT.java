@@ -92,6 +92,22 @@ class MovedChunksIT extends HypertableSession {
   }
 
   @Test
+  void truncatingAChunkTakesRowsThatAreNewerThanTheSnapshot() throws SQLException {
+    snapshotBefore("INSERT INTO moved VALUES (2, 5); UPDATE moved SET v = 6 WHERE t = 1");
+    execute("TRUNCATE " + chunk(1), "COMMIT");
+
+    assertThat(rows("SELECT t FROM moved")).containsExactly(List.of("11"));
+  }
+
+  @Test
+  void sizesAreToldOfAChunkThatIsDroppedAfterTheSnapshot() throws SQLException {
+    snapshotBefore("SELECT drop_chunks('moved', 10)");
+
+    assertThat(rows("SELECT FROM chunks_detailed_size('moved') WHERE total_bytes > 0")).hasSize(2);
+    assertThat(rows("SELECT * FROM pg_stat_user_tables")).isNotEmpty();
+  }
+
+  @Test
   void noChunkIsAttachedOverOneThatIsNewerThanTheSnapshot() throws SQLException {
     snapshotBefore("INSERT INTO moved VALUES (101, 5)");
 

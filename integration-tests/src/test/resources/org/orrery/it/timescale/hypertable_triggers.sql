@@ -87,3 +87,27 @@ UPDATE m SET value = 8 WHERE value = 9;
 DELETE FROM m WHERE value = 3;
 --> NOTICE | 00000 | 1 rows by DELETE
 --> 1 rows
+
+-- Truncating or dropping a chunk fires no trigger for DELETE, which could keep rows.
+CREATE TABLE appended (t int PRIMARY KEY);
+SELECT created FROM create_hypertable('appended', by_range('t', 10));
+--> (created bool)
+--> t
+INSERT INTO appended VALUES (1), (11), (21);
+--> 3 rows
+CREATE FUNCTION keep_row() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER keep_row BEFORE DELETE ON appended FOR EACH ROW EXECUTE FUNCTION keep_row();
+DO $$ BEGIN EXECUTE 'TRUNCATE ' || (SELECT show_chunks('appended', 10)); END $$;
+TABLE appended;
+--> (t int4)
+--> 11
+--> 21
+CREATE TABLE about_appended (t int REFERENCES appended ON DELETE CASCADE);
+INSERT INTO about_appended VALUES (11), (21);
+--> 2 rows
+SELECT count(*) FROM drop_chunks('appended', 20);
+--> (count int8)
+--> 2
+TABLE about_appended;
+--> (t int4)
+--> 21

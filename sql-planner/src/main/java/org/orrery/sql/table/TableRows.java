@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -140,15 +141,20 @@ public final class TableRows {
     return count;
   }
 
-  /** Deletes the rows of a chunk, as foreign keys to them allow. */
+  /**
+   * Deletes all committed rows of a chunk that is truncated or dropped, as foreign keys to them
+   * allow. No trigger of the table fires: one could keep a row.
+   */
   public static void delete(SessionAccess session, ChunkRelation chunk) {
     Statement delete =
         PgParser.parse("DELETE FROM " + chunk.qualifiedName()).getFirst().statement();
     PlannedStatement plan = session.plan((PreparableStatement) delete, List.of(), RowReader.SERVER);
-    try (Operator operator = new OperatorFactory(session.execution()).start(plan.plan())) {
-      while (operator.next() != null) {
-        // It gives nothing but how many there were.
-      }
+    if (!(plan.plan() instanceof PhysicalPlan.Modify modify)) {
+      throw Invariant.broken("not a write: " + plan.plan());
     }
+    run(
+        session.executionOnNewest(),
+        new PhysicalPlan.Modify(
+            modify.kind(), modify.target().untriggered(), modify.input(), null));
   }
 }

@@ -70,6 +70,23 @@ public record TableTarget(
     }
   }
 
+  /** The same table for a write that fires none of its triggers. */
+  public TableTarget untriggered() {
+    return new TableTarget(
+        schema,
+        relationName,
+        columnNames,
+        columnTypes,
+        computed,
+        checks,
+        keepsKeys,
+        watched,
+        tracked,
+        null,
+        tree,
+        shown);
+  }
+
   /** Whether it is a view whose triggers write instead of the statement. */
   public boolean isWrittenByTriggers() {
     return triggered != null && triggered.isInstead();

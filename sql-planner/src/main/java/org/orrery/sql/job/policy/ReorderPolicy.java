@@ -150,10 +150,11 @@ final class ReorderPolicy {
           SqlState.INVALID_PARAMETER_VALUE, "must provide a valid chunk to cluster");
     }
     session.checkWritable("reorder_chunk()");
-    ChunkRelation chunk = Hypertables.chunk(session, a[0]);
+    ChunkRelation named = Hypertables.chunk(session, a[0]);
     Hypertables.locked(
-        session, Integer.toUnsignedLong(chunk.table().oid()), LockMode.ROW_EXCLUSIVE);
-    session.lock(chunk, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        session, Integer.toUnsignedLong(named.table().oid()), LockMode.ROW_EXCLUSIVE);
+    session.lock(named, LockMode.SHARE_UPDATE_EXCLUSIVE);
+    ChunkRelation chunk = Hypertables.chunk(session, a[0]);
     Catalog catalog = session.catalog();
     int oid =
         a[1] instanceof Long given

@@ -276,12 +276,20 @@ public final class ChunkMerging {
     SqlType time = Hypertables.timeColumn(chunk.table()).type();
     long widest = InternalTime.physical(time, interval);
     // Chunks that share a range of time keep sharing it, so none of several grows alone.
-    ChunkRelation previous =
-        widest == 0 || !chunk.hypertable().further().isEmpty() ? null : previous(chunk, widest);
-    if (previous == null || PendingWork.isWritten(session, chunk.table())) {
+    if (widest == 0
+        || !chunk.hypertable().further().isEmpty()
+        || previous(chunk, widest) == null
+        || PendingWork.isWritten(session, chunk.table())) {
       return chunk;
     }
-    merge(locked(chunk, MERGE), List.of(previous, chunk));
+    TableEntry table = locked(chunk, MERGE);
+    // Either chunk may have been dropped while this waited.
+    ChunkRelation current = session.catalog().chunkOf(chunk.oid());
+    ChunkRelation previous = current == null ? null : previous(current, widest);
+    if (current == null || previous == null) {
+      return chunk;
+    }
+    merge(table, List.of(previous, current));
     return previous;
   }
 
