@@ -68,6 +68,34 @@ SELECT t.id, x.* FROM topics t LEFT JOIN LATERAL (SELECT n.id AS note, a.name FR
 --> 11 | 2 | A14
 --> 11 | 9002 | A14
 
+-- Conditions beside the keys are tested for pairs, also when these fill several batches.
+SELECT id, EXISTS (SELECT FROM notes n JOIN authors a ON a.id = n.author WHERE n.topic = t.topic AND a.id <> t.author) AS unequal,
+  NOT EXISTS (SELECT FROM notes n JOIN authors a ON a.id = n.author WHERE n.code = t.code AND n.id > t.id * 2000 AND (a.active OR t.topic > 5)) AS several,
+  EXISTS (SELECT FROM notes n LEFT JOIN authors a ON a.id = n.author WHERE n.topic = t.topic AND coalesce(a.name, t.code) = 'c3') AS outer_join
+FROM topics t ORDER BY id;
+--> (id int4, unequal bool, several bool, outer_join bool)
+--> 1 | f | f | f
+--> 2 | f | t | f
+--> 3 | f | t | t
+--> 4 | f | f | f
+--> 5 | f | t | f
+--> 6 | f | f | f
+--> 7 | f | f | f
+--> 8 | f | t | f
+--> 9 | f | t | f
+--> 10 | t | t | f
+--> 11 | t | t | f
+SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM notes n JOIN authors a ON a.id = n.author WHERE n.topic = t.topic AND n.id + a.id > g * 100)) FROM topics t, generate_series(1, 200) g;
+--> (count int8)
+--> 1080
+SELECT g, (SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM notes n JOIN authors a ON a.id = n.author WHERE n.topic = t.topic AND a.id + t.id > g * 10)) FROM topics t) FROM generate_series(1, 3) g;
+--> (g int4, count int8)
+--> 1 | 5
+--> 2 | 3
+--> 3 | 2
+SELECT count(*) FILTER (WHERE EXISTS (SELECT FROM notes n JOIN authors a ON a.id = n.author WHERE n.topic = t.topic AND a.id / (t.id - 2) < 0)) FROM topics t;
+--> ERROR | 22012 | division by zero
+
 -- Each run of the middle query asks for other keys.
 SELECT g, (SELECT sum((SELECT count(*) + sum(amount) FROM notes n WHERE n.topic = t.topic * g)) FROM topics t) FROM generate_series(1, 3) g;
 --> (g int4, sum numeric)

@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -15,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
@@ -24,6 +26,7 @@ import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -43,8 +46,12 @@ final class RexLowering {
   private final PlanContext context;
   private final PlanLowering plans;
 
-  /** Rows of an EXISTS for all outer rows, with what is equal to captured values. */
-  private record Members(PhysicalPlan rows, List<Expr> columns, List<Integer> captured) {}
+  /**
+   * Rows of an EXISTS for all outer rows, what is equal to captured values, and the other
+   * conditions that read these.
+   */
+  private record Members(
+      Lowered rows, List<Expr> columns, List<Integer> captured, List<RexNode> others) {}
 
   /** By the plans of subqueries, whose expressions may be lowered more than once. */
   private final IdentityHashMap<RelNode, @Nullable Members> members;
@@ -293,7 +300,7 @@ final class RexLowering {
         List.of());
   }
 
-  /** EXISTS by equalities with captured values alone, for all outer rows; else null. */
+  /** EXISTS by equalities with captured values, for all outer rows; else null. */
   private Expr.Subquery.@Nullable Membership membership(
       PgForm.Subquery subquery, List<Expr> captures) {
     if (!members.containsKey(subquery.plan())) {
@@ -310,11 +317,58 @@ final class RexLowering {
       operands.add(keys.left());
       columns.add(keys.right());
     }
+    PhysicalPlan rows = found.rows().plan();
+    boolean isListable = context.estimates().areFewForEach(rows, columns);
+    Expr residual = null;
+    if (!found.others().isEmpty()) {
+      // A single table is looked up as fast for each outer row.
+      boolean pays = isListable && Plans.has(rows, PhysicalPlan.HashJoin.class::isInstance);
+      residual = pays ? residual(found, subquery.correlation(), captures, columns) : null;
+      if (residual == null) {
+        return null;
+      }
+    }
     return new Expr.Subquery.Membership(
-        new PhysicalPlan.Project(found.rows(), columns),
+        new PhysicalPlan.Project(rows, columns),
         operands,
-        context.estimates().rows(found.rows()),
-        context.estimates().areFewForEach(found.rows(), columns));
+        context.estimates().rows(rows),
+        isListable,
+        residual);
+  }
+
+  /**
+   * The conditions that are no keys; null when they have subqueries or call a user's function.
+   *
+   * @param columns the keys; takes the columns that the conditions read
+   */
+  private @Nullable Expr residual(
+      Members found, int correlation, List<Expr> captures, List<Expr> columns) {
+    int width = found.rows().columns().length;
+    var values = new ArrayList<RexNode>();
+    captures.forEach(
+        each ->
+            values.add(new RexInputRef(width + values.size(), context.types().of(each.type()))));
+    var conditions = new ArrayList<RexNode>();
+    for (RexNode condition : found.others()) {
+      if (SubqueryFinder.hasSubquery(condition)) {
+        return null;
+      }
+      conditions.add(Objects.requireNonNull(OuterValues.replaced(condition, correlation, values)));
+    }
+    int keyCount = columns.size();
+    ImmutableBitSet read = CorrelatedRows.read(found.others());
+    for (int column : read) {
+      int place = found.rows().column(column);
+      columns.add(new Expr.Input(place, found.rows().plan().types().get(place)));
+    }
+    List<Expr> all =
+        lowerAll(
+            conditions, i -> i < width ? keyCount + read.indexOf(i) : columns.size() + i - width);
+    Expr residual = all.size() == 1 ? all.getFirst() : new Expr.And(all);
+    return Exprs.has(
+            residual, each -> each instanceof Expr.Call call && call.function().runsStatements())
+        ? null
+        : residual;
   }
 
   private @Nullable Members members(PgForm.Subquery subquery) {
@@ -332,28 +386,41 @@ final class RexLowering {
     }
     var ofRows = new ArrayList<RexNode>();
     var captured = new ArrayList<Integer>();
+    var others = new ArrayList<RexNode>();
     for (RexNode condition : inner.conditions()) {
-      if (!(condition instanceof RexCall call)
-          || call.getKind() != SqlKind.EQUALS
-          || !(call.getOperator() instanceof PgOperator)) {
-        return null;
+      int side = capturedSide(condition, correlation);
+      if (side < 0) {
+        others.add(condition);
+      } else {
+        List<RexNode> sides = ((RexCall) condition).getOperands();
+        captured.add(OuterValues.captured(sides.get(side), correlation));
+        ofRows.add(sides.get(1 - side));
       }
-      RexNode a = call.getOperands().get(0);
-      RexNode b = call.getOperands().get(1);
-      int index = OuterValues.captured(a, correlation);
-      RexNode other = index < 0 ? a : b;
-      index = index < 0 ? OuterValues.captured(b, correlation) : index;
-      if (index < 0
-          || OuterValues.isReadBy(other, correlation)
-          || !HashKeys.areComparable(
-              PgRelType.typeOf(a.getType()), PgRelType.typeOf(b.getType()))) {
-        return null;
-      }
-      ofRows.add(other);
-      captured.add(index);
     }
-    Lowered lowered = plans.lower(inner.rows(), CorrelatedRows.read(ofRows));
-    return new Members(lowered.plan(), lowerAll(ofRows, lowered::column), captured);
+    if (ofRows.isEmpty()) {
+      return null;
+    }
+    Lowered lowered =
+        plans.lower(inner.rows(), CorrelatedRows.read(ofRows).union(CorrelatedRows.read(others)));
+    return new Members(lowered, lowerAll(ofRows, lowered::column), captured, others);
+  }
+
+  /** Which side of an equality of keys is a captured value; -1 for other conditions. */
+  private static int capturedSide(RexNode condition, int correlation) {
+    if (!(condition instanceof RexCall call)
+        || call.getKind() != SqlKind.EQUALS
+        || !(call.getOperator() instanceof PgOperator)) {
+      return -1;
+    }
+    List<RexNode> sides = call.getOperands();
+    int side = OuterValues.captured(sides.getFirst(), correlation) >= 0 ? 0 : 1;
+    return OuterValues.captured(sides.get(side), correlation) >= 0
+            && !OuterValues.isReadBy(sides.get(1 - side), correlation)
+            && HashKeys.areComparable(
+                PgRelType.typeOf(sides.getFirst().getType()),
+                PgRelType.typeOf(sides.getLast().getType()))
+        ? side
+        : -1;
   }
 
   /** What ANY compares, as keys of a hash table; null when it is no equality of such keys. */

@@ -146,17 +146,20 @@ public final class ExpressionCompiler {
       case Expr.Constrained constrained ->
           new ConstrainedEvaluator(compile(constrained.operand()), constrained.rules(), this);
       case Expr.RowOf row -> new ArrayEvaluators.Row(compileAll(row.fields()), row);
-      case Expr.Subquery subquery ->
-          new SubqueryEvaluator(
-              context,
-              operators,
-              subquery,
-              compileAll(subquery.captures()),
-              compileAll(
-                  subquery.membership() == null
-                      ? subquery.operands()
-                      : subquery.membership().operands()));
+      case Expr.Subquery subquery -> subquery(subquery);
     };
+  }
+
+  private Evaluator subquery(Expr.Subquery subquery) {
+    Expr.Subquery.Membership membership = subquery.membership();
+    Expr residual = membership == null ? null : membership.residual();
+    return new SubqueryEvaluator(
+        context,
+        operators,
+        subquery,
+        compileAll(subquery.captures()),
+        compileAll(membership == null ? subquery.operands() : membership.operands()),
+        residual == null ? null : new ExpressionCompiler(context, operators).compile(residual));
   }
 
   private Evaluator call(Expr.Call call) {

@@ -53,7 +53,7 @@ final class MemberRows {
     return nulls(keys.keys().pageOf(key), RowStore.positionOf(key));
   }
 
-  private static long nulls(Vector[] row, int position) {
+  static long nulls(Vector[] row, int position) {
     long nulls = 0;
     for (int column = 0; column < row.length; column++) {
       nulls |= row[column].isNull(position) ? 1L << column : 0;

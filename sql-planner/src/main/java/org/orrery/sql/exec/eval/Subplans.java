@@ -11,6 +11,9 @@ import org.orrery.sql.exec.rows.RowStore;
 /** Runs the plans of subqueries for the expressions that hold them. */
 public interface Subplans {
 
+  /** Fewer outer rows are served as fast one by one as by {@link #readListed}. */
+  int LISTED_MIN = 4;
+
   /** Starts the operator of a plan node and the operators of its inputs. */
   Operator create(PhysicalPlan plan);
 

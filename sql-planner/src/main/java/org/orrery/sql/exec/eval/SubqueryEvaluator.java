@@ -49,13 +49,21 @@ final class SubqueryEvaluator implements Evaluator {
   private final double rowsARun;
   private double runs;
 
+  /** Whether EXISTS looks the keys of a batch up together; not after that has failed once. */
+  private boolean isListing;
+
+  private final @Nullable Evaluator residual;
+
   SubqueryEvaluator(
       ExecutionContext context,
       Subplans operators,
       Expr.Subquery subquery,
       List<Evaluator> captures,
-      List<Evaluator> operands) {
+      List<Evaluator> operands,
+      @Nullable Evaluator residual) {
     this.context = context;
+    this.residual = residual;
+    this.isListing = subquery.membership() != null && subquery.membership().isListable();
     this.operators = operators;
     this.subquery = subquery;
     this.rowsARun =
@@ -89,9 +97,9 @@ final class SubqueryEvaluator implements Evaluator {
       members(subquery.plan()).test(compared, selection, count, result);
       return result;
     }
-    MemberRows known = existing(compared, selection, count);
-    if (known != null) {
-      known.test(compared, selection, count, result);
+    Expr.Subquery.Membership membership = subquery.membership();
+    if (membership != null && isWorthAll(membership, count)) {
+      members(membership.plan()).test(compared, selection, count, result);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         result.set(row, Long.valueOf(1).equals(result.get(row)) ? 1L : 0L);
@@ -102,6 +110,12 @@ final class SubqueryEvaluator implements Evaluator {
         new Batch(
             Evaluator.evaluateAll(captures, input, selection, count),
             Selections.extent(selection, count));
+    if (membership != null
+        && isListing
+        && count >= Subplans.LISTED_MIN
+        && listed(membership, compared, captured, selection, count, result)) {
+      return result;
+    }
     if (byKey != null) {
       int[] keys = byKey.find(subquery.correlation(), captured, selection, count);
       if (keys != null) {
@@ -209,41 +223,40 @@ final class SubqueryEvaluator implements Evaluator {
     return members;
   }
 
-  /**
-   * The rows of EXISTS for all keys, or for those of a batch; null when it must run for each row.
-   */
-  private @Nullable MemberRows existing(Vector[] keys, int @Nullable [] selection, int count) {
-    Expr.Subquery.Membership membership = subquery.membership();
-    if (membership == null) {
-      return null;
-    }
-    double charged = membership.isListable() ? Plans.runsOfListed(count, rowsARun) : count;
-    runs += charged;
-    if (runs * rowsARun >= membership.rows()) {
-      return members(membership.plan());
-    }
-    MemberRows listed = membership.isListable() ? listed(membership, keys, selection, count) : null;
-    runs += listed == null ? count - charged : 0;
-    return listed;
+  /** Whether EXISTS should read its rows for all keys, now that more rows ask. */
+  private boolean isWorthAll(Expr.Subquery.Membership membership, int count) {
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
+    runs += mayList ? Plans.runsOfListed(count, rowsARun) : count;
+    return membership.residual() == null && runs * rowsARun >= membership.rows();
   }
 
-  private @Nullable MemberRows listed(
-      Expr.Subquery.Membership membership, Vector[] keys, int @Nullable [] selection, int count) {
-    var rows = new RowStore(membership.plan().types());
-    try (QueryMemory.Share memory = context.memory().share(WHAT)) {
-      boolean isRead =
-          operators.readListed(
-              membership.plan(),
-              keys,
-              selection,
-              count,
-              batch -> {
-                rows.append(batch);
-                memory.set(rows.retainedBytes());
-                return !memory.isTight();
-              });
-      return isRead ? new MemberRows(rows) : null;
+  /** Answers EXISTS from its rows for the keys of a batch; false when it must run for each row. */
+  private boolean listed(
+      Expr.Subquery.Membership membership,
+      Vector[] keys,
+      Batch captured,
+      int @Nullable [] selection,
+      int count,
+      Vector result) {
+    var outer = new Batch(captured.columns(), captured.rowCount());
+    outer.select(selection, count);
+    var matches =
+        new OuterMatches(membership.plan().types().subList(0, keys.length), keys, outer, residual);
+    isListing =
+        operators.readListed(
+            membership.plan(),
+            keys,
+            selection,
+            count,
+            batch -> {
+              context.checkCancelled();
+              matches.add(batch);
+              return true;
+            });
+    for (int i = 0; isListing && i < count; i++) {
+      result.set(outer.position(i), matches.has(outer.position(i)) ? 1L : 0L);
     }
+    return isListing;
   }
 
   private static void scalar(RowStore rows, int row, Vector result) {

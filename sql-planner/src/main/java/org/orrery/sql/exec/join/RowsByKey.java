@@ -55,6 +55,10 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private boolean isRead;
   private boolean isHopeless;
+
+  /** Whether the keys of a batch are looked up together; not after that has failed once. */
+  private boolean isListing;
+
   private boolean hasNothing;
   private final double rowsARun;
 
@@ -83,6 +87,7 @@ public final class RowsByKey implements Subplans.Keyed {
                 ? COLLECT_COST
                 : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST);
     this.memory = factory.context().shareOfExecution("A subquery");
+    this.isListing = plan.isListable();
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(plan.all().types().subList(0, plan.keys().size()));
     // A serializable transaction would count all rows as read.
@@ -124,9 +129,10 @@ public final class RowsByKey implements Subplans.Keyed {
   @Override
   public int @Nullable [] find(
       int correlation, Batch around, int @Nullable [] selection, int count) {
-    double charged = plan.isListable() ? Plans.runsOfListed(count, rowsARun) : count;
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN;
+    double charged = mayList ? Plans.runsOfListed(count, rowsARun) : count;
     boolean isReady = isReady(charged);
-    if (!isReady && !plan.isListable()) {
+    if (!isReady && !mayList) {
       countedRuns = count;
       return null;
     }
@@ -138,7 +144,7 @@ public final class RowsByKey implements Subplans.Keyed {
       forget();
       if (!factory.readListed(plan.all(), key, selection, count, this::keep)) {
         forget();
-        runs += count - charged;
+        isListing = false;
         countedRuns = count;
         return null;
       }

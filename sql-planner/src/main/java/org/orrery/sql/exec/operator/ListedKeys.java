@@ -21,9 +21,6 @@ import org.orrery.sql.exec.scan.KeyFilter;
  */
 final class ListedKeys {
 
-  /** Fewer outer rows are served as fast one by one. */
-  private static final int ROWS_MIN = 4;
-
   private ListedKeys() {}
 
   /** See {@link Subplans#readListed}. */
@@ -35,7 +32,7 @@ final class ListedKeys {
       Predicate<Batch> reader,
       OperatorFactory factory) {
     // A serializable transaction would count other rows as read.
-    if (count < ROWS_MIN || factory.context().snapshot().watch() != null) {
+    if (factory.context().snapshot().watch() != null) {
       return false;
     }
     List<SqlType> types = plan.types();

@@ -38,6 +38,11 @@ final class TopByKeys implements Operator {
   private static final int FIRST_ROWS_MIN = 8;
   private static final int GROWTH_MIN = 4;
 
+  /** A round that looks fewer values up does not count, and the next has a few times as many. */
+  private static final int SHORT_KEYS_MAX = 32;
+
+  private static final int SHORT_GROWTH = 6;
+
   /** The input's tables must have so many rows for each row that an index gives. */
   private static final int TABLE_ROWS_A_KEY = 64;
 
@@ -180,13 +185,20 @@ final class TopByKeys implements Operator {
         continue;
       }
       values = values.subList(0, Math.max(1, values.size() - 1));
-      rounds++;
-      RowStore rows = top(List.of(filter(key, values)));
+      List<KeyFilter> filters = List.of(filter(key, values));
+      RowStore rows = top(filters);
       if (rows.rowCount() >= rowsWanted) {
         return rows;
       }
       long more =
           count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
+      // Short look-ups cost little, as when others have taken the first jobs of a queue.
+      if (count < SHORT_KEYS_MAX
+          && new FewRows(factory.context().access(), List.of()).of(sort.input(), filters)) {
+        more = Math.min(more, count * SHORT_GROWTH);
+      } else {
+        rounds++;
+      }
       count = count * GROWTH_MIN <= keysMax ? Math.min(more, keysMax) : more;
     }
     return null;

@@ -282,9 +282,15 @@ public sealed interface Expr {
      *
      * @param rows how many rows the plan reads, roughly
      * @param isListable see {@link PhysicalPlan.KeyedRows#isListable}
+     * @param residual what else must hold, over the plan's columns behind the keys and then the
+     *     captured values; null for nothing. With it the plan runs only for listed keys
      */
     public record Membership(
-        PhysicalPlan plan, List<Expr> operands, double rows, boolean isListable) {
+        PhysicalPlan plan,
+        List<Expr> operands,
+        double rows,
+        boolean isListable,
+        @Nullable Expr residual) {
       public Membership {
         operands = List.copyOf(operands);
       }

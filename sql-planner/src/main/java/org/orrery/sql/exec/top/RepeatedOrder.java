@@ -11,6 +11,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -48,6 +49,9 @@ public final class RepeatedOrder {
 
   /** Rows of a table that are read and sorted in the time of one start, roughly. */
   private static final int ROWS_PER_START = 1024;
+
+  /** The same where a start reads an index of a plain table. */
+  private static final int ROWS_PER_LOOKUP = 256;
 
   private final PhysicalPlan.Limit limit;
   private final PhysicalPlan.Sort sort;
@@ -166,7 +170,7 @@ public final class RepeatedOrder {
       for (Split split : TableScanOperator.splits(alone(), factory).all()) {
         rows += split.rowsEstimate();
       }
-      startsMin = STARTS_MIN + rows / ROWS_PER_START;
+      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START);
     }
     if (groups == null && startsMin >= 0 && starts >= startsMin) {
       groups = read(TableScanOperator.splits(alone(), factory));
@@ -178,6 +182,12 @@ public final class RepeatedOrder {
     groups.begin();
     current = new Run(groups);
     return current;
+  }
+
+  private boolean isLookup() {
+    return scan.table().partitioning() == null
+        && (keyBounds.isEmpty() ? edges : keyBounds)
+            .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
   }
 
   /** Reads the first rows of the keys, once, if they are enough and storage knows them. */
