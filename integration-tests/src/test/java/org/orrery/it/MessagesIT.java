@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,39 @@ class MessagesIT {
         assertThat(extendedAnswer(ours, sql)).isEqualTo(extendedAnswer(theirs, sql));
       }
     }
+  }
+
+  @Test
+  void anUnnamedStatementKeepsItsOwnLiteralsWhenItIsPlannedAgain()
+      throws IOException, SQLException {
+    try (var theirs = RawConnection.start(requireNonNull(oracle).port(), "postgres");
+        var ours =
+            RawConnection.start(
+                requireNonNull(subject).port(), requireNonNull(subject).database())) {
+      assertThat(answersAroundAChangeOfType(ours)).isEqualTo(answersAroundAChangeOfType(theirs));
+    }
+  }
+
+  private static List<String> answersAroundAChangeOfType(RawConnection connection)
+      throws IOException {
+    var answers = new ArrayList<String>();
+    for (String sql :
+        List.of(
+            "CREATE TEMP TABLE alike AS SELECT g AS k, g AS n FROM generate_series(1, 9) g",
+            "SELECT n FROM alike WHERE k < 2",
+            "SELECT n FROM alike WHERE k < 3")) {
+      answers.addAll(extendedAnswer(connection, sql));
+    }
+    connection.message('P', "change\0ALTER TABLE alike ALTER k TYPE float4\0\0");
+    connection.message('B', "\0change\0\0\0\0\0\0");
+    connection.message('E', new byte[5]);
+    connection.message('B', new byte[8]);
+    connection.message('E', new byte[5]);
+    connection.message('S', new byte[0]);
+    connection.readUntilReady().forEach(each -> answers.add(shown(each)));
+    answers.addAll(extendedAnswer(connection, "SELECT n FROM alike WHERE k < 4"));
+    assertThat(answers).noneMatch(each -> each.strip().startsWith("E"));
+    return answers;
   }
 
   private static List<String> extendedAnswer(RawConnection connection, String sql)

@@ -48,6 +48,9 @@ record PreparedStatement(
     /** The statement with parameters for its literals, which is planned in its place; else null. */
     Statements.@Nullable SharedPlan shared;
 
+    /** Whether the text was not parsed, so that the statement is {@link #shared}'s. */
+    boolean isUnparsed;
+
     /** The plan, unless the catalog, the settings or the role have changed. */
     @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
     @Nullable PlannedStatement in(Object newCatalog, Object newBasis) {

@@ -82,9 +82,7 @@ final class SimpleQueries {
     if (query.length() > Statements.PLAN_CHARACTERS_MAX) {
       return parts(query, RelayedValues.parse(query, dialect, client));
     }
-    Integer hash = TextPattern.hash(query);
-    Known recent = known.get(hash);
-    Part fitting = recent != null && recent.dialect.equals(dialect) ? recent.in(query) : null;
+    Part fitting = recognize(query, dialect);
     if (fitting != null) {
       return List.of(fitting);
     }
@@ -95,9 +93,21 @@ final class SimpleQueries {
     }
     Part only = parts.getFirst();
     SharedStatement shared = only.shared.get();
-    var pattern = new TextPattern(query, shared == null ? List.of() : shared.spans());
-    known.put(hash, new Known(dialect, pattern, query.length(), parsed.getFirst(), shared));
+    remember(query, dialect, parsed.getFirst(), shared);
     return List.of(new Part(only.like, only.text, List.of(), () -> shared, only.written));
+  }
+
+  /** The only statement of a string that is like a remembered one; else null. */
+  @Nullable Part recognize(String query, Dialect dialect) {
+    Known recent = known.isEmpty() ? null : known.get(TextPattern.hash(query));
+    return recent != null && recent.dialect.equals(dialect) ? recent.in(query) : null;
+  }
+
+  /** Remembers a string of one statement, whose parsing gave no notices. */
+  void remember(
+      String query, Dialect dialect, ParsedStatement parsed, @Nullable SharedStatement shared) {
+    var pattern = new TextPattern(query, shared == null ? List.of() : shared.spans());
+    known.put(TextPattern.hash(query), new Known(dialect, pattern, query.length(), parsed, shared));
   }
 
   private static List<Part> parts(String query, List<ParsedStatement> parsed) {

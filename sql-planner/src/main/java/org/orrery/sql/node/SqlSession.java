@@ -267,20 +267,34 @@ public final class SqlSession implements BackendSession {
     arrived(sql);
     cancellation.begin(settings.number("statement_timeout"));
     try {
+      SharedStatement recognized = statements.recognize(name, sql, parameterTypes);
+      if (recognized != null) {
+        beginParsed(recognized.statement());
+        if (statements.prepareRecognized(sql, recognized)) {
+          return;
+        }
+      }
       List<ParsedStatement> parsed = statements.parse(sql);
       if (parsed.size() > 1) {
         throw OrreryException.of(
             SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
       }
       Statement statement = parsed.isEmpty() ? null : parsed.getFirst().statement();
-      checkNotFailed(statement);
+      beginParsed(statement);
       parsed.forEach(each -> each.notices().forEach(this::notice));
-      transaction.ensure(statementMicros);
-      access.newStatement(statementMicros);
       statements.prepare(name, sql, statement, statements.types(parameterTypes), false);
+      if (name.isEmpty() && statement != null) {
+        statements.rememberUnnamed(parsed.getFirst());
+      }
     } finally {
       cancellation.end();
     }
+  }
+
+  private void beginParsed(@Nullable Statement statement) {
+    checkNotFailed(statement);
+    transaction.ensure(statementMicros);
+    access.newStatement(statementMicros);
   }
 
   @Override

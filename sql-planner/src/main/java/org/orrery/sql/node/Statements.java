@@ -108,6 +108,9 @@ final class Statements {
         }
       };
 
+  /** Texts of unnamed statements whose literals have become parameters. */
+  private final SimpleQueries unnamed = new SimpleQueries();
+
   /** Remembered plans whose {@link ConstantCalls} are known to give no error. */
   private final Set<PlannedStatement> checked = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -174,6 +177,52 @@ final class Statements {
       @Nullable Statement statement,
       List<@Nullable SqlType> types,
       boolean isFromSql) {
+    requireFree(name);
+    boolean mayShare = name.isEmpty() && types.isEmpty();
+    var latest = new PreparedStatement.LatestPlan();
+    if (mayShare && statement instanceof PreparableStatement query && !query.isSelectInto()) {
+      latest.shared = share(query, sql);
+    }
+    prepare(name, sql, statement, types, isFromSql, latest);
+  }
+
+  /**
+   * The statement of a Parse message, if the message differs from a recent one only in literals
+   * that became parameters; else null.
+   */
+  @Nullable SharedStatement recognize(String name, String sql, int[] types) {
+    SimpleQueries.Part part =
+        name.isEmpty()
+                && types.length == 0
+                && sql.length() <= PLAN_CHARACTERS_MAX
+                && sql.indexOf('$') < 0
+            ? unnamed.recognize(sql, session.access().dialect())
+            : null;
+    return part == null ? null : part.shared().get();
+  }
+
+  /** Prepares what {@link #recognize} gave; false when its literals do not fit the shared plan. */
+  boolean prepareRecognized(String sql, SharedStatement statement) {
+    requireFree("");
+    var latest = new PreparedStatement.LatestPlan();
+    latest.shared = share(statement);
+    latest.isUnparsed = true;
+    if (latest.shared != null) {
+      prepare("", sql, statement.statement(), List.of(), false, latest);
+    }
+    return latest.shared != null;
+  }
+
+  /** Lets {@link #recognize} know the text of the unnamed statement that was just prepared. */
+  void rememberUnnamed(ParsedStatement parsed) {
+    PreparedStatement prepared = get("");
+    SharedPlan shared = prepared.latest().shared;
+    if (shared != null && parsed.notices().isEmpty()) {
+      unnamed.remember(prepared.sql(), prepared.dialect(), parsed, shared.statement());
+    }
+  }
+
+  private void requireFree(String name) {
     if (!name.isEmpty() && byName.containsKey(name)) {
       throw OrreryException.of(
           SqlState.DUPLICATE_PREPARED_STATEMENT, "prepared statement \"%s\" already exists", name);
@@ -184,13 +233,20 @@ final class Statements {
           "a session can hold %d prepared statements",
           STATEMENTS_MAX);
     }
+  }
+
+  private void prepare(
+      String name,
+      String sql,
+      @Nullable Statement statement,
+      List<@Nullable SqlType> types,
+      boolean isFromSql,
+      PreparedStatement.LatestPlan latest) {
     List<ResultColumn> columns = null;
     List<SqlType> parameterTypes = List.of();
-    var latest = new PreparedStatement.LatestPlan();
     if (statement instanceof PreparableStatement preparable && !preparable.isSelectInto()) {
-      SharedPlan shared = name.isEmpty() && types.isEmpty() ? share(preparable, sql) : null;
+      SharedPlan shared = latest.shared;
       PlannedStatement plan = shared == null ? plan(preparable, sql, types) : shared.plan();
-      latest.shared = shared;
       // A literal such as 'now' means the time of this preparation. Nothing else remembers the
       // plan of a long text.
       boolean isKept = shared != null || plan.namesPresent() || sql.length() > PLAN_CHARACTERS_MAX;
@@ -526,7 +582,12 @@ final class Statements {
   private PlannedStatement newPlan(PreparedStatement prepared, PreparableStatement statement) {
     PlannedStatement plan = sharedPlan(prepared.latest());
     if (plan == null) {
-      plan = plan(statement, prepared.sql(), current(prepared.declaredTypes()));
+      PreparableStatement written =
+          prepared.latest().isUnparsed
+              ? (PreparableStatement)
+                  PgParser.parse(prepared.sql(), prepared.dialect()).getFirst().statement()
+              : statement;
+      plan = plan(written, prepared.sql(), current(prepared.declaredTypes()));
     }
     if (!sameColumns(plan.columns(), prepared.columns())) {
       throw OrreryException.notSupported("cached plan must not change result type")
