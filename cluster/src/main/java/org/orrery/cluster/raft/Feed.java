@@ -144,6 +144,10 @@ final class Feed {
       return;
     }
     outcome = answer.outcome();
+    if (outcome != Outcome.TAKEN) {
+      // A node that was restored from a copy of its directory lacks entries that it once had.
+      durableIndex = Math.min(durableIndex, answer.index());
+    }
     switch (outcome) {
       case TAKEN -> {
         isProbing = false;

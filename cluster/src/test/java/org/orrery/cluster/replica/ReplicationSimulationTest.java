@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
@@ -238,6 +240,26 @@ class ReplicationSimulationTest {
           assertThat(cluster.node("a").disk().list(ClusterDirectory.PATH.resolve("journal")))
               .hasSizeLessThan(16);
           cluster.recover();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 200})
+  void aNodeThatIsRestoredFromAnEarlierCopyOfItselfCatchesUp(int forgotten) {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, _) -> {
+          Node node = cluster.node("c");
+          SimFileStore copy = node.disk().crash(SEED);
+          int before = cluster.acknowledged();
+          cluster.await("later numbers", () -> cluster.acknowledged() > before + forgotten);
+
+          node.restore(copy);
+
+          cluster.recover();
+          assertThat(cluster.node("a").view().term()).isOne();
         });
   }
 

@@ -179,6 +179,12 @@ final class SimCluster {
       }
     }
 
+    /** Ends the process, and puts an earlier copy of the disk in the disk's place. */
+    void restore(SimFileStore copy) {
+      cutPower(true);
+      disk = copy;
+    }
+
     void empty() throws IOException {
       cutPower(true);
       disk = new SimFileStore();
