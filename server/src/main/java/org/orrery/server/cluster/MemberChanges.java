@@ -210,11 +210,7 @@ final class MemberChanges {
       throw unfit("node \"%s\" leads the cluster", name).withHint("Call orrery.drain() first.");
     }
     Members rest = members.without(name);
-    // A server that was alone may give up nodes that never came.
-    if (members.voterCount() > 1 && rest.all().size() < Peers.MEMBERS_MIN) {
-      throw unfit("a cluster has at least %d nodes", Peers.MEMBERS_MIN)
-          .withHint("Add another node first.");
-    }
+    requireEnoughLeft(members, rest);
     long answering =
         node.statuses().stream()
             .filter(each -> !each.name().equals(name) && each.role() != NodeStatus.Role.LEARNER)
@@ -222,6 +218,19 @@ final class MemberChanges {
             .count();
     if (answering <= rest.voterCount() / 2) {
       throw unfit("too few nodes would answer without node \"%s\"", name);
+    }
+  }
+
+  /** A node goes only when its successor has all data and votes. */
+  static void requireEnoughLeft(Members members, Members rest) {
+    // A server that was alone may give up nodes that never came.
+    if (members.voterCount() > 1 && rest.all().size() < Peers.MEMBERS_MIN) {
+      throw unfit("a cluster has at least %d nodes", Peers.MEMBERS_MIN)
+          .withHint("Add another node first.");
+    }
+    if (rest.voterCount() < Math.min(members.voterCount(), Peers.MEMBERS_MIN)) {
+      throw unfit("a cluster has at least %d nodes that vote", Peers.MEMBERS_MIN)
+          .withHint("Wait until orrery.cluster shows no learner.");
     }
   }
 
