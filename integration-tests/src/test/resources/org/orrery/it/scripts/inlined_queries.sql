@@ -108,3 +108,17 @@ DROP TABLE t;
 --> ERROR | 2BP01 | cannot drop table t because other objects depend on it
 --> detail: function of_kind(integer) depends on type t¶function whole() depends on type t¶function first_only() depends on type t¶view v depends on table t
 --> hint: Use DROP ... CASCADE to drop the dependent objects too.
+
+-- An argument with a subquery is computed once.
+CREATE SEQUENCE drawn;
+CREATE FUNCTION twice_over(x bigint) RETURNS TABLE (a bigint, b bigint) LANGUAGE sql STABLE AS $$ SELECT x, x UNION ALL SELECT x, 0 $$;
+SELECT * FROM twice_over((SELECT nextval('drawn')));
+--> (a int8, b int8)
+--> 1 | 1
+--> 1 | 0
+SELECT * FROM generate_series(1, 2) i, twice_over((SELECT nextval('drawn') + i * 100) + 1);
+--> (i int4, a int8, b int8)
+--> 1 | 103 | 103
+--> 1 | 103 | 0
+--> 2 | 204 | 204
+--> 2 | 204 | 0

@@ -2,9 +2,11 @@ package org.orrery.sql.algebra;
 
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
+import org.jspecify.annotations.Nullable;
 
-/** Finds subqueries in expressions. */
+/** Finds subqueries in expressions, as the binder makes them and as they are after planning. */
 public final class SubqueryFinder extends RexVisitorImpl<Void> {
 
   private boolean isFound;
@@ -18,6 +20,12 @@ public final class SubqueryFinder extends RexVisitorImpl<Void> {
     var finder = new SubqueryFinder();
     expression.accept(finder);
     return finder.isFound;
+  }
+
+  @Override
+  public @Nullable Void visitSubQuery(RexSubQuery subquery) {
+    isFound = true;
+    return null;
   }
 
   @Override

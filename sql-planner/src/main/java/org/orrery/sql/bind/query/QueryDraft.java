@@ -22,7 +22,6 @@ import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
-import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -212,8 +211,7 @@ public final class QueryDraft {
     boolean isOffsetLast =
         offset != null
             && late.values().values().stream().anyMatch(Volatility::isVolatile)
-            && (fetch == null
-                || (Reevaluation.isRepeatable(offset) && Reevaluation.isRepeatable(fetch)));
+            && (fetch == null || (!Volatility.isVolatile(offset) && !Volatility.isVolatile(fetch)));
     if (isOffsetLast) {
       rel = withSkippedRows(rel);
     } else if (offset != null || fetch != null) {

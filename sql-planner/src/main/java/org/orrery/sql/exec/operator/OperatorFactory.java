@@ -316,12 +316,13 @@ public final class OperatorFactory implements Operators {
     return new DistinctOnOperator(create(distinct.input()), distinct, context);
   }
 
-  private Operator limit(PhysicalPlan.Limit limit) {
+  private Operator limit(PhysicalPlan.Limit planned) {
+    PhysicalPlan.Limit limit = LimitOperator.steady(planned, expressions);
     boolean isCounted = limit.fetch() != null && isCounted(limit.input());
     boolean isOverSort =
         isOverSort(limit.input()) && !(isCounted && NeededRows.isTestedInOrder(limit.input()));
     if (limit.tieKeys().isEmpty() && isOverSort) {
-      Operator known = repeated(limit);
+      Operator known = repeated(planned);
       if (known != null) {
         return known;
       }

@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.RowOrder;
@@ -40,6 +42,28 @@ public final class LimitOperator implements Operator {
     this.toKeep = count(limit.fetch(), expressions, Long.MAX_VALUE, true);
     this.input =
         input.apply(() -> toKeep > Long.MAX_VALUE - toSkip ? Long.MAX_VALUE : toKeep + toSkip);
+  }
+
+  /**
+   * The limit for one run, with volatile counts computed. Several operators may ask for the counts,
+   * and all must get the same.
+   */
+  public static PhysicalPlan.Limit steady(
+      PhysicalPlan.Limit limit, ExpressionCompiler expressions) {
+    if (isSteady(limit.offset()) && isSteady(limit.fetch())) {
+      return limit;
+    }
+    long offset = rowsSkipped(limit, expressions);
+    long fetch = count(limit.fetch(), expressions, Long.MAX_VALUE, true);
+    return new PhysicalPlan.Limit(
+        limit.input(),
+        new Expr.Constant(offset, BuiltinTypes.INT8),
+        limit.fetch() == null ? null : new Expr.Constant(fetch, BuiltinTypes.INT8),
+        limit.tieKeys());
+  }
+
+  private static boolean isSteady(@Nullable Expr count) {
+    return count == null || Exprs.isSteady(count);
   }
 
   /** Rows of the input that can matter; {@code Long.MAX_VALUE} for all. */
