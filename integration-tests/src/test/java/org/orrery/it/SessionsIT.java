@@ -119,6 +119,22 @@ class SessionsIT {
   }
 
   @Test
+  void aStableFunctionReadsATableThatWasRewrittenUnderItsCaller() throws Exception {
+    subject()
+        .execute(
+            "CREATE TABLE letters AS SELECT 'A' AS l",
+            "CREATE FUNCTION counted() RETURNS bigint STABLE LANGUAGE plpgsql AS"
+                + " $$ BEGIN RETURN (SELECT count(*) FROM letters WHERE lower(l) = 'a'); END $$");
+    try (Connection reader = subject().connect()) {
+      // The cursor keeps its snapshot; a volatile call keeps it from reading ahead.
+      execute(reader, "BEGIN", "DECLARE c CURSOR FOR SELECT counted() WHERE random() < 2");
+      subject().execute("CREATE INDEX ON letters (lower(l))");
+
+      assertThat(RowSet.of(reader, "FETCH c").rows()).containsExactly(List.of("1"));
+    }
+  }
+
+  @Test
   void theAskingSessionIsActiveWithTheTextOfItsQuestion() throws SQLException {
     String question =
         "SELECT state, query, xact_start IS NOT NULL AS x FROM pg_stat_activity"

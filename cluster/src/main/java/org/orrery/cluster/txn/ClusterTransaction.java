@@ -496,6 +496,11 @@ public final class ClusterTransaction implements Transaction {
     onRollback(context.meta().dropped().bequeath(storageId, heirId, isReadable));
   }
 
+  @Override
+  public boolean isYoungerThan(long storageId, Snapshot snapshot) {
+    return context.meta().dropped().isHeirSince(storageId, snapshot.readTimestamp());
+  }
+
   private void add(CatalogEdit edit) {
     requireOpen();
     edits.add(savepoints.sub(), edit);

@@ -42,3 +42,21 @@ DROP MATERIALIZED VIEW sums;
 --> NOTICE | 00000 | drop cascades to table _timescaledb_internal._hyper_N_N_chunk
 DROP TABLE beside.u;
 DROP SCHEMA beside;
+
+-- Earlier builds dumped views and bodies so; a dump switches the checks of bodies off.
+CREATE SCHEMA beside;
+CREATE TABLE dumped AS SELECT 1 AS a;
+--> 1 rows
+CREATE TABLE beside.dumped AS SELECT 2 AS b;
+--> 1 rows
+SET check_function_bodies = off;
+CREATE VIEW of_dump AS SELECT dumped.a, beside.dumped.b FROM dumped, beside.dumped;
+CREATE FUNCTION of_dump() RETURNS int RETURN (SELECT dumped.a FROM dumped, beside.dumped);
+RESET check_function_bodies;
+SELECT *, of_dump() FROM of_dump;
+--> (a int4, b int4, of_dump int4)
+--> 1 | 2 | 1
+DROP FUNCTION of_dump;
+DROP VIEW of_dump;
+DROP TABLE beside.dumped;
+DROP SCHEMA beside;

@@ -275,7 +275,8 @@ public interface Catalog {
   /** How a table is partitioned; null when it is not. */
   default @Nullable PartitionKey partitionKey(int tableOid) {
     InheritanceEntry inheritance = inheritance(tableOid);
-    return inheritance == null ? null : inheritance.key();
+    PartitionKey key = inheritance == null ? null : inheritance.key();
+    return key == null ? null : key.linked(this);
   }
 
   /** The row policies of a table; null when it never had any and row security was never set. */

@@ -71,6 +71,19 @@ public record PartitionKey(
     return parts;
   }
 
+  /** The key with the types of its expressions as a version of the catalog has them. */
+  PartitionKey linked(Catalog catalog) {
+    return expressions.isEmpty()
+        ? this
+        : new PartitionKey(
+            strategy,
+            columns,
+            expressions.stream()
+                .map(each -> new KeyExpression(each.sql(), RowTypes.current(catalog, each.type())))
+                .toList(),
+            comparings);
+  }
+
   /** A copy with other texts of its expressions. */
   PartitionKey withExpressions(UnaryOperator<String> changed) {
     return new PartitionKey(

@@ -391,9 +391,18 @@ public final class TextReferences {
         for (TableRef.TableFunction function : functions.functions()) {
           visit(function.call(), scope);
           columns.addAll(defined(function.columnDefinitions()));
-          columns.addAll(fields(function.call(), scope));
+          List<TextColumn> fields = fields(function.call(), scope);
+          boolean isScalar = fields.isEmpty() && function.columnDefinitions().isEmpty();
+          // A scalar takes one of the alias's names before those of the next function.
+          columns.addAll(
+              isScalar && functions.functions().size() > 1
+                  ? List.of(new TextColumn("", null))
+                  : fields);
           type = functions.functions().size() == 1 ? type(function.call(), scope) : null;
-          name = function.call() instanceof Expression.FunctionCall c ? c.name().getLast() : name;
+          name =
+              name.isEmpty() && function.call() instanceof Expression.FunctionCall c
+                  ? c.name().getLast()
+                  : name;
         }
         yield add(new Item(name, columns, type), functions.alias(), scope);
       }

@@ -56,6 +56,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
+import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.ServerStatistics;
 
@@ -190,7 +191,9 @@ public final class CommandRunner {
       case AlterStatement.ChangeOwner change when isRoutine(change.kind()) ->
           new RoutineCommands(session).changeOwner(change);
       case AlterStatement.AlterTable alter
-          when alter.kind() != ObjectKind.INDEX && Ownership.isAll(alter) ->
+          when Ownership.isAll(alter)
+              && alter.kind() != ObjectKind.INDEX
+              && Names.findIndex(session, alter.name()) == null ->
           new Ownership(session).alter(alter);
       case AlterStatement.AlterTable alter when alter.kind() == ObjectKind.TYPE ->
           new AttributeCommands(session).alter(alter);

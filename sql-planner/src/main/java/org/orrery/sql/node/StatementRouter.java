@@ -277,7 +277,7 @@ final class StatementRouter {
     transaction.markRun();
     Snapshot read =
         snapshot != null
-            ? snapshot
+            ? plan.snapshotUnder(snapshot, transaction.storage())
             : plan.onlyAppends() ? transaction.storage().snapshotToAppend() : access.snapshot();
     return new QueryExecution(plan, access.execution(parameters, read), portals.running());
   }

@@ -8,10 +8,13 @@ import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
+import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
@@ -67,6 +70,21 @@ public record PlannedStatement(
         && modify.target().triggered() == null
         && modify.target().tree() == null
         && modify.target().watched().isEmpty();
+  }
+
+  /**
+   * What it reads in a routine that is not volatile: the caller's snapshot, or a new one if one of
+   * its tables has been rewritten since. The caller did not lock that table, and its former rows
+   * may not answer. From REPEATABLE READ on, the new snapshot is as old as the caller's.
+   */
+  public Snapshot snapshotUnder(Snapshot callers, Transaction transaction) {
+    for (int i = 0; i < dependencies.size(); i++) {
+      if (dependencies.get(i).relation() instanceof TableEntry table
+          && transaction.isYoungerThan(table.storageId(), callers)) {
+        return transaction.snapshot().before(callers.firstUnseen());
+      }
+    }
+    return callers;
   }
 
   /** Whether it reads or writes a relation. */

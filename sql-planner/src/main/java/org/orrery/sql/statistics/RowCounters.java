@@ -11,6 +11,13 @@ public final class RowCounters {
   private final LongAdder deleted = new LongAdder();
   private final @Nullable RowCounters total;
 
+  /**
+   * The changes that had been counted at the last ANALYZE, and the insertions at the last VACUUM.
+   */
+  private volatile long analyzedAt;
+
+  private volatile long vacuumedAt;
+
   /** Counts into {@code total} too, unless that is null. */
   RowCounters(@Nullable RowCounters total) {
     this.total = total;
@@ -45,6 +52,28 @@ public final class RowCounters {
     inserted.reset();
     updated.reset();
     deleted.reset();
+    analyzedAt = 0;
+    vacuumedAt = 0;
+  }
+
+  /** Notes that ANALYZE has seen all changes so far. */
+  public void analyzed() {
+    analyzedAt = inserted() + updated() + deleted();
+  }
+
+  /** Notes that VACUUM has seen all insertions so far. */
+  public void vacuumed() {
+    vacuumedAt = inserted();
+  }
+
+  /** Rows written since the last ANALYZE. */
+  public long changedSinceAnalyze() {
+    return inserted() + updated() + deleted() - analyzedAt;
+  }
+
+  /** Rows inserted since the last VACUUM. */
+  public long insertedSinceVacuum() {
+    return inserted() - vacuumedAt;
   }
 
   /** Rows inserted. */

@@ -214,6 +214,11 @@ public interface Transaction extends AutoCloseable {
    */
   default void bequeath(long storageId, long heirId, boolean isReadable) {}
 
+  /** Whether a storage was {@linkplain #bequeath put in another's place} after a snapshot. */
+  default boolean isYoungerThan(long storageId, Snapshot snapshot) {
+    return false;
+  }
+
   /**
    * Says which rows of a hypertable a chunk holds: for this transaction from now on, for others
    * from its commit on. Chunks that are in the way must have been dropped by this transaction, and

@@ -21,6 +21,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
@@ -234,12 +235,14 @@ public final class Analysis {
   }
 
   /**
-   * Whether the text being bound comes from the catalog, or from a routine's body that is kept as
-   * it was written. There two entries of FROM may have one name, which then means the first:
-   * earlier versions stored such texts.
+   * Whether the text being bound comes from the catalog, from a routine's body that is kept as it
+   * was written, or from a dump, which switches the checks of bodies off. There two entries of FROM
+   * may have one name, which then means the first: earlier versions stored and dumped such texts.
    */
   public boolean isOfStoredText() {
-    return searchPath.isOfCatalog() || (variables != null && storedNames == null);
+    return searchPath.isOfCatalog()
+        || (variables != null && storedNames == null)
+        || !context.evaluation().session(SessionSettings.class).isOn("check_function_bodies");
   }
 
   /** Arguments of a function whose expression is bound in the place of its call. */

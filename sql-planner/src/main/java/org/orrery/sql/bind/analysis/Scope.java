@@ -555,11 +555,11 @@ public final class Scope {
     Found found = itemOrNull(names);
     if (found != null
         && names.size() == 1
-        && !analysis.isOfStoredText()
         && found.owner().items.stream()
                 .filter(item -> item.isNameVisible() && names.getLast().equals(item.name()))
                 .count()
-            > 1) {
+            > 1
+        && !analysis.isOfStoredText()) {
       throw OrreryException.of(
               SqlState.AMBIGUOUS_ALIAS, "table reference \"%s\" is ambiguous", names.getLast())
           .at(position);

@@ -51,6 +51,7 @@ public final class StoredNames implements NamesInQuery {
   private final IdentityHashMap<Expression.ColumnRef, List<List<String>>> columns =
       new IdentityHashMap<>();
 
+  private final IdentityHashMap<Expression.ColumnRef, Item> items = new IdentityHashMap<>();
   private final IdentityHashMap<Expression.FunctionCall, FunctionDef> functions =
       new IdentityHashMap<>();
 
@@ -196,6 +197,7 @@ public final class StoredNames implements NamesInQuery {
     List<List<String>> names = columns.computeIfAbsent(reference, _ -> new ArrayList<>());
     if (!reference.star()) {
       names.clear();
+      items.put(reference, item);
       sources.note(scope, reference, item, given.getFirst());
     } else {
       sources.noteOther(scope, reference);
@@ -206,6 +208,13 @@ public final class StoredNames implements NamesInQuery {
       name.add(column.name());
       names.add(name);
     }
+  }
+
+  /** Whether a reference names a column of a relation that has no alias there. */
+  public boolean isOfUnaliased(Expression.ColumnRef reference, Relation relation) {
+    Item item = items.get(reference);
+    Relation owner = item == null || item.schema() == null ? null : item.relation();
+    return owner != null && owner.oid() == relation.oid();
   }
 
   /** The shortest name that means an item; none when only its columns have names. */

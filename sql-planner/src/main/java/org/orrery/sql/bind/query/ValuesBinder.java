@@ -56,6 +56,9 @@ public final class ValuesBinder {
   /** Bound expressions that are no constants, by row and column. */
   private final Map<Long, Bound> computed = new HashMap<>();
 
+  /** The rows that have stars, with columns in their places. */
+  private final Map<Integer, List<Expression>> starless = new HashMap<>();
+
   ValuesBinder(Analysis analysis, QueryBody.Values values, Scope scope) {
     this.analysis = analysis;
     this.scope = scope;
@@ -73,15 +76,20 @@ public final class ValuesBinder {
       return oneRow(binder.bindFields(rows.getFirst()));
     }
     int width = VariableBinder.expanded(scope, rows.getFirst()).size();
+
     var types = new ArrayList<UnionTypes>();
     for (int column = 0; column < width; column++) {
       types.add(new UnionTypes(analysis.coercion, CONSTRUCT));
     }
     for (int row = 0; row < rows.size(); row++) {
-      List<Expression> written = VariableBinder.expanded(scope, rows.get(row));
+      List<Expression> given = rows.get(row);
+      List<Expression> written = VariableBinder.expanded(scope, given);
       if (written.size() != width) {
         written.forEach(binder::bind);
         throw differentLengths(written);
+      }
+      if (!written.equals(given)) {
+        starless.put(row, written);
       }
       for (int column = 0; column < width; column++) {
         Expression expression = written.get(column);
@@ -106,6 +114,11 @@ public final class ValuesBinder {
         .at(row.getFirst().position());
   }
 
+  private Expression written(int row, int column) {
+    List<Expression> expanded = starless.isEmpty() ? null : starless.get(row);
+    return (expanded == null ? rows.get(row) : expanded).get(column);
+  }
+
   private QueryDraft oneRow(List<Bound> row) {
     var columns = new ArrayList<Target>();
     for (int i = 0; i < row.size(); i++) {
@@ -124,12 +137,10 @@ public final class ValuesBinder {
       DerivedCollation collation = null;
       for (int row = 0; row < rows.size(); row++) {
         Bound bound = computed.isEmpty() ? null : computed.get(place(row, column));
-        if (bound == null
-            && row > 0
-            && collected.read(row, column, rows.get(row).get(column), -1)) {
+        if (bound == null && row > 0 && collected.read(row, column, written(row, column), -1)) {
           continue;
         }
-        Bound value = bound == null ? binder.bind(rows.get(row).get(column)) : bound;
+        Bound value = bound == null ? binder.bind(written(row, column)) : bound;
         RexNode rex = UnionTypes.convert(analysis.coercion, value, common.type(), CONSTRUCT);
         collected.set(row, column, rex);
         collation = DerivedCollation.merge(collation, analysis.collations.of(rex));

@@ -55,6 +55,9 @@ public final class RulePlaceholders implements NamesInQuery {
   /** The written relation, if it has no alias; its name as a qualifier is a placeholder too. */
   private @Nullable Relation unaliased;
 
+  /** The written relation, if only its schema tells it from another entry of its name. */
+  private @Nullable Relation bySchema;
+
   RulePlaceholders(StoredNames noted, Relation ruled) {
     this.noted = noted;
     qualifiers.put(RuleRows.OLD, ruled);
@@ -97,6 +100,8 @@ public final class RulePlaceholders implements NamesInQuery {
     if (!isOfAnother(write, qualifier, target)) {
       qualifiers.put(qualifier, target);
       unaliased = alias == null ? target : null;
+    } else if (alias == null && isNamedBySchema(write, target)) {
+      bySchema = target;
     } else if (alias == null) {
       alias = new TableRef.Alias(qualifier, List.of(), NOWHERE);
     }
@@ -148,6 +153,26 @@ public final class RulePlaceholders implements NamesInQuery {
             },
             Layout.ONE_LINE);
     return !others.isEmpty();
+  }
+
+  /** Whether a statement needs the schema to name a column of its target, so no alias can do. */
+  private boolean isNamedBySchema(Statement write, Relation target) {
+    var found = new ArrayList<Expression.ColumnRef>();
+    String _ =
+        Deparser.statement(
+            write,
+            new NamesInQuery() {
+              @Override
+              public Expression.ColumnRef column(Expression.ColumnRef written) {
+                if (noted.isOfUnaliased(written, target)
+                    && noted.column(written).names().size() > 2) {
+                  found.add(written);
+                }
+                return written;
+              }
+            },
+            Layout.ONE_LINE);
+    return !found.isEmpty();
   }
 
   private static QualifiedName name(Relation relation) {
@@ -291,6 +316,12 @@ public final class RulePlaceholders implements NamesInQuery {
     TableRef.Relation stored = noted.relation(written);
     StoredRelation read = StoredRelation.of(stored.name());
     TableRef.Alias alias = stored.alias();
+    if (bySchema != null
+        && read != null
+        && read.oid() == bySchema.oid()
+        && written.alias() == null) {
+      return new TableRef.Relation(name(bySchema), written.only(), null, written.sample(), NOWHERE);
+    }
     Relation same = alias == null ? null : qualifiers.get(alias.name());
     if (read == null || alias == null || same == null || same.oid() != read.oid()) {
       return stored;
@@ -312,6 +343,12 @@ public final class RulePlaceholders implements NamesInQuery {
   public Expression.ColumnRef column(Expression.ColumnRef written) {
     Expression.ColumnRef qualified = noted.column(written);
     List<String> names = qualified.names();
+    if (bySchema != null && noted.isOfUnaliased(written, bySchema)) {
+      return new Expression.ColumnRef(
+          List.of(name(bySchema).name(), column(bySchema, names.getLast())),
+          false,
+          written.position());
+    }
     Relation relation =
         names.size() == (qualified.star() ? 1 : 2) ? qualifiers.get(names.getFirst()) : null;
     if (relation == null) {

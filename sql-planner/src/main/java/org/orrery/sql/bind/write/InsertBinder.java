@@ -112,10 +112,7 @@ final class InsertBinder {
               && !column.indirection().isEmpty()
               && !written.get(before).indirection().isEmpty();
       if (before >= 0 && !written.get(before).column().equals(column.column())) {
-        throw OrreryException.of(
-            SqlState.SYNTAX_ERROR,
-            "multiple assignments to same column \"%s\"",
-            target.columns().get(index).name());
+        throw assignedTwice(target, index);
       }
       if (before >= 0 && !areParts) {
         throw ColumnErrors.repeated(column.column()).at(column.position());
@@ -126,6 +123,29 @@ final class InsertBinder {
       columns.addAll(target.places());
     }
     return columns;
+  }
+
+  /** Notes the columns that get values. Without a list, a view may give one of them twice. */
+  private static void fills(WriteTarget target, List<Integer> columns, boolean isListed) {
+    target.needs(columns, Privilege.INSERT);
+    var seen = new BitSet();
+    for (int i = 0; !isListed && i < columns.size(); i++) {
+      int column = columns.get(i);
+      // A column that the view computes has a negative place, and is refused with its value.
+      if (column >= 0) {
+        if (seen.get(column)) {
+          throw assignedTwice(target, column);
+        }
+        seen.set(column);
+      }
+    }
+  }
+
+  private static OrreryException assignedTwice(WriteTarget target, int column) {
+    return OrreryException.of(
+        SqlState.SYNTAX_ERROR,
+        "multiple assignments to same column \"%s\"",
+        target.columns().get(column).name());
   }
 
   private RelNode source(
@@ -140,9 +160,9 @@ final class InsertBinder {
       return values(target, columns, insert, values, scope);
     }
     QueryDraft draft = new QueryBinder(analysis).bind(source, scope);
-    List<Target> given = draft.columns();
+    List<Target> given = List.copyOf(draft.columns());
     checkWidth(insert.columns(), columns, given.size(), given.stream().map(Target::value).toList());
-    target.needs(columns.subList(0, given.size()), Privilege.INSERT);
+    fills(target, columns.subList(0, given.size()), !insert.columns().isEmpty());
     for (int i = 0; i < given.size(); i++) {
       Bound value = given.get(i).value();
       if (value.isUnknown() && !isPart(insert.columns(), i)) {
@@ -154,7 +174,12 @@ final class InsertBinder {
     BoundQuery query = draft.finish();
     var expressions = new ArrayList<RexNode>();
     for (int i = 0; i < query.columns().size(); i++) {
-      Bound value = query.columns().get(i).value();
+      Bound written = given.get(i).value();
+      // A string for a part takes the part's type, not text.
+      Bound value =
+          written instanceof Bound.Literal && isPart(insert.columns(), i)
+              ? written
+              : query.columns().get(i).value();
       expressions.add(
           isPart(insert.columns(), i)
               ? part(target, insert.columns().get(i), columns, expressions, value, scope)
@@ -175,7 +200,7 @@ final class InsertBinder {
         new ExpressionBinder(scope, Clause.VALUES, null, values.rows().size() == 1 ? sets : null);
     ValuesBinder.Rows rows = rows(target, values.rows().size());
     int width = VariableBinder.expanded(scope, values.rows().getFirst()).size();
-    target.needs(columns.subList(0, Math.min(width, columns.size())), Privilege.INSERT);
+    fills(target, columns.subList(0, Math.min(width, columns.size())), !insert.columns().isEmpty());
     if (width > columns.size() || (!insert.columns().isEmpty() && width < columns.size())) {
       checkWidth(insert.columns(), columns, width, places(values.rows().getFirst()));
     }

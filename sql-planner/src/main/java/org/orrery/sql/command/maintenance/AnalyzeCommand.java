@@ -20,6 +20,8 @@ import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.DatabaseCounters;
+import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableCounts;
 
@@ -86,6 +88,14 @@ final class AnalyzeCommand {
                 : before.treeColumns());
     session.apply(
         new CatalogChange(session.catalog()).dependOn(table).put(settings.withAnalysis(after)));
+    RowCounters written =
+        session.planning().evaluation().session(DatabaseCounters.class).table(table.oid());
+    if (isVacuum) {
+      written.vacuumed();
+    }
+    if (isAnalyze && named.size() == table.columns().size()) {
+      written.analyzed();
+    }
   }
 
   /** The figures with the numbers of different values that an option of their columns sets. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -23,16 +24,20 @@ import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.PartitionKey.KeyExpression;
 import org.orrery.sql.catalog.PartitionKey.Strategy;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.kernel.NestedHashes;
 import org.orrery.sql.inheritance.BoundComparison;
+import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
 import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.text.ColumnReferences;
 import org.orrery.sql.session.Constants;
 import org.orrery.sql.session.SessionAccess;
@@ -71,7 +76,8 @@ final class PartitionBounds {
     var columns = new ArrayList<Integer>();
     var expressions = new ArrayList<KeyExpression>();
     var comparings = new ArrayList<PartitionKey.Comparing>();
-    for (IndexElement element : by.elements()) {
+    for (IndexElement given : by.elements()) {
+      IndexElement element = withRowsSpelled(table, given);
       Expression written = element.expression();
       String name =
           written instanceof Expression.ColumnRef reference && reference.names().size() == 1
@@ -115,6 +121,40 @@ final class PartitionBounds {
       columns.add(column.number());
     }
     return new PartitionKey(strategy, columns, expressions, comparings);
+  }
+
+  /**
+   * A part of a key in which the table's whole row is a row of its columns, which partitions have
+   * too.
+   */
+  private static IndexElement withRowsSpelled(TableEntry table, IndexElement element) {
+    Expression written = element.expression();
+    if (written == null) {
+      return element;
+    }
+    String columns =
+        table.columns().stream()
+            .map(each -> Deparser.identifier(each.name()))
+            .collect(Collectors.joining(", "));
+    Expression row =
+        ExpressionSql.parse(
+            "ROW(" + columns + ")::" + CatalogValue.storedName(RowTypes.oid(table)));
+    String spelled =
+        Deparser.expression(
+            written,
+            new NamesInQuery() {
+              @Override
+              public Expression expression(Expression part) {
+                return part instanceof Expression.ColumnRef reference
+                        && reference.names().equals(List.of(table.name()))
+                        && (reference.star() || table.column(table.name()) == null)
+                    ? row
+                    : part;
+              }
+            });
+    return spelled.equals(Deparser.expression(written))
+        ? element
+        : element.with(ExpressionSql.parse(spelled), element.collation());
   }
 
   private PartitionKey.Comparing comparing(Strategy strategy, SqlType type, IndexElement element) {

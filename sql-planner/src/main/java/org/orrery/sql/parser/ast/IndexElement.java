@@ -16,7 +16,7 @@ public record IndexElement(
     implements AstNode {
 
   /** The same options for another expression, under a collation. */
-  public IndexElement with(Expression value, QualifiedName newCollation) {
+  public IndexElement with(Expression value, @Nullable QualifiedName newCollation) {
     return new IndexElement(
         null, value, newCollation, operatorClass, operatorClassOptions, direction, nulls, position);
   }

@@ -11,6 +11,7 @@ import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.lock.LockInfo;
 import org.orrery.storage.api.lock.LockMode;
@@ -33,10 +34,19 @@ final class LockRows {
 
   private static void fill(EvaluationContext context, RowWriter rows) {
     Catalog catalog = SessionInfo.of(context).catalog();
+    SessionAccess session = SessionAccess.of(context);
+    var ownTransaction = new LockTag.Transaction(session.snapshot().transactionId());
     for (LockInfo lock : context.session(TableAccess.class).locks().list()) {
-      add(lock.processId(), lock.mode(), lock.isGranted(), rows);
-      rows.set("waitstart", lock.isGranted() ? null : lock.waitStartMicros());
-      tag(catalog, lock.tag(), rows);
+      boolean isOnOwn = lock.tag().equals(ownTransaction);
+      if (!isOnOwn || lock.processId() != session.processId()) {
+        add(lock.processId(), lock.mode(), lock.isGranted(), rows);
+        rows.set("waitstart", lock.isGranted() ? null : lock.waitStartMicros());
+        tag(catalog, isOnOwn ? numbered(session) : lock.tag(), rows);
+      }
+    }
+    if (ownTransaction.id() != 0 || session.transaction().hasNumber()) {
+      add(session.processId(), LockMode.EXCLUSIVE, true, rows);
+      tag(catalog, numbered(session), rows);
     }
     own(context, catalog, rows);
     for (SessionActivity each : context.session(SessionDirectory.class).activities()) {
@@ -45,6 +55,11 @@ final class LockRows {
         rows.set("locktype", "virtualxid").set("virtualxid", transaction(each.processId()));
       }
     }
+  }
+
+  /** The reader's transaction under the number that {@code pg_current_xact_id} gives it. */
+  private static LockTag numbered(SessionAccess session) {
+    return new LockTag.Transaction(session.transaction().number());
   }
 
   /**

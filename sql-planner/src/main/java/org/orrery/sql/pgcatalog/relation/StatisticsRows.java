@@ -337,8 +337,8 @@ final class StatisticsRows {
         addTable(execution.access(), catalog, table, stored, rows);
         RowCounters written = counters.table(table.oid());
         addCounts(counters.scansOf(table.oid()), written, rows);
-        rows.set("n_mod_since_analyze", written.inserted() + written.updated() + written.deleted())
-            .set("n_ins_since_vacuum", written.inserted());
+        rows.set("n_mod_since_analyze", written.changedSinceAnalyze())
+            .set("n_ins_since_vacuum", written.insertedSinceVacuum());
         addLookups(catalog.indexes(table.oid()), counters::lookupsBy, rows);
       }
     }

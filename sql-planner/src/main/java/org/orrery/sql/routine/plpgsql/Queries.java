@@ -255,7 +255,9 @@ final class Queries {
                 SqlFragment.parameters(planned, frame),
                 frame.call().snapshot() == null
                     ? frame.session().snapshot()
-                    : frame.call().snapshot())) {
+                    : planned
+                        .plan()
+                        .snapshotUnder(frame.call().snapshot(), frame.session().transaction()))) {
       return ExpressionCompiler.evaluateOnce(
           new OperatorFactory(context).expressions().compile(expression));
     }
