@@ -71,6 +71,9 @@ ALTER TEXT SEARCH CONFIGURATION mine ADD MAPPING FOR asciiword WITH stemmed;
 SELECT to_tsvector('mine', 'Running dogs');
 --> (to_tsvector tsvector)
 --> 'dog':2 'run':1
+SELECT alias FROM pg_ts_parser, ts_token_type(oid) WHERE prsname = 'cutter' AND tokid = 1;
+--> (alias text)
+--> asciiword
 ALTER TEXT SEARCH PARSER cutter RENAME TO splitter;
 DROP TEXT SEARCH PARSER splitter;
 --> ERROR | 2BP01 | cannot drop text search parser splitter because other objects depend on it

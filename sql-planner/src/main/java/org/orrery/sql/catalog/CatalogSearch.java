@@ -35,4 +35,9 @@ public record CatalogSearch(Catalog catalog) implements SearchObjects {
     SearchDictionaryEntry entry = TextObjects.DICTIONARIES.find(catalog, oid);
     return entry == null ? null : entry.dictionary();
   }
+
+  @Override
+  public boolean hasParser(int oid) {
+    return TextObjects.PARSERS.find(catalog, oid) != null;
+  }
 }

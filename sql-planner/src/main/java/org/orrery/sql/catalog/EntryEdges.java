@@ -241,7 +241,7 @@ final class EntryEdges {
       for (ObjectAddress each : references.found()) {
         if (each.whole().equals(self)) {
           edges.from(each).on(self, Kind.INTERNAL);
-        } else {
+        } else if (!each.equals(ObjectAddress.type(RowTypes.oid(table)))) {
           edges.from(self).on(each, Kind.NORMAL);
         }
       }

@@ -59,9 +59,10 @@ final class ParserFunctions {
   }
 
   /** The argument is a name or an OID. */
-  private static void requireParser(@Nullable Object parser) {
+  private static void requireParser(EvaluationContext context, @Nullable Object parser) {
     if (parser instanceof Long oid) {
-      if (oid != StandardSearch.PARSER_OID) {
+      if (oid != StandardSearch.PARSER_OID
+          && !context.session(SearchObjects.class).hasParser(oid.intValue())) {
         throw OrreryException.of(
             SqlState.INTERNAL_ERROR, "cache lookup failed for text search parser %d", oid);
       }
@@ -71,7 +72,7 @@ final class ParserFunctions {
   }
 
   private static SetFunction.Rows kinds(EvaluationContext context, @Nullable Object parser) {
-    requireParser(parser);
+    requireParser(context, parser);
     Token.Kind[] kinds = Token.Kind.values();
     var numbers = new LongVector(kinds.length);
     var names = new BytesVector(kinds.length);
@@ -86,7 +87,7 @@ final class ParserFunctions {
 
   private static SetFunction.Rows tokens(
       EvaluationContext context, @Nullable Object parser, String text) {
-    requireParser(parser);
+    requireParser(context, parser);
     List<Token> tokens = DocumentParser.parse(text);
     var numbers = new LongVector(tokens.size());
     var texts = new BytesVector(tokens.size());

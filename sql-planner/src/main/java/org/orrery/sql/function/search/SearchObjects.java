@@ -7,7 +7,7 @@ import org.orrery.base.setting.SessionSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.EvaluationContext;
 
-/** The configurations and dictionaries that users have made; a session has them. */
+/** The configurations, dictionaries and parsers that users have made; a session has them. */
 public interface SearchObjects {
 
   /** The configuration of an OID, or null. */
@@ -15,6 +15,9 @@ public interface SearchObjects {
 
   /** The dictionary of an OID, or null. */
   @Nullable SearchDictionary dictionary(int oid);
+
+  /** Whether a parser has an OID. */
+  boolean hasParser(int oid);
 
   /** The configuration that an argument names, built in or not. */
   static Configuration configuration(EvaluationContext context, long oid) {
