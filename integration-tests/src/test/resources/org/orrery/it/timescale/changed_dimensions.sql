@@ -96,3 +96,5 @@ SELECT shard FROM widened WHERE shard = 15 OR shard > 32000 ORDER BY 1;
 --> 5000000010
 ALTER TABLE widened ALTER day TYPE timestamp;
 --> ERROR | 0A000 | cannot change data type of hypertable column "day" from date to timestamp without time zone
+ALTER TABLE widened ALTER shard DROP NOT NULL;
+--> ERROR | TS101 | cannot drop not-null constraint from a time-partitioned column

@@ -130,3 +130,28 @@ SELECT to_regclass('once'), count(*) FROM pg_trigger WHERE tgname = 'a_first';
 --> (to_regclass regclass, count int8)
 --> null | 0
 DROP FUNCTION tell;
+
+-- A chunk's place in a publication follows the chunk, and goes with it.
+CREATE TABLE sent (t int NOT NULL, v int);
+SELECT created FROM create_hypertable('sent', by_range('t', 10));
+--> (created bool)
+--> t
+INSERT INTO sent VALUES (1), (11);
+--> 2 rows
+DO $$ BEGIN
+  SET LOCAL client_min_messages = error;
+  EXECUTE 'CREATE PUBLICATION of_chunks FOR TABLE ' || (SELECT string_agg(c::text, ',') FROM show_chunks('sent') c);
+END $$;
+CREATE VIEW published AS SELECT prrelid::regclass IN (SELECT show_chunks('sent')) AS is_chunk FROM pg_publication_rel;
+SELECT count(*) FROM drop_chunks('sent', 10);
+--> (count int8)
+--> 1
+ALTER TABLE sent ALTER v TYPE numeric;
+DO $$ DECLARE c regclass := (SELECT show_chunks('sent')); BEGIN CALL split_chunk(c); END $$;
+TABLE published;
+--> (is_chunk bool)
+--> t
+TRUNCATE sent;
+TABLE published;
+--> (is_chunk bool)
+DROP PUBLICATION of_chunks;

@@ -75,6 +75,13 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
           new CommentEntry(comment.classOid(), toOid, parts(comment.texts()));
       case IndexEntry index -> moved(index);
       case TriggerEntry trigger -> trigger.on(trigger.oid(), toOid, columns(trigger.columns()));
+      case PublishedTableEntry(int oid, int publicationOid, int _, var numbers, String filter) ->
+          new PublishedTableEntry(
+              oid,
+              publicationOid,
+              toOid,
+              columns(numbers).stream().sorted().toList(),
+              filter == null ? null : redirected(filter, Map.of(fromOid, this)));
       default -> entry;
     };
   }

@@ -34,6 +34,7 @@ public final class ChunkObjects {
       found.add(trigger);
       found.add(catalog.comment(SystemClasses.PG_TRIGGER, trigger.oid()));
     }
+    found.addAll(catalog.all(PublishedTableEntry.class, oid));
     return found.stream().filter(Objects::nonNull).toList();
   }
 
@@ -45,6 +46,12 @@ public final class ChunkObjects {
     catalog.compressedChunks().stream()
         .filter(each -> each.tableOid() == tableOid)
         .forEach(each -> oids.add(each.oid()));
+    for (PublishedTableEntry published : catalog.all(PublishedTableEntry.class)) {
+      ChunkRelation chunk = catalog.chunkOf(published.tableOid());
+      if (chunk != null && chunk.table().oid() == tableOid) {
+        oids.add(chunk.oid());
+      }
+    }
     return oids.stream().flatMap(oid -> of(catalog, oid).stream()).toList();
   }
 

@@ -335,7 +335,9 @@ final class ColumnCommands {
           SqlState.SYNTAX_ERROR, "%s is an identity column", words(table, column.name()));
     }
     TableEntry.Hypertable hypertable = table.hypertable();
-    if (hypertable != null && hypertable.timeColumn() == column.number()) {
+    if (hypertable != null
+        && hypertable.dimensions().stream()
+            .anyMatch(each -> each.column() == column.number() && !each.isSpace())) {
       throw OrreryException.of(
           SqlState.TS_OPERATION_NOT_SUPPORTED,
           "cannot drop not-null constraint from a time-partitioned column");

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -134,6 +135,7 @@ public final class ChunkAdoption {
       case TriggerEntry trigger ->
           catalog.triggers(chunk.table().oid()).stream()
               .noneMatch(each -> each.name().equals(trigger.name()));
+      case PublishedTableEntry _ -> true;
       case CommentEntry comment ->
           comment.oid() == chunk.oid()
               || kept.stream().anyMatch(each -> each.oid() == comment.oid());

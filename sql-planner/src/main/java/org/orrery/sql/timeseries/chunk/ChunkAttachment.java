@@ -26,6 +26,7 @@ import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -103,7 +104,7 @@ public final class ChunkAttachment {
       if (entry.oid() == chunk.oid()
           && (entry instanceof CommentEntry || entry instanceof AclEntry)) {
         change.put(move.moved(entry));
-      } else if (entry instanceof TriggerEntry) {
+      } else if (entry instanceof TriggerEntry || entry instanceof PublishedTableEntry) {
         change.put(move.moved(entry));
       }
     }
