@@ -42,7 +42,7 @@ public final class Aggregates {
   }
 
   /** A statistic of doubles, by PostgreSQL's steps or exact. */
-  private record OfMoments(Moments.Statistic statistic, Supplier<Accumulator> bySteps)
+  private record OfMoments(CentralSums.Statistic statistic, Supplier<Accumulator> bySteps)
       implements AggregateFunction {
 
     @Override

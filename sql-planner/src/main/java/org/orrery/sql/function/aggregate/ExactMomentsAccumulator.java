@@ -8,7 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.PortableAccumulator;
 import org.orrery.sql.function.StateTransfer;
-import org.orrery.sql.function.aggregate.Moments.Sum;
+import org.orrery.sql.function.aggregate.CentralSums.Sum;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -17,7 +17,7 @@ import org.orrery.sql.function.kernel.Errors;
  */
 final class ExactMomentsAccumulator extends ColumnAccumulator implements PortableAccumulator {
 
-  private final Moments.Statistic statistic;
+  private final CentralSums.Statistic statistic;
   private final boolean hasXx;
   private final boolean hasYy;
   private final boolean hasXy;
@@ -34,7 +34,7 @@ final class ExactMomentsAccumulator extends ColumnAccumulator implements Portabl
   private double[] takenY = new double[0];
   private int[] takenGroups = new int[0];
 
-  ExactMomentsAccumulator(Moments.Statistic statistic) {
+  ExactMomentsAccumulator(CentralSums.Statistic statistic) {
     this.statistic = statistic;
     this.hasXx = statistic.reads(Sum.XX);
     this.hasYy = statistic.reads(Sum.YY);
@@ -151,7 +151,7 @@ final class ExactMomentsAccumulator extends ColumnAccumulator implements Portabl
       long rows = counts[group];
       // Tiny values have inexact squares, whose errors must not make a variance negative.
       var moments =
-          new Moments(
+          new CentralSums(
               rows,
               statistic.reads(Sum.X) ? sum(x, group) : 0,
               statistic.reads(Sum.Y) ? sum(y, group) : 0,

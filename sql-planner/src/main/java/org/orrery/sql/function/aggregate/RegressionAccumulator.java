@@ -7,7 +7,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
-import org.orrery.sql.function.aggregate.Moments.Sum;
+import org.orrery.sql.function.aggregate.CentralSums.Sum;
 import org.orrery.sql.function.kernel.Errors;
 
 /**
@@ -20,7 +20,7 @@ import org.orrery.sql.function.kernel.Errors;
 final class RegressionAccumulator extends ColumnAccumulator {
 
   /** The aggregate that is computed from the sums. */
-  enum Result implements Moments.Statistic {
+  enum Result implements CentralSums.Statistic {
     COUNT,
     SXX,
     SYY,
@@ -50,7 +50,7 @@ final class RegressionAccumulator extends ColumnAccumulator {
     }
 
     @Override
-    public void write(Moments moments, Vector target, int row) {
+    public void write(CentralSums moments, Vector target, int row) {
       if (this == COUNT) {
         ((LongVector) target).setLong(row, moments.count());
       } else if (isDefined(moments)) {
@@ -60,7 +60,7 @@ final class RegressionAccumulator extends ColumnAccumulator {
       }
     }
 
-    private boolean isDefined(Moments of) {
+    private boolean isDefined(CentralSums of) {
       return switch (this) {
         case COVAR_SAMP -> of.count() > 1;
         case CORR -> of.count() > 0 && of.xx() != 0 && of.yy() != 0;
@@ -69,7 +69,7 @@ final class RegressionAccumulator extends ColumnAccumulator {
       };
     }
 
-    private double value(Moments of) {
+    private double value(CentralSums of) {
       double n = (double) of.count();
       return switch (this) {
         case COUNT -> n;
@@ -184,7 +184,7 @@ final class RegressionAccumulator extends ColumnAccumulator {
     for (int row = 0; row < count; row++) {
       int at = (firstGroup + row) * WIDTH;
       var moments =
-          new Moments(
+          new CentralSums(
               (long) states[at + N],
               states[at + X],
               states[at + Y],

@@ -19,15 +19,15 @@ import org.orrery.sql.function.kernel.Errors;
 final class VarianceAccumulator extends ColumnAccumulator {
 
   /** One of the aggregates. */
-  record Result(boolean isSample, boolean isDeviation) implements Moments.Statistic {
+  record Result(boolean isSample, boolean isDeviation) implements CentralSums.Statistic {
 
     @Override
-    public boolean reads(Moments.Sum sum) {
-      return sum == Moments.Sum.XX;
+    public boolean reads(CentralSums.Sum sum) {
+      return sum == CentralSums.Sum.XX;
     }
 
     @Override
-    public void write(Moments moments, Vector target, int row) {
+    public void write(CentralSums moments, Vector target, int row) {
       long divisor = isSample ? moments.count() - 1 : moments.count();
       if (divisor <= 0) {
         target.setNull(row);
@@ -97,7 +97,8 @@ final class VarianceAccumulator extends ColumnAccumulator {
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       int group = firstGroup + row;
-      result.write(new Moments(counts[group], sums[group], 0, squares[group], 0, 0), target, row);
+      result.write(
+          new CentralSums(counts[group], sums[group], 0, squares[group], 0, 0), target, row);
     }
   }
 

@@ -9,7 +9,7 @@ import org.orrery.data.Vector;
  * @param xx the sum of the squared differences of x from its mean
  * @param xy the sum of the multiplied differences of x and y from their means
  */
-record Moments(long count, double x, double y, double xx, double yy, double xy) {
+record CentralSums(long count, double x, double y, double xx, double yy, double xy) {
 
   /** One of the sums. */
   enum Sum {
@@ -27,6 +27,6 @@ record Moments(long count, double x, double y, double xx, double yy, double xy) 
     boolean reads(Sum sum);
 
     /** Sets a row to the result. */
-    void write(Moments moments, Vector target, int row);
+    void write(CentralSums moments, Vector target, int row);
   }
 }
