@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -17,7 +16,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.ServerEntry;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.command.table.StorageCommands;
+import org.orrery.sql.catalog.TableMethodEntry;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.Constraint;
@@ -58,7 +57,11 @@ public final class ForeignTableCommands {
     session.run(definition);
     var table = (TableEntry) Objects.requireNonNull(session.catalog().relation(schema.oid(), name));
     dropInheritedIndexes(table);
-    new StorageCommands(session).setMethod(table.oid(), AccessMethodEntry.HEAP.name());
+    // Nor has it the session's default access method.
+    TableMethodEntry method = session.catalog().find(TableMethodEntry.class, table.oid());
+    if (method != null) {
+      session.apply(new CatalogChange(session.catalog()).remove(method));
+    }
     ServerEntry server = new ForeignDataCommands(session).usable(create.server());
     new NamedObjects(session)
         .put(new ForeignTableEntry(table.oid(), server.oid(), List.of(), Map.of()), server);
