@@ -14,12 +14,9 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Durability;
 import org.orrery.cluster.log.Proposals;
-import org.orrery.cluster.owner.HeldByOther;
 import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.cluster.owner.OwnerWrite;
-import org.orrery.cluster.owner.RowLockRequest;
 import org.orrery.cluster.owner.ShardOwners;
-import org.orrery.cluster.owner.StagedInsert;
 import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.serial.SerialTransaction;
 import org.orrery.cluster.shard.EntryBuilder;
@@ -39,7 +36,6 @@ import org.orrery.storage.api.lock.SessionLocks;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
-import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.StagedRowIds;
 
 /**
@@ -71,6 +67,7 @@ public final class ClusterTransaction implements Transaction {
   private final Set<Integer> participants = new LinkedHashSet<>();
 
   private final LockedShards lockedShards;
+  private final OwnerRequests requests;
 
   private long transactionId;
   private long number;
@@ -105,6 +102,18 @@ public final class ClusterTransaction implements Transaction {
     this.snapshots =
         new HeldSnapshots(
             oracle, isolation, notes == null ? oracle::openSnapshot : () -> openSnapshot(notes));
+    this.requests =
+        new OwnerRequests(
+            context,
+            isolation,
+            this::id,
+            savepoints,
+            snapshots,
+            router,
+            window,
+            waits,
+            unseen,
+            lockedShards);
   }
 
   private long openSnapshot(SerialTransaction notes) {
@@ -213,7 +222,10 @@ public final class ClusterTransaction implements Transaction {
     buffers.stageLarge();
   }
 
-  /** A function that a statement calls may have moved the rows of the table that it writes. */
+  /**
+   * A function that a statement calls may have moved the rows of the table that it writes. Most
+   * commands refuse that before they begin; this catches the rest, whose rows would be lost.
+   */
   private void requireWritable(TableSchema schema) {
     requireOpen();
     if (edits.drops(schema.storageId())) {
@@ -255,61 +267,16 @@ public final class ClusterTransaction implements Transaction {
     router.route(
         schema,
         rows,
-        (place, part) ->
-            conflicts.set(
-                rows, part, place.info().chunkId(), insert(place, schema, part, oids, lock)));
+        (place, part) -> {
+          var _ = id();
+          participants.add(place.shard());
+          long[] ids = requests.insert(place, schema, part, oids, lock);
+          conflicts.set(rows, part, place.info().chunkId(), ids);
+        });
     if (serial != null && conflicts.count() > 0) {
       serial.foundKeys(schema, arbiters, rows);
     }
     return conflicts;
-  }
-
-  /** For each row the id of the row that has its key; negative for staged rows. */
-  private long[] insert(
-      ChunkPlace place,
-      TableSchema schema,
-      Batch rows,
-      List<Integer> arbiters,
-      @Nullable RowLock lock) {
-    List<OwnerWrite> writes = new ArrayList<>();
-    var buffer = new OwnerBuffer(place, schema, false, context.writers());
-    try {
-      buffer.add(rows, writes::add);
-      writes.add(buffer.take());
-    } finally {
-      buffer.close();
-    }
-    participants.add(place.shard());
-    writes.forEach(unseen::staging);
-    long transaction = id();
-    ShardOwners owners =
-        lock == null ? context.shard(place.shard()) : lockedShards.add(place.shard(), rows.size());
-    long[] ids = new long[rows.size()];
-    int done = 0;
-    for (OwnerWrite write : writes) {
-      window.reserve(write.decodedBytes());
-      StagedInsert answer =
-          waits.await(() -> owners.insert(transaction, savepoints.sub(), write, arbiters, lock));
-      window.propose(answer::applied, write.decodedBytes());
-      System.arraycopy(answer.conflicts(), 0, ids, done, answer.conflicts().length);
-      done += answer.conflicts().length;
-    }
-    unseen.conflicted(place, ids, transaction);
-    if (isolation.isRepeatable()) {
-      requireVisible(place, ids);
-    }
-    return ids;
-  }
-
-  /** Throws {@code 40001} when a row found is newer than what the transaction may know. */
-  private void requireVisible(ChunkPlace place, long[] ids) {
-    Chunk chunk = chunk(place.info().chunkId());
-    var snapshot = new Snapshot(snapshots.oldest(), transactionId);
-    for (long rowId : ids) {
-      if (rowId >= 0 && !chunk.isVisible(rowId, snapshot)) {
-        throw OwnerErrors.concurrentUpdate();
-      }
-    }
   }
 
   @Override
@@ -325,7 +292,7 @@ public final class ClusterTransaction implements Transaction {
     for (int column : columns) {
       wanted.add(schema.columns().get(column));
     }
-    return chunk(chunkId).read(wanted, transactionId, rowIds, count);
+    return requests.chunk(chunkId).read(wanted, transactionId, rowIds, count);
   }
 
   @Override
@@ -333,16 +300,7 @@ public final class ClusterTransaction implements Transaction {
     requireOpen();
     buffers.stage();
     window.awaitAll();
-    return StagedRowIds.last(chunk(chunkId), transactionId, count);
-  }
-
-  private Chunk chunk(long chunkId) {
-    ChunkPlace place = context.meta().place(chunkId);
-    Chunk chunk = place == null ? null : context.shard(place.shard()).shard().chunk(chunkId);
-    if (chunk == null) {
-      throw OwnerErrors.concurrentUpdate();
-    }
-    return chunk;
+    return StagedRowIds.last(requests.chunk(chunkId), transactionId, count);
   }
 
   @Override
@@ -359,7 +317,7 @@ public final class ClusterTransaction implements Transaction {
   private int delete(
       TableSchema schema, Snapshot snapshot, long chunkId, long[] ids, boolean isReplaced) {
     requireWritable(schema);
-    ChunkPlace place = lockedPlace(schema, chunkId);
+    ChunkPlace place = requests.lockedPlace(schema, chunkId);
     isLasting |= !schema.isTemporary();
     participants.add(place.shard());
     long transaction = id();
@@ -373,17 +331,6 @@ public final class ClusterTransaction implements Transaction {
             owners.delete(transaction, savepoints.sub(), snapshot, schema, place, ids, isReplaced));
   }
 
-  /** Where a chunk is whose rows are to be changed. */
-  private ChunkPlace lockedPlace(TableSchema schema, long chunkId) {
-    boolean isThere = schema.partitioning() == null || router.lock(chunkId);
-    ChunkPlace place = isThere ? context.meta().place(chunkId) : null;
-    if (place == null) {
-      // It was dropped, and its rows with it as if each was deleted.
-      throw OwnerErrors.changed();
-    }
-    return place;
-  }
-
   @Override
   public boolean[] lock(
       TableSchema schema,
@@ -394,28 +341,7 @@ public final class ClusterTransaction implements Transaction {
       RowLock lock,
       RowWait wait) {
     requireOpen();
-    ChunkPlace place = lockedPlace(schema, chunkId);
-    var request =
-        new RowLockRequest(
-            id(),
-            savepoints.sub(),
-            snapshot,
-            Arrays.copyOf(rowIds, count),
-            lock,
-            wait == RowWait.SKIP_LOCKED);
-    ShardOwners owners = lockedShards.add(place.shard(), count);
-    if (wait == RowWait.BLOCK) {
-      return waits.await(() -> owners.lock(schema, place, request));
-    }
-    try {
-      return Proposals.await(owners.lock(schema, place, request));
-    } catch (OrreryException e) {
-      if (e.getCause() instanceof HeldByOther) {
-        throw OwnerErrors.rowNotAvailable(schema);
-      }
-      unseen.await();
-      throw e;
-    }
+    return requests.lock(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), lock, wait);
   }
 
   @Override
@@ -432,30 +358,8 @@ public final class ClusterTransaction implements Transaction {
     }
     router
         .placesOf(schema, key, keys)
-        .forEach((place, wanted) -> lockKeys(schema, key, keys, place, wanted, isThere));
+        .forEach((place, wanted) -> requests.lockKeys(schema, key, keys, place, wanted, isThere));
     return isThere;
-  }
-
-  private void lockKeys(
-      TableSchema schema,
-      UniqueKey key,
-      Batch keys,
-      ChunkPlace place,
-      List<Integer> wanted,
-      boolean[] isThere) {
-    long transaction = id();
-    ShardOwners owners = lockedShards.add(place.shard(), wanted.size());
-    Batch part = keys.at(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
-    long[] ids =
-        waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, savepoints.sub()));
-    Chunk chunk = chunk(place.info().chunkId());
-    var oldest = new Snapshot(snapshots.oldest(), transaction);
-    unseen.lookedUp(chunk, ids, transaction);
-    for (int i = 0; i < ids.length; i++) {
-      isThere[wanted.get(i)] =
-          ids[i] != ShardOwners.NO_ROW
-              && (!isolation.isRepeatable() || chunk.isVisible(ids[i], oldest));
-    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 
 /**
  * The operands of a form that names them several times, such as GREATEST. An operand that is
@@ -20,7 +21,7 @@ public final class HeldValues {
 
   /** What stands for an operand in the form. */
   public RexNode hold(RexNode value) {
-    if (!Volatility.isVolatile(value) && !Relations.hasSubquery(value)) {
+    if (!Volatility.isVolatile(value) && !SubqueryFinder.hasSubquery(value)) {
       return value;
     }
     values.add(value);

@@ -11,10 +11,10 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.exec.plan.ValueRows;
 
@@ -43,7 +43,7 @@ public final class Relations {
   /** The variables that are worth setting: none where nothing is a subquery. */
   private static ImmutableSet<CorrelationId> used(
       List<RexNode> expressions, Set<CorrelationId> correlations) {
-    return expressions.stream().anyMatch(Relations::hasSubquery)
+    return expressions.stream().anyMatch(SubqueryFinder::hasSubquery)
         ? ImmutableSet.copyOf(correlations)
         : ImmutableSet.of();
   }
@@ -108,10 +108,5 @@ public final class Relations {
                   column.value().declared())));
     }
     return references;
-  }
-
-  /** Whether a bound expression holds a query. */
-  public static boolean hasSubquery(RexNode expression) {
-    return RexUtil.SubQueryFinder.find(expression) != null;
   }
 }

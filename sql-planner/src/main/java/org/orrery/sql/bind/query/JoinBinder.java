@@ -23,6 +23,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -125,7 +126,7 @@ final class JoinBinder {
         || values.getRowType().getFieldCount() > 0
         || values.rows().size() != 1
         || project.getProjects().stream()
-            .anyMatch(each -> Relations.hasSubquery(each) || Volatility.isVolatile(each))) {
+            .anyMatch(each -> SubqueryFinder.hasSubquery(each) || Volatility.isVolatile(each))) {
       return null;
     }
     var ofLeft =
@@ -147,7 +148,7 @@ final class JoinBinder {
   /** Whether a condition is known to read these columns and no others. */
   private static boolean isAbout(ImmutableBitSet columns, RexNode condition) {
     ImmutableBitSet read = RelOptUtil.InputFinder.bits(condition);
-    return !read.isEmpty() && columns.contains(read) && !Relations.hasSubquery(condition);
+    return !read.isEmpty() && columns.contains(read) && !SubqueryFinder.hasSubquery(condition);
   }
 
   Source bind(TableRef.Join join, Scope outer) {

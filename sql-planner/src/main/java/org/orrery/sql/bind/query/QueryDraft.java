@@ -22,6 +22,7 @@ import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -185,7 +186,7 @@ public final class QueryDraft {
         && sort.stream().noneMatch(each -> each.getFieldIndex() == column)
         && (Volatility.isVolatile(value)
             || (fetch != null && !sort.isEmpty() && Failures.needsGuard(value)))
-        && !Relations.hasSubquery(value);
+        && !SubqueryFinder.hasSubquery(value);
   }
 
   /** Builds the query; columns that are still unknown become text. */

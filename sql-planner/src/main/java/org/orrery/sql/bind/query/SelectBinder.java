@@ -19,6 +19,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.bind.analysis.AggregateCalls;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -165,7 +166,7 @@ final class SelectBinder {
                 value ->
                     Placeholder.setsIn(value).isEmpty()
                         && !Volatility.isVolatile(value)
-                        && !Relations.hasSubquery(value));
+                        && !SubqueryFinder.hasSubquery(value));
   }
 
   private RexNode value(int column) {

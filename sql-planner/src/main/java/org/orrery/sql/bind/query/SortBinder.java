@@ -5,13 +5,13 @@ import org.apache.calcite.rex.RexNode;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
 import org.orrery.sql.bind.analysis.DerivedCollation;
 import org.orrery.sql.bind.analysis.Namespace;
 import org.orrery.sql.bind.analysis.Placeholder;
-import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.expression.SetCalls;
@@ -146,8 +146,8 @@ final class SortBinder {
     Expression second = analysis.writtenTargets.get(b);
     return first != null
         && second != null
-        && Relations.hasSubquery(a.rex())
-        && Relations.hasSubquery(b.rex())
+        && SubqueryFinder.hasSubquery(a.rex())
+        && SubqueryFinder.hasSubquery(b.rex())
         && Deparser.expression(first).equals(Deparser.expression(second));
   }
 

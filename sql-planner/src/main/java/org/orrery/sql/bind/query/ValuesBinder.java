@@ -19,6 +19,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
@@ -256,7 +257,7 @@ public final class ValuesBinder {
         values.constants(column).set(row, Folding.value(value));
       } else {
         values.set(row, column, value);
-        hasSubquery |= Relations.hasSubquery(value);
+        hasSubquery |= SubqueryFinder.hasSubquery(value);
       }
     }
 

@@ -17,6 +17,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
+import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.CatalogExpressions;
@@ -294,7 +295,7 @@ public final class ViewTarget {
     for (int i = 0; i < view.columns().size(); i++) {
       ColumnEntry column = view.columns().get(i);
       Bound.Value value = analysis.coercion.value(targets.get(i).value());
-      if (Relations.hasSubquery(value.rex())) {
+      if (SubqueryFinder.hasSubquery(value.rex())) {
         analysis.rowVariables.put(value.rex(), variables);
       }
       columns.add(

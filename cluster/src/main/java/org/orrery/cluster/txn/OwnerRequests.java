@@ -1,0 +1,187 @@
+package org.orrery.cluster.txn;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.cluster.log.Proposals;
+import org.orrery.cluster.owner.HeldByOther;
+import org.orrery.cluster.owner.OwnerErrors;
+import org.orrery.cluster.owner.OwnerWrite;
+import org.orrery.cluster.owner.RowLockRequest;
+import org.orrery.cluster.owner.ShardOwners;
+import org.orrery.cluster.owner.StagedInsert;
+import org.orrery.cluster.placement.ChunkPlace;
+import org.orrery.data.Batch;
+import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.RowWait;
+import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.Transaction.Isolation;
+import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.chunk.Chunk;
+
+/**
+ * A transaction's upserts and row locks. Unlike buffered rows they need the answer of a chunk's
+ * owner at once, and may wait for other transactions. Thread: the session's.
+ */
+final class OwnerRequests {
+
+  private final ClusterContext context;
+  private final Isolation isolation;
+  private final LongSupplier transactionId;
+  private final Savepoints savepoints;
+  private final HeldSnapshots snapshots;
+  private final BatchRouter router;
+  private final StagingWindow window;
+  private final HolderWaits waits;
+  private final UnseenCommits unseen;
+  private final LockedShards lockedShards;
+
+  OwnerRequests(
+      ClusterContext context,
+      Isolation isolation,
+      LongSupplier transactionId,
+      Savepoints savepoints,
+      HeldSnapshots snapshots,
+      BatchRouter router,
+      StagingWindow window,
+      HolderWaits waits,
+      UnseenCommits unseen,
+      LockedShards lockedShards) {
+    this.context = context;
+    this.isolation = isolation;
+    this.transactionId = transactionId;
+    this.savepoints = savepoints;
+    this.snapshots = snapshots;
+    this.router = router;
+    this.window = window;
+    this.waits = waits;
+    this.unseen = unseen;
+    this.lockedShards = lockedShards;
+  }
+
+  /** For each row the id of the row that has its key; negative for staged rows. */
+  long[] insert(
+      ChunkPlace place,
+      TableSchema schema,
+      Batch rows,
+      List<Integer> arbiters,
+      @Nullable RowLock lock) {
+    List<OwnerWrite> writes = new ArrayList<>();
+    var buffer = new OwnerBuffer(place, schema, false, context.writers());
+    try {
+      buffer.add(rows, writes::add);
+      writes.add(buffer.take());
+    } finally {
+      buffer.close();
+    }
+    writes.forEach(unseen::staging);
+    long transaction = transactionId.getAsLong();
+    ShardOwners owners =
+        lock == null ? context.shard(place.shard()) : lockedShards.add(place.shard(), rows.size());
+    long[] ids = new long[rows.size()];
+    int done = 0;
+    for (OwnerWrite write : writes) {
+      window.reserve(write.decodedBytes());
+      StagedInsert answer =
+          waits.await(() -> owners.insert(transaction, savepoints.sub(), write, arbiters, lock));
+      window.propose(answer::applied, write.decodedBytes());
+      System.arraycopy(answer.conflicts(), 0, ids, done, answer.conflicts().length);
+      done += answer.conflicts().length;
+    }
+    unseen.conflicted(place, ids, transaction);
+    if (isolation.isRepeatable()) {
+      requireVisible(place, ids);
+    }
+    return ids;
+  }
+
+  /** Throws {@code 40001} when a row found is newer than what the transaction may know. */
+  private void requireVisible(ChunkPlace place, long[] ids) {
+    Chunk chunk = chunk(place.info().chunkId());
+    var snapshot = new Snapshot(snapshots.oldest(), transactionId.getAsLong());
+    for (long rowId : ids) {
+      if (rowId >= 0 && !chunk.isVisible(rowId, snapshot)) {
+        throw OwnerErrors.concurrentUpdate();
+      }
+    }
+  }
+
+  /** Locks rows by their ids; for each, whether it was locked. */
+  boolean[] lock(
+      TableSchema schema,
+      Snapshot snapshot,
+      long chunkId,
+      long[] rowIds,
+      RowLock lock,
+      RowWait wait) {
+    ChunkPlace place = lockedPlace(schema, chunkId);
+    var request =
+        new RowLockRequest(
+            transactionId.getAsLong(),
+            savepoints.sub(),
+            snapshot,
+            rowIds,
+            lock,
+            wait == RowWait.SKIP_LOCKED);
+    ShardOwners owners = lockedShards.add(place.shard(), rowIds.length);
+    if (wait == RowWait.BLOCK) {
+      return waits.await(() -> owners.lock(schema, place, request));
+    }
+    try {
+      return Proposals.await(owners.lock(schema, place, request));
+    } catch (OrreryException e) {
+      if (e.getCause() instanceof HeldByOther) {
+        throw OwnerErrors.rowNotAvailable(schema);
+      }
+      unseen.await();
+      throw e;
+    }
+  }
+
+  /** Locks the rows of one chunk that have the wanted keys, and notes which keys are there. */
+  void lockKeys(
+      TableSchema schema,
+      UniqueKey key,
+      Batch keys,
+      ChunkPlace place,
+      List<Integer> wanted,
+      boolean[] isThere) {
+    long transaction = transactionId.getAsLong();
+    ShardOwners owners = lockedShards.add(place.shard(), wanted.size());
+    Batch part = keys.at(wanted.stream().mapToInt(keys::position).toArray(), wanted.size());
+    long[] ids =
+        waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, savepoints.sub()));
+    Chunk chunk = chunk(place.info().chunkId());
+    var oldest = new Snapshot(snapshots.oldest(), transaction);
+    unseen.lookedUp(chunk, ids, transaction);
+    for (int i = 0; i < ids.length; i++) {
+      isThere[wanted.get(i)] =
+          ids[i] != ShardOwners.NO_ROW
+              && (!isolation.isRepeatable() || chunk.isVisible(ids[i], oldest));
+    }
+  }
+
+  /** Where a chunk is whose rows are to be changed. */
+  ChunkPlace lockedPlace(TableSchema schema, long chunkId) {
+    boolean isThere = schema.partitioning() == null || router.lock(chunkId);
+    ChunkPlace place = isThere ? context.meta().place(chunkId) : null;
+    if (place == null) {
+      // It was dropped, and its rows with it as if each was deleted.
+      throw OwnerErrors.changed();
+    }
+    return place;
+  }
+
+  /** A chunk that the transaction has found rows in; {@code 40001} when it is gone. */
+  Chunk chunk(long chunkId) {
+    ChunkPlace place = context.meta().place(chunkId);
+    Chunk chunk = place == null ? null : context.shard(place.shard()).shard().chunk(chunkId);
+    if (chunk == null) {
+      throw OwnerErrors.concurrentUpdate();
+    }
+    return chunk;
+  }
+}
