@@ -34,3 +34,16 @@ select count(*) from t
 where exists (with w as (select random() + a r) select from w x join w y using (r));
 --> (count int8)
 --> 3
+
+-- Readers take turns at the rows of a WITH query that goes on into a file.
+set work_mem = '64kB';
+with w as materialized (select g, repeat(md5(g::text), 3) s from generate_series(1, 9000) g)
+select k, (select md5(string_agg(s, '')) from (select s from w limit k) l)
+from (values (1500), (5120), (10), (5121), (9999), (2)) v (k);
+--> (k int4, md5 text)
+--> 1500 | 73ee93f032f703d60a9957b36c413b0a
+--> 5120 | 3848d030d6791f3cf56112f89040a4a0
+--> 10 | d2562bdcc023cc400ea18b2c1196893e
+--> 5121 | 211f6921148bb8bc15907690f9fc2f18
+--> 9999 | 5862860179f9f30547545307f98d5844
+--> 2 | edc746b995667d57aa7bc66e5e771928

@@ -3,6 +3,8 @@ package org.orrery.data.number;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
@@ -14,10 +16,10 @@ import org.orrery.data.form.TypeErrors;
 
 /** money: {@code $1,234.56}, negative with a minus before it. In memory and binary: hundredths. */
 public final class MoneyCodec implements TypeCodec {
-  private static final Pattern BEFORE_DIGITS = Pattern.compile("^[-+(]?\\s*[$]?\\s*[-+]?\\s*");
-  private static final Pattern AFTER_DIGITS = Pattern.compile("\\s*[-+)]?$");
-  private static final Pattern MINUS_AFTER_SYMBOL = Pattern.compile("[$]\\s*-.*");
-  private static final Pattern AMOUNT = Pattern.compile("\\d+(\\.\\d*)?|\\.\\d+");
+  /** What comes before the digits, the units, the fraction, and what comes after them. */
+  private static final Pattern AMOUNT =
+      Pattern.compile(
+          "\\s*+[$]?+\\s*+([-+(]?+)\\s*+[$]?+\\s*+([\\d,]*+)(?:[.]([\\d,]*+))?+([-+)$\\s]*+)");
 
   @Override
   public void parseText(
@@ -29,19 +31,16 @@ public final class MoneyCodec implements TypeCodec {
       Vector target,
       int row) {
     String given = TypeErrors.string(text, offset, length);
-    String written = given.strip();
-    boolean isNegative =
-        written.startsWith("(") || written.startsWith("-") || written.endsWith("-");
-    String digits =
-        AFTER_DIGITS.matcher(BEFORE_DIGITS.matcher(written).replaceFirst("")).replaceFirst("");
-    isNegative |= MINUS_AFTER_SYMBOL.matcher(written).matches();
-    // As in PostgreSQL, an amount without digits is zero.
-    String plain = digits.isEmpty() ? "0" : digits.replace(",", "");
-    if (!AMOUNT.matcher(plain).matches()) {
+    Matcher amount = AMOUNT.matcher(given);
+    if (!amount.matches()) {
       throw TypeErrors.invalidSyntax("money", given);
     }
+    boolean isNegative =
+        amount.group(1).equals("-") || amount.group(1).equals("(") || amount.group(4).contains("-");
+    // As in PostgreSQL, an amount without digits is zero.
+    String plain = "0" + amount.group(2) + "." + Objects.requireNonNullElse(amount.group(3), "");
     BigInteger hundredths =
-        new BigDecimal(plain.endsWith(".") ? plain + "0" : plain)
+        new BigDecimal(plain.replace(",", ""))
             .movePointRight(2)
             .setScale(0, RoundingMode.HALF_UP)
             .toBigInteger();

@@ -28,7 +28,9 @@ public final class XmlCodec implements TypeCodec {
 
   @Override
   public void formatText(Vector source, int row, FormatSettings settings, ByteSink sink) {
-    formatBinary(source, row, sink);
+    String text = ((BytesVector) source).getString(row);
+    // PostgreSQL takes a first newline for the end of a declaration, even where there is none.
+    sink.writeString(text.startsWith("\n") ? text.substring(1) : XmlText.shown(text));
   }
 
   @Override

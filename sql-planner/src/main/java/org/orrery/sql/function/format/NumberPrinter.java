@@ -66,8 +66,13 @@ final class NumberPrinter {
     for (Part part : template.parts()) {
       printer.part(part);
     }
-    int end = printer.text.indexOf("\0");
-    return end < 0 ? printer.text.toString() : printer.text.substring(0, end);
+    return ended(printer.text);
+  }
+
+  /** A field that has nothing to show ends the text, as a zero byte does in PostgreSQL. */
+  private static String ended(StringBuilder text) {
+    int end = text.indexOf("\0");
+    return end < 0 ? text.toString() : text.substring(0, end);
   }
 
   /** Prints a Roman number in place of all digits; only FM counts beside it. */
@@ -86,7 +91,7 @@ final class NumberPrinter {
         romanFiller(part.field(), template.isFilled(), text);
       }
     }
-    return text.toString();
+    return ended(text);
   }
 
   private static void romanFiller(NumberField field, boolean isFilled, StringBuilder text) {
