@@ -28,6 +28,9 @@ import org.orrery.sql.rule.PlanContext;
 /** Lowers grouping, GROUPING() included. */
 final class AggregateLowering {
 
+  /** Aggregates that one end of an index may answer. */
+  private static final Set<String> OF_EDGES = Set.of("min", "max");
+
   /** Aggregates of one argument to which the order of the values means nothing. */
   private static final Set<String> IN_ANY_ORDER = Set.of("count", "sum", "avg");
 
@@ -128,13 +131,16 @@ final class AggregateLowering {
     KeyColumns keys = KeyColumns.of(input.plan(), compared.ofRows());
     PhysicalPlan all =
         grouped(aggregate, aggregate.getAggCallList(), input.over(keys.plan()), keys.keys());
+    boolean isOfEdges =
+        aggregate.getAggCallList().stream()
+            .allMatch(call -> OF_EDGES.contains(call.getAggregation().getName()));
     return Plans.isSameThroughout(all)
         ? new PhysicalPlan.KeyedRows(
             each,
             all,
             compared.values(),
             context.estimates().rows(input.plan()),
-            context.estimates().areFewForEach(input.plan(), compared.ofRows()),
+            context.estimates().isListable(input.plan(), compared.ofRows(), isOfEdges),
             Long.MAX_VALUE)
         : null;
   }

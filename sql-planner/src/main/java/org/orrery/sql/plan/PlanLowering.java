@@ -146,7 +146,8 @@ final class PlanLowering {
       columns.add(new Expr.Input(rows.column(i), each.types().get(i)));
     }
     var all = new PhysicalPlan.Project(rows.plan(), columns);
-    boolean isListable = context.estimates().areFewForEach(rows.plan(), compared.ofRows());
+    boolean isListable =
+        context.estimates().isListable(rows.plan(), compared.ofRows(), rowsMax < Long.MAX_VALUE);
     // Where keys have many rows, storage may know the first one of each.
     return Plans.isSameThroughout(all)
             && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))

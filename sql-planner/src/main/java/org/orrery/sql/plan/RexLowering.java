@@ -318,12 +318,10 @@ final class RexLowering {
       columns.add(keys.right());
     }
     PhysicalPlan rows = found.rows().plan();
-    boolean isListable = context.estimates().areFewForEach(rows, columns);
+    boolean isListable = context.estimates().isListable(rows, columns, true);
     Expr residual = null;
     if (!found.others().isEmpty()) {
-      // A single table is looked up as fast for each outer row.
-      boolean pays = isListable && Plans.has(rows, PhysicalPlan.HashJoin.class::isInstance);
-      residual = pays ? residual(found, subquery.correlation(), captures, columns) : null;
+      residual = isListable ? residual(found, subquery.correlation(), captures, columns) : null;
       if (residual == null) {
         return null;
       }

@@ -12,6 +12,7 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -140,10 +141,16 @@ public final class RowEstimates {
   }
 
   /**
-   * Whether one of some keys over a plan's rows is a column of a plain table with few rows for each
-   * value.
+   * Whether a subquery's rows are best looked up for many values of some keys together: one of the
+   * keys is a column of a plain table with few rows for each value.
+   *
+   * @param mayEndEarly whether a run for one value needs only the first rows. In a single table it
+   *     then stays cheap even for a rare value with many rows
    */
-  public boolean areFewForEach(PhysicalPlan plan, List<Expr> keys) {
+  public boolean isListable(PhysicalPlan plan, List<Expr> keys, boolean mayEndEarly) {
+    if (mayEndEarly && !Plans.has(plan, PhysicalPlan.HashJoin.class::isInstance)) {
+      return false;
+    }
     for (Expr key : keys) {
       ColumnSource source = ColumnSource.of(plan, key);
       if (source != null
