@@ -17,6 +17,9 @@ create view v as select row(s.*)::text r from (select 1 a, 2 a) s;
 table v;
 --> (r text)
 --> (1,2)
+select (s).a from (select 1 a, 2 a) s;
+--> ERROR | 42702 | column reference "a" is ambiguous
+--> position: 9
 
 -- The record to begin with must have the listed columns.
 select * from json_populate_record(row(1, 2), '{"f1": 5}') as (f1 int, f2 int);

@@ -440,8 +440,7 @@ public final class ExpressionBinder {
     if (field != null && selection.operand() instanceof Expression.ColumnRef reference) {
       var names = new ArrayList<>(reference.names());
       Scope.Found row = reference.star() ? null : scope.itemOrNull(names);
-      if (row != null
-          && row.item().columns().stream().filter(each -> each.name().equals(field)).count() < 2) {
+      if (row != null) {
         // One column is read, but the right to read the whole row is needed.
         Bound _ = scope.wholeRow(row, reference.position());
         names.add(field);

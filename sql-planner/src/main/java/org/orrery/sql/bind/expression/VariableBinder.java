@@ -3,6 +3,7 @@ package org.orrery.sql.bind.expression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -140,8 +141,15 @@ public final class VariableBinder {
             Composites.expand(scope.analysis, row, star.position()).stream()
                 .map(Target::name)
                 .toList();
+        // With a table's bare name, a field would be looked up as a column, which must be unique.
+        Expression whole =
+            Set.copyOf(fields).size() < fields.size()
+                    && star.operand() instanceof Expression.ColumnRef table
+                    && scope.itemOrNull(table.names()) != null
+                ? new Expression.ColumnRef(table.names(), true, table.position())
+                : star.operand();
         for (int i = 0; i < fields.size(); i++) {
-          all.add(field(star.operand(), fields, i, star.position()));
+          all.add(field(whole, fields, i, star.position()));
         }
       } else {
         all.add(expression);
