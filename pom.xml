@@ -512,8 +512,7 @@
   </build>
 
   <profiles>
-    <!-- The static gates are on unless -Dquick is given: `./mvnw -Dquick …` is for the edit-compile loop,
-         and for the tests of .ci/run, which runs the gates beside them. -->
+    <!-- The static gates are on unless -Dquick is given: `./mvnw -Dquick …` is for the edit-compile loop only. -->
     <profile>
       <id>gates</id>
       <activation>
