@@ -74,7 +74,7 @@ final class FunctionTableBinder {
     Column as(@Nullable SqlType domain) {
       return domain == null || !domain.isConstrained()
           ? this
-          : new Column(name, type, domain.baseTypmod(), domain.oid(), false, false, collation);
+          : new Column(name, type, typmod, domain.oid(), false, false, collation);
     }
   }
 
