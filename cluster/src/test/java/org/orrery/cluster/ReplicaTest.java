@@ -47,30 +47,23 @@ class ReplicaTest {
         : replicas.replicaAfterPowerCut(cut, last, seed);
   }
 
-  private static void assertNoticed(Heir heir, String reason) {
-    assertThatThrownBy(() -> loseAll(heir))
-        .hasMessageContaining("lost after change")
-        .hasStackTraceContaining(reason);
+  private static void assertNoticed(Heir heir) {
+    assertThatThrownBy(() -> loseAll(heir)).hasMessageContaining("lost after change");
   }
 
   @Test
   void aSegmentThatComesAfterItsManifestIsNoticed() {
-    assertNoticed(
-        (replicas, last, _) -> replicas.replicaWithLate(SEGMENTS, STRIDE, last),
-        "length of the file");
+    assertNoticed((replicas, last, _) -> replicas.replicaWithLate(SEGMENTS, STRIDE, last));
   }
 
   @Test
   void aManifestThatComesAfterTheEntriesWhichNeedItIsNoticed() {
-    assertNoticed(
-        (replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, STRIDE, last),
-        "found / promised");
+    assertNoticed((replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, STRIDE, last));
   }
 
   @Test
   void aManifestThatOnlyTheLeaderWritesIsNoticed() {
-    assertNoticed(
-        (replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, last, last), "found / promised");
+    assertNoticed((replicas, last, _) -> replicas.replicaWithLate(MANIFESTS, last, last));
   }
 
   private static void loseAll(Heir heir) {

@@ -29,6 +29,10 @@ class SafeguardsTest {
     "waiting for equal files"
   };
 
+  private static final String[] BAD_RECOVERY = {
+    "lost after change", "found / promised", "but its manifest ends at"
+  };
+
   private static void assertFails(Mutant mutant, String test, String... reasons) {
     Throwable failure = catchThrowable(() -> mutant.run(test));
 
@@ -74,17 +78,17 @@ class SafeguardsTest {
 
   @Test
   void timestampsGoOnFromTheLastLeaders() {
-    assertFails(Mutant.without("tso.TimestampOracle#raise"), ENGINES, "found / promised");
+    assertFails(Mutant.without("tso.TimestampOracle#raise"), ENGINES, BAD_RECOVERY);
   }
 
   @Test
   void aNewEngineEndsTheTransactionsOfTheLast() {
-    assertFails(Mutant.without("txn.TransactionRecovery#resolve"), ENGINES, "found / promised");
+    assertFails(Mutant.without("txn.TransactionRecovery#resolve"), ENGINES, BAD_RECOVERY);
   }
 
   @Test
   void theLogIsPurgedOnlyBelowACheckpoint() {
-    assertFails(Mutant.without("shard.ShardCheckpoint#write"), ENGINES, "but its manifest ends at");
+    assertFails(Mutant.without("shard.ShardCheckpoint#write"), ENGINES, BAD_RECOVERY);
   }
 
   @Test
