@@ -39,3 +39,10 @@ create table t (g given);
 select same(g) from (select) one left join t on true;
 --> (same int4)
 --> NULL
+
+-- A view keeps the domain, also when it is replaced.
+create view v as select same(1::price) p;
+create or replace view v as select same(2::price) p;
+select p, pg_typeof(p) from v;
+--> (p numeric, pg_typeof regtype)
+--> 2.00 | price

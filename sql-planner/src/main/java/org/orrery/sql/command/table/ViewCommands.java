@@ -136,7 +136,11 @@ public final class ViewCommands {
                 "Use ALTER VIEW ... RENAME COLUMN ... to change name of view column instead.");
       }
       // Views of former versions have modifiers that a cast without one should have taken away.
-      boolean isOtherModifier = before.typmod() != after.typmod() && after.typmod() >= 0;
+      // They also lack the domain of a function's result, and with it the domain's modifier.
+      boolean gainsDomain =
+          before.typmod() < 0 && before.domainOid() == 0 && after.domainOid() != 0;
+      boolean isOtherModifier =
+          before.typmod() != after.typmod() && after.typmod() >= 0 && !gainsDomain;
       if (before.type() != after.type() || isOtherModifier) {
         throw OrreryException.of(
             SqlState.INVALID_TABLE_DEFINITION,
