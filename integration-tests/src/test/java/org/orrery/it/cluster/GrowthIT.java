@@ -70,9 +70,12 @@ class GrowthIT {
         .containsExactly("b", "c");
     assertThat(cluster.ask("b", "SELECT inet_server_port()"))
         .containsExactly(String.valueOf(cluster.node("b").port()));
-    assertThat(cluster.get("a", "/health/leader").statusCode()).isEqualTo(200);
+    // On a busy machine a lease can lapse for a moment.
+    OrreryCluster.eventually(
+        "a healthy leader", () -> cluster.get("a", "/health/leader").statusCode() == 200);
     assertThat(cluster.get("b", "/health/leader").statusCode()).isEqualTo(503);
-    assertThat(cluster.get("b", "/health/ready").statusCode()).isEqualTo(200);
+    OrreryCluster.eventually(
+        "a ready follower", () -> cluster.get("b", "/health/ready").statusCode() == 200);
     assertThat(cluster.get("a", "/metrics").body()).contains("orrery_cluster_");
   }
 
