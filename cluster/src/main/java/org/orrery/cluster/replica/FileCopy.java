@@ -157,7 +157,6 @@ final class FileCopy implements AutoCloseable {
    */
   private void copyAll(long copy, List<Path> paths, Predicate<Path> takesOneRequest)
       throws IOException {
-
     Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
     try (var syncs = new CopySyncs(threads)) {
       for (int each = 0; each < paths.size(); each++) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.StoredFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,10 @@ final class AppendedFile implements StoredFile {
 
   @GuardedBy("syncing")
   private boolean hasWorked;
+
+  /** A failed sync has dropped the pages that it took, so no later one may succeed. */
+  @GuardedBy("syncing")
+  private @Nullable IOException failure;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition written = lock.newCondition();
@@ -190,10 +195,16 @@ final class AppendedFile implements StoredFile {
   public void sync() throws IOException {
     syncing.lock();
     try {
+      if (failure != null) {
+        throw new IOException("an earlier sync of the file has failed", failure);
+      }
       long offset = takeHeld();
       if (offset == NOWHERE || !writeOutgoing(offset)) {
         cached.sync();
       }
+    } catch (IOException e) {
+      failure = e;
+      throw e;
     } finally {
       syncing.unlock();
     }

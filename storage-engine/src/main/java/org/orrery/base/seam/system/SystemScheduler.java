@@ -141,13 +141,13 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     return computeThreads;
   }
 
-  /** Stops the computing threads; the others end with their bodies. */
   @Override
   public double load() {
     OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
     return Math.max(0, system.getSystemLoadAverage()) / system.getAvailableProcessors();
   }
 
+  /** Stops the computing threads; the others end with their bodies. */
   @Override
   public void close() {
     compute.shutdownNow();

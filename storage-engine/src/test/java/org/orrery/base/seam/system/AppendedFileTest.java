@@ -215,6 +215,20 @@ class AppendedFileTest {
   }
 
   @Test
+  void noLaterSyncVouchesForPagesThatAFailedOneLost() throws IOException {
+    sync();
+    append(file, 300, true);
+    sync();
+    machine.nextFailure = new IOException("Input/output error");
+    append(file, 300, true);
+    assertThatThrownBy(file::sync).isInstanceOf(IOException.class);
+
+    machine.nextFailure = null;
+
+    assertThatThrownBy(file::sync).hasRootCauseMessage("Input/output error");
+  }
+
+  @Test
   void aRealFileGetsTheSameBytesAndKeepsItsLength(@TempDir Path directory) throws IOException {
     Path name = Path.of("log");
     Files.write(directory.resolve(name), new byte[BYTES]);
