@@ -49,13 +49,15 @@ final class IndexNeeds {
 
   /** Removes the index by some columns. */
   void drop(ChunkVersion version, List<Integer> columnIds) {
-    TableSchema known = newest;
-    if (known != null) {
-      newest =
-          known.indexedBy(
-              known.indexes().stream().filter(each -> !each.equals(columnIds)).toList());
-    }
+    newest = without(newest, columnIds);
+    missed = without(missed, columnIds);
     SegmentIndexes.drop(version.segments(), columnIds);
+  }
+
+  private static @Nullable TableSchema without(@Nullable TableSchema schema, List<Integer> index) {
+    return schema == null
+        ? null
+        : schema.indexedBy(schema.indexes().stream().filter(each -> !each.equals(index)).toList());
   }
 
   /** The schema of a chunk with the indexes that a new segment should have. */

@@ -97,6 +97,15 @@ class ScatteredKeyTest {
   }
 
   @Test
+  void anIndexThatIsDroppedWhileItIsWishedForIsNotBuilt() throws IOException {
+    assertThat(probe.probe(rows(5000, 100), 0).kind(0)).isEqualTo(KeyMatches.Kind.COMMITTED);
+
+    shard.chunk.dropIndex(KEY.columnIds());
+
+    assertThat(hasIndex()).isFalse();
+  }
+
+  @Test
   void aQueryOfOneKeyGetsAnIndex() throws IOException {
     ColumnRange[] key = {new ColumnRange(0, 5000L, 5000L), new ColumnRange(2, 2.0, 2.0)};
 
