@@ -43,3 +43,24 @@ SELECT currval('s');
 --> 11
 SELECT id FROM t ORDER BY id LIMIT -nextval('s');
 --> ERROR | 2201W | LIMIT must not be negative
+-- A volatile call is made for the rows of the result only, also beside a subquery.
+CREATE SEQUENCE late;
+SELECT id, nextval('late') + (SELECT min(kind) FROM t) FROM t ORDER BY -id LIMIT 2;
+--> (id int4, ?column? int8)
+--> 40 | 1
+--> 39 | 2
+SELECT id, nextval('late') IN (SELECT id FROM t WHERE id > 4) FROM t ORDER BY -id OFFSET 1 LIMIT 2;
+--> (id int4, ?column? bool)
+--> 39 | f
+--> 38 | t
+SELECT i, (SELECT nextval('late') + (SELECT i) FROM t ORDER BY -id LIMIT 1) FROM generate_series(1, 2) i;
+--> (i int4, ?column? int8)
+--> 1 | 7
+--> 2 | 9
+SELECT currval('late');
+--> (currval int8)
+--> 7
+SELECT id, floor(random()) + (SELECT max(id) FROM t u WHERE u.id < t.id) FROM t ORDER BY -id LIMIT 2;
+--> (id int4, ?column? float8)
+--> 40 | 39
+--> 39 | 38

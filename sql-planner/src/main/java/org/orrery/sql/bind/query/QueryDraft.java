@@ -184,9 +184,11 @@ public final class QueryDraft {
         && !isDistinct
         && distinctOn.isEmpty()
         && sort.stream().noneMatch(each -> each.getFieldIndex() == column)
-        && (Volatility.isVolatile(value)
-            || (fetch != null && !sort.isEmpty() && Failures.needsGuard(value)))
-        && !SubqueryFinder.hasSubquery(value);
+        && (SubqueryFinder.hasSubquery(value)
+            // A subquery that reads these rows must stay with their projection.
+            ? correlations.isEmpty() && Volatility.isVolatile(value)
+            : Volatility.isVolatile(value)
+                || (fetch != null && !sort.isEmpty() && Failures.needsGuard(value)));
   }
 
   /** Builds the query; columns that are still unknown become text. */
