@@ -46,7 +46,9 @@ final class ArgumentNames implements Variables {
 
   private Variable argument(int index) {
     SqlType declared = routine.arguments().get(index).type();
-    SqlType type = declared.isConstrained() ? declared : types.get(index);
+    // Stored bodies rely on ARRAY[x] having one more dimension when x is of a domain over an array.
+    SqlType type =
+        declared.isConstrained() && !declared.base().isArray() ? declared : types.get(index).base();
     return new Variable.Value(
         index, type, -1, SortKeys.isCollatable(type.base()) ? collationOid : 0);
   }

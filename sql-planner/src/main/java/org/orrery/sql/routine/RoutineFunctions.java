@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.BuiltInBodies;
@@ -90,7 +89,7 @@ public final class RoutineFunctions {
           new RoutineAggregate(routine, routine.aggregate(), runs, 0));
     }
     if (routine.isProcedure()) {
-      return new Implementation.Procedure(new Kernel(routine, List.of(), Use.PLAIN));
+      return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0));
     }
     if (routine.isTrigger() || routine.isEventTrigger()) {
       return new Implementation.Scalar(
@@ -101,69 +100,8 @@ public final class RoutineFunctions {
           });
     }
     return routine.returnsSet()
-        ? new Implementation.SetReturning(new Rows(routine, Use.PLAIN))
-        : new Implementation.Scalar(new Kernel(routine, List.of(), Use.PLAIN));
-  }
-
-  /**
-   * What the place of a call says beyond the types of its arguments.
-   *
-   * @param columns the columns that the query lists for a record
-   * @param collationOid the collation of the arguments; 0 for the default one
-   * @param domain the domain that the polymorphic arguments, or their elements, have
-   */
-  private record Use(
-      @Nullable List<SqlType.Attribute> columns, int collationOid, @Nullable SqlType domain) {
-    static final Use PLAIN = new Use(null, 0, null);
-
-    Use under(int oid) {
-      return new Use(columns, oid, domain);
-    }
-
-    Use forRow(List<SqlType.Attribute> listed) {
-      return new Use(listed, collationOid, domain);
-    }
-
-    Use forDomain(SqlType shared) {
-      return new Use(columns, collationOid, shared);
-    }
-
-    /** The types of the arguments as the routine sees them; plans know no domains. */
-    List<SqlType> seen(RoutineEntry routine, List<SqlType> planned) {
-      if (domain == null) {
-        return planned;
-      }
-      var seen = new ArrayList<SqlType>();
-      for (SqlType declared : routine.argumentTypes()) {
-        SqlType own = PolymorphicTypes.ofElement(declared, domain);
-        seen.add(own == null ? planned.get(seen.size()) : own);
-      }
-      return seen;
-    }
-  }
-
-  /** A user's polymorphic function for a call in which its element type is a domain. */
-  public static FunctionDef forDomain(FunctionDef function, SqlType domain) {
-    return switch (function.implementation()) {
-      case Implementation.Scalar(Kernel(var routine, var types, var use)) ->
-          function.variant(
-              function.name(),
-              new Implementation.Scalar(new Kernel(routine, types, use.forDomain(domain))));
-      case Implementation.SetReturning(Rows(var routine, var use)) ->
-          function.variant(
-              function.name(),
-              new Implementation.SetReturning(new Rows(routine, use.forDomain(domain))));
-      default -> function;
-    };
-  }
-
-  /** The domain that {@link #forDomain} has given a function, or null. */
-  public static @Nullable SqlType domainOf(FunctionDef function) {
-    return switch (function.implementation()) {
-      case Implementation.Scalar(Kernel kernel) -> kernel.use().domain();
-      case Implementation.SetReturning(Rows rows) -> rows.use().domain();
-      default -> null;
-    };
+        ? new Implementation.SetReturning(new Rows(routine, null, 0))
+        : new Implementation.Scalar(new Kernel(routine, List.of(), null, 0));
   }
 
   /**
@@ -189,9 +127,9 @@ public final class RoutineFunctions {
   /** The routine behind a function, or null. */
   public static @Nullable RoutineEntry routineOf(FunctionDef function) {
     return switch (function.implementation()) {
-      case Implementation.Procedure(Kernel kernel) -> kernel.routine();
-      case Implementation.Scalar(Kernel kernel) -> kernel.routine();
-      case Implementation.SetReturning(Rows rows) -> rows.routine();
+      case Implementation.Procedure(Kernel(var routine, var _, var _, var _)) -> routine;
+      case Implementation.Scalar(Kernel(var routine, var _, var _, var _)) -> routine;
+      case Implementation.SetReturning(Rows(var routine, var _, var _)) -> routine;
       default -> null;
     };
   }
@@ -234,12 +172,16 @@ public final class RoutineFunctions {
   }
 
   /** A function of one value, called for each row. */
-  private record Kernel(RoutineEntry routine, List<SqlType> argumentTypes, Use use)
+  private record Kernel(
+      RoutineEntry routine,
+      List<SqlType> argumentTypes,
+      @Nullable List<SqlType.Attribute> columns,
+      int collationOid)
       implements ScalarKernel, InheritsCollation {
 
     @Override
     public Implementation under(int oid) {
-      return new Implementation.Scalar(new Kernel(routine, argumentTypes, use.under(oid)));
+      return new Implementation.Scalar(new Kernel(routine, argumentTypes, columns, oid));
     }
 
     @Override
@@ -249,12 +191,12 @@ public final class RoutineFunctions {
 
     @Override
     public ScalarKernel forTypes(List<SqlType> newArgumentTypes, SqlType newResultType) {
-      return new Kernel(routine, use.seen(routine, newArgumentTypes), use);
+      return new Kernel(routine, newArgumentTypes, columns, collationOid);
     }
 
     @Override
     public ScalarKernel forRow(List<SqlType.Attribute> listed) {
-      return new Kernel(routine, argumentTypes, use.forRow(listed));
+      return new Kernel(routine, argumentTypes, listed, collationOid);
     }
 
     @Override
@@ -265,7 +207,7 @@ public final class RoutineFunctions {
         int count,
         Vector result) {
       SessionAccess session = SessionAccess.of(context);
-      RoutineCall.Result declared = result(routine, argumentTypes, use.columns());
+      RoutineCall.Result declared = result(routine, argumentTypes, columns);
       Snapshot snapshot = snapshot(routine, context);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
@@ -281,7 +223,7 @@ public final class RoutineFunctions {
                         session,
                         routine,
                         argumentTypes,
-                        use.collationOid(),
+                        collationOid,
                         declared,
                         values,
                         snapshot,
@@ -291,31 +233,32 @@ public final class RoutineFunctions {
   }
 
   /** A function of many rows. */
-  private record Rows(RoutineEntry routine, Use use) implements SetFunction, InheritsCollation {
+  private record Rows(
+      RoutineEntry routine, @Nullable List<SqlType.Attribute> columns, int collationOid)
+      implements SetFunction, InheritsCollation {
     @Override
     public Implementation under(int oid) {
-      return new Implementation.SetReturning(new RoutineFunctions.Rows(routine, use.under(oid)));
+      return new Implementation.SetReturning(new RoutineFunctions.Rows(routine, columns, oid));
     }
 
     @Override
     public SetFunction forRow(List<SqlType.Attribute> listed) {
-      return new RoutineFunctions.Rows(routine, use.forRow(listed));
+      return new RoutineFunctions.Rows(routine, listed, collationOid);
     }
 
     @Override
     public SetFunction.Rows call(
         EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
       SessionAccess session = SessionAccess.of(context);
-      List<SqlType> types = use.seen(routine, List.of(argumentTypes));
       RowStore.Reader rows =
           Routines.of(session)
               .rows(
                   new RoutineCall(
                       session,
                       routine,
-                      types,
-                      use.collationOid(),
-                      result(routine, types, use.columns()),
+                      List.of(argumentTypes),
+                      collationOid,
+                      result(routine, List.of(argumentTypes), columns),
                       arguments,
                       snapshot(routine, context),
                       true))

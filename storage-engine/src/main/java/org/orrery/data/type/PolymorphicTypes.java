@@ -81,12 +81,6 @@ public final class PolymorphicTypes {
     return declared;
   }
 
-  /** What a declared type is when its element type is known; null when that does not tell. */
-  public static @Nullable SqlType ofElement(SqlType declared, SqlType element) {
-    Form wanted = form(declared);
-    return wanted == null ? null : related(element, Form.ELEMENT, wanted);
-  }
-
   private static @Nullable SqlType related(SqlType type, Form given, Form wanted) {
     if (given == wanted || isPolymorphic(type)) {
       return given == wanted ? type : null;

@@ -78,22 +78,11 @@ public final class DomainRules {
         : type;
   }
 
-  /** The function of a call; a user's polymorphic one learns the domain of its arguments. */
-  public static FunctionDef called(
-      FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
-    SqlType domain = sharedDomain(inputs, arguments);
-    return domain == null ? function : RoutineFunctions.forDomain(function, domain);
-  }
-
   /** The type of a call's result as users know it, which may be a domain. */
   public static SqlType ofResult(
       Analysis analysis, FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
     RoutineEntry routine = analysis.catalog.routine(function.oid());
     SqlType result = routine == null ? function.returnType() : routine.returnType();
-    SqlType seen = RoutineFunctions.domainOf(function);
-    if (seen != null) {
-      return Objects.requireNonNullElse(PolymorphicTypes.ofElement(result, seen), result);
-    }
     SqlType domain = routine == null ? sharedDomain(inputs, arguments) : null;
     if (domain == null) {
       return result;

@@ -39,7 +39,7 @@ public final class Inlining {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     boolean isCandidate =
         routine != null
-            && isPlain(routine, function)
+            && isPlain(routine)
             && type != BuiltinTypes.RECORD
             && type != BuiltinTypes.VOID
             && clause.allowsSubqueries();
@@ -85,7 +85,7 @@ public final class Inlining {
       Analysis analysis, FunctionDef function, List<RexNode> given) {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     if (routine == null
-        || !isPlain(routine, function)
+        || !isPlain(routine)
         || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
@@ -127,9 +127,8 @@ public final class Inlining {
   }
 
   /** Whether a call of a routine does nothing but run its body in SQL. */
-  private static boolean isPlain(RoutineEntry routine, FunctionDef function) {
+  private static boolean isPlain(RoutineEntry routine) {
     return routine.language().equals(RoutineEntry.SQL)
-        && RoutineFunctions.domainOf(function) == null
         && !routine.isProcedure()
         && !routine.isStrict()
         && !routine.isSecurityDefiner()

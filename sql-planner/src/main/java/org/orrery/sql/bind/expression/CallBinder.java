@@ -33,7 +33,6 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
-import org.orrery.sql.routine.RoutineFunctions;
 
 /** Calls of functions, aggregates and set-returning functions. */
 public final class CallBinder {
@@ -376,12 +375,10 @@ public final class CallBinder {
       int index = match.arguments().get(i);
       arguments.add(index == FunctionResolver.DEFAULT ? defaultOf(function, i) : given.get(index));
     }
-    function = DomainRules.called(function, match.types(), arguments);
     var actual = new ArrayList<SqlType>();
-    // Other routines learn their types from arguments that have lost their domains by then.
-    boolean knowsDomains =
-        Oids.isBuiltIn(function.oid()) || RoutineFunctions.domainOf(function) != null;
-    arguments.forEach(each -> actual.add(knowsDomains ? Polymorphism.typeOf(each) : each.type()));
+    // A routine's body learns its types from its arguments, which have lost their domains by then.
+    boolean isBuiltIn = Oids.isBuiltIn(function.oid());
+    arguments.forEach(each -> actual.add(isBuiltIn ? Polymorphism.typeOf(each) : each.type()));
     List<SqlType> types =
         Polymorphism.resolve(
             analysis.coercion, actual, match.types(), function.returnType(), call.position());

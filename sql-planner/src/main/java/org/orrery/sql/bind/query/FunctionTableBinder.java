@@ -70,9 +70,12 @@ final class FunctionTableBinder {
       this(name, type, typmod, 0, false, false, collation);
     }
 
-    /** This column with the domain that its values are known to have, if there is one. */
+    /**
+     * This column with the domain that its values are known to have, if there is one. One over an
+     * array is left out: it would change the type of {@code ARRAY[column]} in stored views.
+     */
     Column as(@Nullable SqlType domain) {
-      return domain == null || !domain.isConstrained()
+      return domain == null || !domain.isConstrained() || type.isArray()
           ? this
           : new Column(name, type, typmod, domain.oid(), false, false, collation);
     }
