@@ -120,6 +120,7 @@ final class ColumnCommands {
 
   private void add(TableEntry table, ColumnEntry given, List<TableDefinition.Sequence> sequences) {
     NewColumns.checkCount(table.lastColumnNumber() + 1);
+    PartitionBounds.requireNoWholeRow(session.catalog(), table);
     ColumnEntry column = given.withNumber(table.lastColumnNumber() + 1);
     var change = new CatalogChange(session.catalog());
     for (TableDefinition.Sequence sequence : sequences) {

@@ -218,6 +218,17 @@ final class PartitionBounds {
     return new KeyExpression(stored.sql(), stored.type());
   }
 
+  /** Refuses a new column if the key has the table's whole row, as a list of today's columns. */
+  static void requireNoWholeRow(CatalogValue catalog, TableEntry table) {
+    PartitionKey key = catalog.partitionKey(table.oid());
+    String rowType = CatalogValue.storedName(RowTypes.oid(table));
+    if (key != null && key.expressions().stream().anyMatch(each -> each.sql().contains(rowType))) {
+      throw OrreryException.notSupported(
+          "cannot add a column to table \"%s\" because its whole row is part of its partition key",
+          table.name());
+    }
+  }
+
   /**
    * Refuses to change a column that a table is partitioned by.
    *

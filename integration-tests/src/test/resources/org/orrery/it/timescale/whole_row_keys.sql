@@ -1,0 +1,8 @@
+-- A table that is partitioned by its whole row takes no new column, also as a partition.
+CREATE TABLE pairs (a int, b int) PARTITION BY LIST (a);
+CREATE TABLE ones PARTITION OF pairs FOR VALUES IN (1) PARTITION BY LIST ((ones));
+CREATE TABLE low PARTITION OF ones FOR VALUES IN ('(1,2)');
+ALTER TABLE pairs ADD c int;
+--> ERROR | 0A000 | cannot add a column to table "ones" because its whole row is part of its partition key
+INSERT INTO pairs VALUES (1, 2);
+--> 1 rows
