@@ -24,8 +24,8 @@ class SystemRelationsTest {
   private static final SampleSession SESSION = new SampleSession();
   private static final List<SystemRelation> RELATIONS = SystemRelations.create();
 
-  /** What these show are rows or sizes of tables, for which there must be a server. */
-  private static final Set<String> KEPT_IN_TABLES =
+  /** These show rows or sizes of tables, or transactions, for which there must be a server. */
+  private static final Set<String> NEEDING_A_SERVER =
       Set.of(
           "jobs",
           "job_stats",
@@ -34,6 +34,7 @@ class SystemRelationsTest {
           "policies",
           "bgw_job",
           "chunk_column_stats",
+          "pg_locks",
           "pg_orrery_cluster",
           "pg_orrery_chunks");
 
@@ -42,7 +43,7 @@ class SystemRelationsTest {
     // Queries need a server, too.
     Set<String> queried = new CatalogQueries("information.sql").names();
     for (SystemRelation relation : RELATIONS) {
-      if (KEPT_IN_TABLES.contains(relation.name()) || queried.contains(relation.name())) {
+      if (NEEDING_A_SERVER.contains(relation.name()) || queried.contains(relation.name())) {
         continue;
       }
       var rows = new AtomicInteger();
