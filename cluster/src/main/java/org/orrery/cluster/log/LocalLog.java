@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The log of a lone node: all groups in one series of preallocated files ({@link LogFile}), so that
- * one sync serves every commit that waits.
+ * one fdatasync serves every commit that waits.
  *
  * <p>A directory of a log holds files named after their epochs ({@link LogFilePool}). Each has a
  * header of 512 bytes ({@link LogFile}), then records ({@link LogRecord}):

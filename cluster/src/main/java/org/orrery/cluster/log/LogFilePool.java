@@ -152,7 +152,7 @@ final class LogFilePool {
     lock.lock();
     try {
       LogFile last = used.getLast();
-      return new Opened(last, store.openForAppends(last.name()));
+      return new Opened(last, store.open(last.name(), Mode.WRITE));
     } finally {
       lock.unlock();
     }
@@ -207,13 +207,16 @@ final class LogFilePool {
       Path from = isUsual ? free.getFirst() : prepareNow(fileBytes);
       long epoch = lastEpoch + 1;
       var file = new LogFile(path(epoch, USED), epoch, firstLsn, fileBytes);
-      try (StoredFile unnamed = store.open(from, Mode.WRITE)) {
-        unnamed.write(0, file.header());
-        unnamed.sync();
+      StoredFile handle = store.open(from, Mode.WRITE);
+      try {
+        handle.write(0, file.header());
+        handle.sync();
+        store.rename(from, file.name());
+        store.syncDirectory(directory);
+      } catch (IOException e) {
+        handle.close();
+        throw e;
       }
-      store.rename(from, file.name());
-      store.syncDirectory(directory);
-      StoredFile handle = store.openForAppends(file.name());
       if (isUsual) {
         free.removeFirst();
       }

@@ -139,7 +139,7 @@ final class LogWriter implements Runnable {
     try {
       sync.requireIntact();
       try {
-        flush(true);
+        flush();
       } catch (IOException e) {
         failed = fail(e);
         throw e;
@@ -221,7 +221,7 @@ final class LogWriter implements Runnable {
     } else {
       ByteBuffer own = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
       encode(own, group.id().value(), LogRecord.ENTRY, index, entry);
-      write(own, false);
+      write(own);
     }
   }
 
@@ -248,25 +248,17 @@ final class LogWriter implements Runnable {
   }
 
   private void flush() throws IOException {
-    flush(false);
-  }
-
-  private void flush(boolean isForSync) throws IOException {
     if (buffer.position() > 0) {
-      write(buffer, isForSync);
+      write(buffer);
       buffer.clear();
     }
   }
 
   /** Writes what was put into a buffer. */
-  private void write(ByteBuffer records, boolean isForSync) throws IOException {
+  private void write(ByteBuffer records) throws IOException {
     int bytes = records.position();
     fillPage(records);
-    if (isForSync) {
-      handle.writeForSync(offset, records.flip());
-    } else {
-      handle.write(offset, records.flip());
-    }
+    handle.write(offset, records.flip());
     offset += bytes;
     sync.wrote(file.lsnAt(offset));
   }

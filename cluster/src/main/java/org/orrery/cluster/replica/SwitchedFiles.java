@@ -87,18 +87,9 @@ public final class SwitchedFiles implements FileStore {
     if (mode == Mode.READ) {
       return current.equals(local) ? between(() -> openReader(file)) : current.open(file, mode);
     }
-    return openWriter(file, () -> current.open(file, mode));
-  }
-
-  @Override
-  public StoredFile openForAppends(Path file) throws IOException {
-    return openWriter(file, () -> current.openForAppends(file));
-  }
-
-  private StoredFile openWriter(Path file, Work<StoredFile> opening) throws IOException {
     return between(
         () -> {
-          var writer = new Writer(file, opening.run());
+          var writer = new Writer(file, current.open(file, mode));
           writers.add(writer);
           return writer;
         });
@@ -291,16 +282,6 @@ public final class SwitchedFiles implements FileStore {
       long stamp = switching.readLock();
       try {
         file.write(offset, source);
-      } finally {
-        switching.unlockRead(stamp);
-      }
-    }
-
-    @Override
-    public void writeForSync(long offset, ByteBuffer source) throws IOException {
-      long stamp = switching.readLock();
-      try {
-        file.writeForSync(offset, source);
       } finally {
         switching.unlockRead(stamp);
       }

@@ -33,6 +33,7 @@ class SystemRelationsTest {
           "job_history",
           "policies",
           "bgw_job",
+          "bgw_policy_chunk_stats",
           "chunk_column_stats",
           "pg_locks",
           "pg_orrery_cluster",

@@ -24,14 +24,6 @@ public interface FileStore {
   /** Opens or creates a file; parent directories must exist. */
   StoredFile open(Path file, Mode mode) throws IOException;
 
-  /**
-   * Opens a preallocated file as {@link Mode#WRITE} does, for many calls of {@link
-   * StoredFile#writeForSync}. No other handle may write to it meanwhile.
-   */
-  default StoredFile openForAppends(Path file) throws IOException {
-    return open(file, Mode.WRITE);
-  }
-
   /** Creates a directory and its missing parents, durably; fine when it exists. */
   void createDirectories(Path directory) throws IOException;
 

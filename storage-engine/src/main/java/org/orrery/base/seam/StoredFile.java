@@ -18,15 +18,6 @@ public interface StoredFile extends AutoCloseable {
   void write(long offset, ByteBuffer source) throws IOException;
 
   /**
-   * Appends bytes that a {@link #sync} is about to follow. Until then only this handle may have
-   * them: reads need not see them, and the end of the process may lose them. What the file had
-   * behind them may become zeros.
-   */
-  default void writeForSync(long offset, ByteBuffer source) throws IOException {
-    write(offset, source);
-  }
-
-  /**
    * Says that nobody will soon want the long pieces that are read or written from now on. They may
    * then go past the operating system's cache; writes still need a {@link #sync}. The file must
    * have had its name from its opening until this returns.

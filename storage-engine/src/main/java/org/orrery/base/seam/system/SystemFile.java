@@ -125,16 +125,6 @@ final class SystemFile implements StoredFile {
     return new SystemFile(path, mode != Mode.READ, channel);
   }
 
-  /**
-   * Opens a file for writes past the cache that are durable when they return. Their offsets,
-   * lengths and buffers must be aligned to pages.
-   */
-  static SystemFile openDirect(Path path) throws IOException {
-    Set<OpenOption> options =
-        Set.of(StandardOpenOption.WRITE, StandardOpenOption.DSYNC, UncachedChannel.directOption());
-    return new SystemFile(path, true, AsynchronousFileChannel.open(path, options, CALLER));
-  }
-
   /** Makes the names in a directory durable. */
   static void syncDirectory(Path directory) throws IOException {
     try (var names =

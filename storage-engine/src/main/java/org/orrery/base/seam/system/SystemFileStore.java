@@ -172,13 +172,6 @@ public final class SystemFileStore implements FileStore {
   }
 
   @Override
-  public StoredFile openForAppends(Path file) throws IOException {
-    Path path = resolve(file);
-    long bytes = Files.size(path);
-    return AppendedFile.of(SystemFile.open(path, Mode.WRITE, modes), path, bytes);
-  }
-
-  @Override
   public void createDirectories(Path directory) throws IOException {
     Deque<Path> missing = new ArrayDeque<>();
     for (Path at = resolve(directory); at != null && !Files.isDirectory(at); at = at.getParent()) {

@@ -51,23 +51,14 @@ final class UncachedChannel implements AutoCloseable {
   /** Opens a file that exists; null where the file system knows no such transfers. */
   static @Nullable UncachedChannel open(Path path, boolean isWritable) {
     try {
-      OpenOption use = isWritable ? StandardOpenOption.WRITE : StandardOpenOption.READ;
-      return new UncachedChannel(
-          FileChannel.open(path, StandardOpenOption.READ, use, directOption()));
-    } catch (IOException | UnsupportedOperationException e) {
-      LOG.debug("file.cache_not_passed", e);
-      return null;
-    }
-  }
-
-  /** The JDK's {@code O_DIRECT}; throws {@link UnsupportedOperationException} where it has none. */
-  static OpenOption directOption() {
-    try {
       // By name, because the compiler's warning about this class cannot be suppressed.
       var direct = Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT");
-      return (OpenOption) direct.get(null);
-    } catch (ReflectiveOperationException e) {
-      throw new UnsupportedOperationException(e);
+      OpenOption use = isWritable ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+      return new UncachedChannel(
+          FileChannel.open(path, StandardOpenOption.READ, use, (OpenOption) direct.get(null)));
+    } catch (IOException | ReflectiveOperationException | UnsupportedOperationException e) {
+      LOG.debug("file.cache_not_passed", e);
+      return null;
     }
   }
 
