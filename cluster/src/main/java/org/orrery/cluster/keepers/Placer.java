@@ -140,7 +140,7 @@ public final class Placer implements Runnable {
   }
 
   /** Brings the plan up to date, and writes it. */
-  private void update() {
+  void update() {
     lock.lock();
     try {
       placement.refresh();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimClock;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.base.seam.sim.SimRng;
+import org.orrery.storage.api.cluster.ChunkPlacement.Rule;
 import org.orrery.storage.api.cluster.NodeStatus;
 import org.orrery.storage.api.cluster.NodeStatus.Role;
 import org.orrery.storage.api.cluster.NodeStatus.State;
@@ -376,5 +378,99 @@ class KeeperDeskTest {
 
     at("x").load = 3;
     assertThat(NAMES).filteredOn(surveyed(survey)::isBusy).isEmpty();
+  }
+
+  /** A term of node a, whose one hypertable gets chunks when a test asks for their keepers. */
+  private final class Leadership implements Placer.Term, PlacedTables {
+
+    private final Map<String, NodeStatus> statuses = new TreeMap<>();
+    private final Placer placer;
+    private long lastChunkId = 1;
+
+    Leadership() {
+      NAMES.forEach(name -> report(name, Role.FOLLOWER, State.STREAMING, 50));
+      machines.values().forEach(each -> each.disk.setVolumeBytes(100L * CONTENT.length));
+      placer = at("a").keeping.lead(this, this);
+    }
+
+    void report(String name, Role role, State state, long freePercent) {
+      var unknown = NodeStatus.Progress.UNKNOWN;
+      statuses.put(name, new NodeStatus(name, "", role, state, unknown, freePercent, 100, ""));
+    }
+
+    /** The nodes that get none of the next eight chunks. */
+    List<String> leftOut() {
+      clock.advance(60_000_000_000L);
+      placer.update();
+      var names = new ArrayList<>(NAMES);
+      for (int i = 0; i < 8; i++) {
+        names.removeAll(at("a").keeping.keepers(++lastChunkId));
+      }
+      return names;
+    }
+
+    @Override
+    public FileStore files() {
+      return at("a").disk;
+    }
+
+    @Override
+    public List<NodeStatus> nodes() {
+      return List.copyOf(statuses.values());
+    }
+
+    @Override
+    public boolean isOver() {
+      return false;
+    }
+
+    @Override
+    public OrreryException deposed() {
+      return OrreryException.of(SqlState.ADMIN_SHUTDOWN, "deposed");
+    }
+
+    @Override
+    public long tableOf(long chunkId) {
+      return 0;
+    }
+
+    @Override
+    public long lastChunkId() {
+      return lastChunkId;
+    }
+
+    @Override
+    public Rule ruleOf(long table) {
+      return Rule.DEFAULT;
+    }
+  }
+
+  @Test
+  void newChunksAvoidTheNodeThatIsLeastFit() {
+    var term = new Leadership();
+    assertThat(term.leftOut()).isEmpty();
+
+    at("b").load = 5;
+    assertThat(term.leftOut()).as("busy").containsExactly("b");
+
+    term.report("x", Role.FOLLOWER, State.STREAMING, 9);
+    assertThat(term.leftOut()).as("short of room").containsExactly("x");
+
+    term.report("y", Role.FOLLOWER, State.UNREACHABLE, 50);
+    assertThat(term.leftOut()).as("silent").containsExactly("y");
+
+    term.report("b", Role.LEARNER, State.COPYING, 50);
+    assertThat(term.leftOut()).as("learning").containsExactly("b");
+  }
+
+  @Test
+  void aNodeThatIsNoLongerBusyGetsChunksAgain() {
+    var term = new Leadership();
+    at("b").load = 5;
+    assertThat(term.leftOut()).containsExactly("b");
+
+    at("b").load = 0;
+
+    assertThat(term.leftOut()).isEmpty();
   }
 }
