@@ -75,3 +75,32 @@ select distinct on (a) a, generate_series(1, 2) from (values (1), (2)) v(a);
 --> (a int4, generate_series int4)
 --> 1 | 1
 --> 2 | 1
+-- Sort keys that are subqueries or volatile are computed once, before the sets.
+select distinct on (a) a, b, generate_series(1, 2) from g order by a, (select count(*) from g h where h.b > g.b);
+--> (a int4, b int4, generate_series int4)
+--> 1 | 2 | 1
+--> 1 | 2 | 2
+--> 2 | 3 | 1
+--> 2 | 3 | 2
+--> NULL | 4 | 1
+--> NULL | 4 | 2
+select distinct on (1) (select count(*) from g h where h.a = g.a), generate_series(b, (select g.b + 1)), (select -g.b) from g order by 1, b;
+--> (count int8, generate_series int4, ?column? int4)
+--> 0 | 0 | 0
+--> 0 | 1 | 0
+--> 1 | 3 | -3
+--> 1 | 4 | -3
+--> 2 | 1 | -1
+--> 2 | 2 | -1
+create sequence turns;
+select distinct on (a) a, nextval('turns') > 0, generate_series(1, 2) from g order by a, 2;
+--> (a int4, ?column? bool, generate_series int4)
+--> 1 | t | 1
+--> 1 | t | 2
+--> 2 | t | 1
+--> 2 | t | 2
+--> NULL | t | 1
+--> NULL | t | 2
+select currval('turns');
+--> (currval int8)
+--> 5

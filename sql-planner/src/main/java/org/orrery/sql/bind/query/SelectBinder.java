@@ -130,7 +130,10 @@ final class SelectBinder {
     }
     rel = addWindows(rel, correlations);
     boolean isDistinctFirst = isDistinctFirst(sorted, distinctOn);
-    rel = expandSets(isDistinctFirst ? distinct(rel, sorted, distinctOn) : rel, correlations);
+    if (isDistinctFirst) {
+      rel = distinct(rel, sorted, distinctOn, correlations);
+    }
+    rel = expandSets(rel, correlations);
     var draft = new QueryDraft(analysis, rel, targets, visible, correlations);
     sorted.forEach(item -> draft.sortBy(item.column(), item.direction()));
     draft.lock(locks);
@@ -160,21 +163,22 @@ final class SelectBinder {
     return !distinctOn.isEmpty()
         && !orderBy.isEmpty()
         && !sets.isEmpty()
-        && sorted.stream()
-            .map(each -> value(each.column()))
-            .allMatch(
-                value ->
-                    Placeholder.setsIn(value).isEmpty()
-                        && !Volatility.isVolatile(value)
-                        && !SubqueryFinder.hasSubquery(value));
+        && sorted.stream().allMatch(each -> Placeholder.setsIn(value(each.column())).isEmpty());
   }
 
   private RexNode value(int column) {
     return analysis.coercion.value(targets.get(column).value()).rex();
   }
 
-  /** The first row of each key, with what the rows are sorted by behind its columns. */
-  private RelNode distinct(RelNode rows, List<Sorted> sorted, List<Integer> distinctOn) {
+  /**
+   * The first row of each key, with what the rows are sorted by behind its columns. The select list
+   * reads volatile values and subqueries from there, so that they are computed once.
+   */
+  private RelNode distinct(
+      RelNode rows,
+      List<Sorted> sorted,
+      List<Integer> distinctOn,
+      Set<CorrelationId> correlations) {
     int width = rows.getRowType().getFieldCount();
     var columns = new ArrayList<Target>();
     for (int i = 0; i < width; i++) {
@@ -187,7 +191,7 @@ final class SelectBinder {
             columns.add(
                 Target.of("$key" + columns.size(), value(value(each.column())))
                     .withCollation(targets.get(each.column()).collation())));
-    var draft = new QueryDraft(analysis, rows, columns, columns.size(), Set.of());
+    var draft = new QueryDraft(analysis, rows, columns, columns.size(), correlations);
     var keys = new ArrayList<Integer>();
     for (int i = 0; i < sorted.size(); i++) {
       draft.sortBy(width + i, sorted.get(i).direction());
@@ -196,7 +200,16 @@ final class SelectBinder {
       }
     }
     draft.setDistinctOn(keys);
-    return draft.finish().rel();
+    RelNode first = draft.finish().rel();
+    for (int i = 0; i < sorted.size(); i++) {
+      Target target = targets.get(sorted.get(i).column());
+      Bound.Value key = analysis.coercion.value(target.value());
+      if (Volatility.isVolatile(key.rex()) || SubqueryFinder.hasSubquery(key.rex())) {
+        RexNode column = analysis.rex.makeInputRef(first, width + i);
+        targets.set(sorted.get(i).column(), target.withValue(withRex(key, column)));
+      }
+    }
+    return first;
   }
 
   /** Rows can be locked only where each row of the result comes from one row of a table. */
@@ -430,21 +443,15 @@ final class SelectBinder {
       Bound bound = targets.get(i).value();
       if (!bound.isUnknown()) {
         Bound.Value value = analysis.coercion.value(bound);
-        targets.set(
-            i,
-            targets
-                .get(i)
-                .withValue(
-                    new Bound.Value(
-                        rewrite.apply(value),
-                        value.type(),
-                        value.typmod(),
-                        value.position(),
-                        value.declared())));
+        targets.set(i, targets.get(i).withValue(withRex(value, rewrite.apply(value))));
       }
     }
     sets.replaceAll(call -> rewrite.apply(value(call)));
     windows.inputs().replaceAll(input -> rewrite.apply(value(input)));
+  }
+
+  private static Bound.Value withRex(Bound.Value value, RexNode rex) {
+    return new Bound.Value(rex, value.type(), value.typmod(), value.position(), value.declared());
   }
 
   private static Bound.Value value(RexNode rex) {
