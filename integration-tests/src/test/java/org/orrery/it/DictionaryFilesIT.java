@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.Subject;
 
-/** Text search dictionaries take synonyms and stop words from files in the data directory. */
+/** Text search dictionaries take their words from files in the data directory. */
 class DictionaryFilesIT {
 
   private Subject subject;
@@ -56,6 +56,77 @@ class DictionaryFilesIT {
   }
 
   @Test
+  void hunspellFilesGiveBaseFormsAndThePartsOfCompounds() throws SQLException, IOException {
+    Files.writeString(
+        directory.resolve("farm.affix"),
+        """
+        FLAG long
+        COMPOUNDFLAG co
+        ONLYINCOMPOUND in
+        PFX no Y 1
+        PFX no 0 un .
+        SFX pl Y 2
+        SFX pl y ies [^aeiou]y
+        SFX pl 0 s [^y]
+        SFX jo N 1
+        SFX jo 0 o/in .
+        """);
+    Files.writeString(
+        directory.resolve("farm.dict"),
+        "Berry/plco\nstraw/co\nstrawberry/pl\nlock/nopl\nagr/join\nthe\n");
+
+    subject.execute(
+        "CREATE TEXT SEARCH DICTIONARY farm"
+            + " (TEMPLATE = ispell, DICTFILE = farm, AFFFILE = farm, STOPWORDS = english)",
+        "CREATE TEXT SEARCH CONFIGURATION farming (COPY = simple)",
+        "ALTER TEXT SEARCH CONFIGURATION farming ALTER MAPPING FOR asciiword WITH farm");
+
+    assertThat(value("SELECT to_tsvector('farming', 'the agr berrys unlocks agroberries')::text"))
+        .isEqualTo("'agr':3 'berry':3 'lock':2");
+    assertThat(value("SELECT phraseto_tsquery('farming', 'lock the strawberries')::text"))
+        .isEqualTo("'lock' <2> ( 'strawberry' | 'straw' & 'berry' )");
+  }
+
+  @Test
+  void ispellFilesGiveBaseForms() throws SQLException, IOException {
+    Files.writeString(
+        directory.resolve("old.affix"),
+        "prefixes\nflag *A:\n . > RE\nsuffixes\nflag *D:\n [^AEIOU] Y > -Y,IED # tried\n");
+    Files.writeString(directory.resolve("old.dict"), "try/AD\nplay/D\n");
+
+    subject.execute(
+        "CREATE TEXT SEARCH DICTIONARY old (TEMPLATE = ispell, DICTFILE = old, AFFFILE = old)");
+
+    assertThat(value("SELECT concat(ts_lexize('old', 'Retried'), ts_lexize('old', 'plaied'))"))
+        .isEqualTo("{try}");
+  }
+
+  @Test
+  void aThesaurusReplacesTheLongestPhraseAndNeedsItsDictionary() throws SQLException, IOException {
+    Files.writeString(
+        directory.resolve("bar.ths"),
+        "# drinks\nred : colour\nred wine : *Claret drinks\nglass ? red wine : order\n");
+
+    subject.execute(
+        "CREATE TEXT SEARCH DICTIONARY stems"
+            + " (TEMPLATE = snowball, LANGUAGE = english, STOPWORDS = english)",
+        "CREATE TEXT SEARCH DICTIONARY bar (TEMPLATE = thesaurus, DICTFILE = bar, DICTIONARY ="
+            + " stems)",
+        "CREATE TEXT SEARCH CONFIGURATION menu (COPY = english)",
+        "ALTER TEXT SEARCH CONFIGURATION menu ALTER MAPPING FOR asciiword WITH bar, english_stem");
+
+    assertThat(
+            value("SELECT to_tsvector('menu', 'red wines, glasses of red wine, glass red')::text"))
+        .isEqualTo("'Claret':1 'colour':5 'drink':2 'glass':4 'order':3");
+    assertThat(value("SELECT ts_headline('menu', 'a red wine bar', 'drink'::tsquery)"))
+        .isEqualTo("a <b>red</b><b> </b><b>wine</b> bar");
+    assertThatThrownBy(() -> subject.execute("DROP TEXT SEARCH DICTIONARY stems"))
+        .hasMessageContaining("text search dictionary bar depends on");
+    assertThatThrownBy(() -> subject.execute("ALTER TEXT SEARCH DICTIONARY bar (DICTIONARY = bar)"))
+        .hasMessageContaining("a thesaurus cannot normalize");
+  }
+
+  @Test
   void aChangedFileCountsOnceTheDictionaryIsAltered() throws SQLException, IOException {
     Files.writeString(directory.resolve("noise.stop"), "Um\n");
     subject.execute("CREATE TEXT SEARCH DICTIONARY quiet (TEMPLATE = simple, STOPWORDS = noise)");
@@ -70,7 +141,7 @@ class DictionaryFilesIT {
 
   @Test
   void aFileThatCannotBeUsedIsRefused() throws IOException {
-    Files.writeString(directory.resolve("large.syn"), " ".repeat((1 << 20) + 1));
+    Files.writeString(directory.resolve("large.syn"), " ".repeat((8 << 20) + 1));
     Files.writeString(directory.resolve("wordy.syn"), "a " + "b".repeat(2_047));
     Files.write(directory.resolve("latin.syn"), new byte[] {'a', ' ', (byte) 0xe4});
 

@@ -33,7 +33,7 @@ public record CatalogSearch(Catalog catalog) implements SearchObjects {
   @Override
   public @Nullable SearchDictionary dictionary(int oid) {
     SearchDictionaryEntry entry = TextObjects.DICTIONARIES.find(catalog, oid);
-    return entry == null ? null : entry.dictionary();
+    return entry == null ? null : entry.dictionary(catalog);
   }
 
   @Override

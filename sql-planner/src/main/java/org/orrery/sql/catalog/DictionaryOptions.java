@@ -1,5 +1,6 @@
 package org.orrery.sql.catalog;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,7 +21,10 @@ import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.search.Accents;
 import org.orrery.sql.function.search.Language;
+import org.orrery.sql.function.search.Phrases;
 import org.orrery.sql.function.search.SearchDictionary;
+import org.orrery.sql.function.search.Spelling;
+import org.orrery.sql.function.search.SpellingFiles;
 
 /** Makes a dictionary of a template and its options. */
 final class DictionaryOptions {
@@ -58,12 +62,17 @@ final class DictionaryOptions {
       case SNOWBALL -> new DictionaryOptions(template, options, "Snowball", STOP_WORDS, "Language");
       case SYNONYM ->
           new DictionaryOptions(template, options, "synonym", "Synonyms", "CaseSensitive");
+      case ISPELL ->
+          new DictionaryOptions(template, options, "Ispell", STOP_WORDS, "DictFile", "AffFile");
+      case THESAURUS ->
+          new DictionaryOptions(template, options, "Thesaurus", "DictFile", "Dictionary");
       case UNACCENT -> new DictionaryOptions(template, options, "Unaccent", "Rules");
     };
   }
 
-  /** The dictionary with what {@link #fileWords} gave; throws for a value that is wrong. */
-  SearchDictionary dictionary(Map<String, String> fileWords) {
+  /** The dictionary with what its entry keeps of the files; throws for a value that is wrong. */
+  SearchDictionary dictionary(SearchDictionaryEntry entry, Catalog catalog) {
+    Map<String, String> fileWords = entry.fileWords();
     Set<String> stopWords =
         Objects.requireNonNullElse(
             Language.stopWords(values.getOrDefault(STOP_WORDS, "")), fileWords.keySet());
@@ -71,8 +80,49 @@ final class DictionaryOptions {
       case SIMPLE -> new SearchDictionary.Simple(stopWords, isOn("Accept", "on"));
       case SNOWBALL -> stemming(stopWords);
       case SYNONYM -> new SearchDictionary.Synonyms(fileWords, isOn("CaseSensitive", "off"));
+      case ISPELL ->
+          new SearchDictionary.Ispell(Objects.requireNonNull(entry.spelling()), stopWords);
+      case THESAURUS -> {
+        Phrases phrases = Objects.requireNonNull(entry.phrases());
+        SearchDictionaryEntry normalizer =
+            TextObjects.DICTIONARIES.find(catalog, phrases.normalizerOid());
+        yield new SearchDictionary.Thesaurus(
+            phrases, Objects.requireNonNull(normalizer).dictionary(catalog));
+      }
       case UNACCENT -> filter();
     };
+  }
+
+  /** The words and affixes of an Ispell dictionary; null for other templates. */
+  @Nullable Spelling spelling(Function<String, @Nullable List<String>> files) {
+    if (template != Template.ISPELL) {
+      return null;
+    }
+    List<String> affixes = lines(files, "affix", required("AffFile"), "affix");
+    Spelling spelling =
+        SpellingFiles.parse(affixes, lines(files, "dictionary", required("DictFile"), "dict"));
+    spelling.words().keySet().forEach(DictionaryOptions::checked);
+    return spelling;
+  }
+
+  /** The rules of a thesaurus; null for other templates. */
+  @Nullable Phrases phrases(
+      Function<String, @Nullable List<String>> files,
+      Function<String, SearchDictionaryEntry> dictionaries,
+      Catalog catalog) {
+    if (template != Template.THESAURUS) {
+      return null;
+    }
+    List<String> lines = lines(files, "thesaurus", required("DictFile"), "ths");
+    SearchDictionaryEntry normalizer = dictionaries.apply(required("Dictionary"));
+    if (normalizer.template() == Template.THESAURUS) {
+      throw OrreryException.notSupported("a thesaurus cannot normalize the words of a thesaurus");
+    }
+    Phrases phrases = Phrases.parse(lines, normalizer.oid(), normalizer.dictionary(catalog));
+    phrases.rules().values().stream()
+        .flatMap(List::stream)
+        .forEach(rule -> rule.substitute().forEach(term -> checked(term.word())));
+    return phrases;
   }
 
   /**
@@ -93,18 +143,19 @@ final class DictionaryOptions {
       }
     } else if (!stopWords.isEmpty() && Language.stopWords(stopWords) == null) {
       for (String line : lines(files, "stop-word", stopWords, "stop")) {
-        words.put(BLANKS.split(FoldedText.of(line), 2)[0], SearchDictionary.STOP);
+        words.put(BLANKS.split(FoldedText.of(line), 2)[0], "");
       }
     }
     return words;
   }
 
   /** A longer word would make documents whose text cannot be read again. */
-  private static String checked(String synonym) {
-    if (synonym.getBytes(StandardCharsets.UTF_8).length > Lexeme.WORD_BYTES_MAX) {
+  @CanIgnoreReturnValue
+  private static String checked(String word) {
+    if (word.getBytes(StandardCharsets.UTF_8).length > Lexeme.WORD_BYTES_MAX) {
       throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "word is too long to be indexed");
     }
-    return synonym;
+    return word;
   }
 
   private static List<String> lines(

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.function.search.Language;
+import org.orrery.sql.function.search.Phrases;
 import org.orrery.sql.function.search.SearchDictionary;
+import org.orrery.sql.function.search.Spelling;
 import org.orrery.sql.function.search.StandardSearch;
 
 /**
@@ -16,6 +18,8 @@ import org.orrery.sql.function.search.StandardSearch;
  * @param ownTemplateOid a user's template with the functions of {@code template}; 0 for none
  * @param fileWords the words of the file that its options name, as they were when the dictionary
  *     was last defined; each with its synonym, or with an empty text for a stop word
+ * @param spelling what the files of an Ispell dictionary said at that time
+ * @param phrases what the file of a thesaurus said at that time
  */
 public record SearchDictionaryEntry(
     int oid,
@@ -25,7 +29,9 @@ public record SearchDictionaryEntry(
     Template template,
     int ownTemplateOid,
     List<Option> options,
-    Map<String, String> fileWords)
+    Map<String, String> fileWords,
+    @Nullable Spelling spelling,
+    @Nullable Phrases phrases)
     implements TextObjectEntry {
 
   /** OID of the dictionary that the extension {@code unaccent} brings. */
@@ -39,11 +45,25 @@ public record SearchDictionaryEntry(
     fileWords = Map.copyOf(fileWords);
   }
 
+  /** A dictionary without files. */
+  public SearchDictionaryEntry(
+      int oid,
+      int schemaOid,
+      String name,
+      int ownerOid,
+      Template template,
+      int ownTemplateOid,
+      List<Option> options) {
+    this(oid, schemaOid, name, ownerOid, template, ownTemplateOid, options, Map.of(), null, null);
+  }
+
   /** The kinds of dictionaries. */
   public enum Template {
     SIMPLE(3727),
     SNOWBALL(13_150),
     SYNONYM(3730),
+    ISPELL(3733),
+    THESAURUS(3742),
     /** The template of the extension {@code unaccent}. */
     UNACCENT(AvailableExtension.UNACCENT.oidFirst() + 90);
 
@@ -51,6 +71,11 @@ public record SearchDictionaryEntry(
 
     Template(int oid) {
       this.oid = oid;
+    }
+
+    /** The templates that need no extension, by OID. */
+    public static List<Template> builtIn() {
+      return List.of(SIMPLE, SYNONYM, ISPELL, THESAURUS, SNOWBALL);
     }
 
     /** Its OID in {@code pg_ts_template}. */
@@ -68,7 +93,7 @@ public record SearchDictionaryEntry(
 
     /** The name of its function {@code init} or {@code lexize}. */
     public String function(String role) {
-      return (this == UNACCENT ? "" : "d") + sqlName() + "_" + role;
+      return (this == UNACCENT || this == THESAURUS ? "" : "d") + sqlName() + "_" + role;
     }
 
     /** Its name in SQL. */
@@ -83,19 +108,41 @@ public record SearchDictionaryEntry(
   @Override
   public SearchDictionaryEntry withPlace(int newSchemaOid, String newName, int newOwnerOid) {
     return new SearchDictionaryEntry(
-        oid, newSchemaOid, newName, newOwnerOid, template, ownTemplateOid, options, fileWords);
+        oid,
+        newSchemaOid,
+        newName,
+        newOwnerOid,
+        template,
+        ownTemplateOid,
+        options,
+        fileWords,
+        spelling,
+        phrases);
   }
 
   /**
    * A copy with other options, and with the words that their file has now.
    *
    * @param files gives the lines of a file by its name; null when there is no such file
+   * @param dictionaries gives a dictionary by its name
    */
   public SearchDictionaryEntry withOptions(
-      List<Option> newOptions, Function<String, @Nullable List<String>> files) {
-    Map<String, String> words = DictionaryOptions.of(template, newOptions).fileWords(files);
+      List<Option> newOptions,
+      Function<String, @Nullable List<String>> files,
+      Function<String, SearchDictionaryEntry> dictionaries,
+      Catalog catalog) {
+    DictionaryOptions given = DictionaryOptions.of(template, newOptions);
     return new SearchDictionaryEntry(
-        oid, schemaOid, name, ownerOid, template, ownTemplateOid, newOptions, words);
+        oid,
+        schemaOid,
+        name,
+        ownerOid,
+        template,
+        ownTemplateOid,
+        newOptions,
+        given.fileWords(files),
+        given.spelling(files),
+        given.phrases(files, dictionaries, catalog));
   }
 
   /** {@code pg_ts_dict.dicttemplate}. */
@@ -109,13 +156,16 @@ public record SearchDictionaryEntry(
   }
 
   /** The dictionary at work; throws when its options are wrong. */
-  public SearchDictionary dictionary() {
-    return DictionaryOptions.of(template, options).dictionary(fileWords);
+  public SearchDictionary dictionary(Catalog catalog) {
+    return DictionaryOptions.of(template, options).dictionary(this, catalog);
   }
 
   @Override
   public void declare(Edges edges) {
     edges.on(TextObjects.TEMPLATES.address(templateOid()), Dependency.Kind.NORMAL);
+    if (phrases != null) {
+      edges.on(TextObjects.DICTIONARIES.address(phrases.normalizerOid()), Dependency.Kind.NORMAL);
+    }
   }
 
   static Optional<SearchDictionaryEntry> unaccent(Catalog catalog) {
@@ -131,8 +181,7 @@ public record SearchDictionaryEntry(
                 SystemSchemas.POSTGRES_ROLE,
                 Template.UNACCENT,
                 0,
-                List.of(new Option("rules", name)),
-                Map.of()));
+                List.of(new Option("rules", name))));
   }
 
   static List<SearchDictionaryEntry> builtIn() {
@@ -146,8 +195,7 @@ public record SearchDictionaryEntry(
                     SystemSchemas.POSTGRES_ROLE,
                     each.language() == null ? Template.SIMPLE : Template.SNOWBALL,
                     0,
-                    options(each),
-                    Map.of()))
+                    options(each)))
         .toList();
   }
 

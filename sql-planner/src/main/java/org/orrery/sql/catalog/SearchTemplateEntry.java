@@ -2,7 +2,6 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.orrery.sql.catalog.SearchDictionaryEntry.Template;
 
 /**
@@ -29,9 +28,7 @@ public record SearchTemplateEntry(
   }
 
   static List<SearchTemplateEntry> builtIn() {
-    return Stream.of(Template.SIMPLE, Template.SYNONYM, Template.SNOWBALL)
-        .map(each -> of(each, SystemSchemas.PG_CATALOG))
-        .toList();
+    return Template.builtIn().stream().map(each -> of(each, SystemSchemas.PG_CATALOG)).toList();
   }
 
   static Optional<SearchTemplateEntry> unaccent(Catalog catalog) {

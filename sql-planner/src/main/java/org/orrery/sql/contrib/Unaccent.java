@@ -11,6 +11,7 @@ import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.search.Accents;
+import org.orrery.sql.function.search.SearchDictionary;
 import org.orrery.sql.function.search.SearchObjects;
 
 /** The functions of {@code unaccent}. */
@@ -33,7 +34,9 @@ final class Unaccent {
         Kernels.toText(
             (context, a, row) -> {
               String text = textAt(a, 1, row);
-              String word = SearchObjects.dictionary(context, longAt(a, 0, row)).lexize(text);
+              List<SearchDictionary.Term> terms =
+                  SearchObjects.dictionary(context, longAt(a, 0, row)).lexize(text);
+              String word = terms == null || terms.isEmpty() ? null : terms.getFirst().word();
               return word == null || word.isEmpty() ? text : word;
             }));
   }

@@ -16,7 +16,7 @@ import org.orrery.sql.session.SessionAccess;
 final class DictionaryFiles {
 
   /** The words of a file become a part of the catalog. */
-  static final int FILE_BYTES_MAX = 1 << 20;
+  static final int FILE_BYTES_MAX = 8 << 20;
 
   private DictionaryFiles() {}
 

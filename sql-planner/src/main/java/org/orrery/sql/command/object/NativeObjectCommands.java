@@ -164,7 +164,7 @@ final class NativeObjectCommands {
     if (!given.containsKey("lexize")) {
       throw invalid("text search template lexize method is required");
     }
-    for (Template each : List.of(Template.SIMPLE, Template.SYNONYM, Template.SNOWBALL)) {
+    for (Template each : Template.builtIn()) {
       if (functions(each).entrySet().containsAll(given.entrySet())) {
         return new SearchTemplateEntry(named.newOid(), 0, "", each, given.containsKey("init"));
       }

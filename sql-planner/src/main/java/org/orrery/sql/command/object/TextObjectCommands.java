@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.IdentifierList;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.NamedEntry;
@@ -266,7 +267,7 @@ final class TextObjectCommands {
     var options = new ArrayList<SearchDictionaryEntry.Option>();
     for (Option option : written) {
       if (option.name().equals("template")) {
-        template = template(name(option));
+        template = existing(TextObjects.TEMPLATES, name(option));
       } else {
         options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
@@ -280,13 +281,16 @@ final class TextObjectCommands {
     }
     return defined(
         new SearchDictionaryEntry(
-            named.newOid(), 0, "", 0, template.functions(), ownTemplateOid, List.of(), Map.of()),
-        options);
+            named.newOid(), 0, "", 0, template.functions(), ownTemplateOid, List.of()),
+        options,
+        needed);
   }
 
   /** A dictionary with new options, which are checked, and with the words of their file. */
   private SearchDictionaryEntry defined(
-      SearchDictionaryEntry entry, List<SearchDictionaryEntry.Option> options) {
+      SearchDictionaryEntry entry,
+      List<SearchDictionaryEntry.Option> options,
+      List<CatalogEntry> needed) {
     SearchTemplateEntry template =
         TextObjects.TEMPLATES.find(session.catalog(), entry.templateOid());
     if (template != null && !template.hasInit() && !options.isEmpty()) {
@@ -296,18 +300,25 @@ final class TextObjectCommands {
           template.name());
     }
     SearchDictionaryEntry defined =
-        entry.withOptions(options, name -> DictionaryFiles.lines(session, name));
-    var _ = defined.dictionary();
+        entry.withOptions(
+            options,
+            name -> DictionaryFiles.lines(session, name),
+            name -> normalizer(name, needed),
+            session.catalog());
+    var _ = defined.dictionary(session.catalog());
     return defined;
   }
 
-  private SearchTemplateEntry template(List<String> name) {
-    if (TextObjects.TEMPLATES.find(session.catalog(), session.searchPath(), name) == null
-        && Set.of("ispell", "thesaurus").contains(name.getLast())) {
-      throw OrreryException.notSupported(
-          "text search template \"%s\" is not supported", name.getLast());
+  private SearchDictionaryEntry normalizer(String name, List<CatalogEntry> needed) {
+    List<String> parts = IdentifierList.splitQualified(name);
+    if (parts == null || parts.isEmpty()) {
+      throw OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
     }
-    return existing(TextObjects.TEMPLATES, name);
+    SearchDictionaryEntry found = existing(TextObjects.DICTIONARIES, parts);
+    if (!found.isBuiltIn()) {
+      needed.add(found);
+    }
+    return found;
   }
 
   void alter(ObjectStatement.AlterDictionary alter) {
@@ -319,7 +330,9 @@ final class TextObjectCommands {
         options.add(new SearchDictionaryEntry.Option(option.name(), option.requiredText()));
       }
     }
-    named.put(defined(entry, options));
+    var needed = new ArrayList<CatalogEntry>();
+    SearchDictionaryEntry defined = defined(entry, options, needed);
+    named.put(defined, needed.toArray(CatalogEntry[]::new));
   }
 
   private SearchConfigurationEntry configuration(List<Option> options, List<CatalogEntry> needed) {

@@ -1,5 +1,6 @@
 package org.orrery.sql.function.search;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,26 +16,75 @@ public record Configuration(Map<Token.Kind, List<Step>> mappings) {
   /** A dictionary and its OID. */
   public record Step(int oid, SearchDictionary dictionary) {}
 
-  /** A word; in a query, a prefix also finds the words that begin with it. */
-  record Found(String word, boolean isPrefix) {}
+  /**
+   * What the tokens from {@code from} to before {@code to} stand for.
+   *
+   * @param terms none for a stop word
+   */
+  record Found(int from, int to, List<SearchDictionary.Term> terms) {
+    /** How many positions it takes; a stop word takes one. */
+    int positions() {
+      return terms.isEmpty() ? 1 : terms.getLast().offset() + 1;
+    }
+  }
 
   List<Step> stepsOf(Token.Kind kind) {
     return mappings.getOrDefault(kind, List.of());
   }
 
-  /**
-   * The word that a token stands for. A stop word is {@link SearchDictionary#STOP} and has a
-   * position; null stands for a token that no dictionary knows, which has none.
-   */
-  @Nullable Found find(Token token) {
-    String text = token.text();
-    for (Step step : stepsOf(token.kind())) {
-      String word = step.dictionary.lexize(text);
-      if (word != null && !(step.dictionary instanceof SearchDictionary.Filter)) {
-        return new Found(word, step.dictionary.givesPrefix(text));
+  /** What tokens stand for, in order. A token that no dictionary knows is left out. */
+  List<Found> read(List<Token> tokens) {
+    var all = new ArrayList<Found>();
+    for (int at = 0; at < tokens.size(); ) {
+      Found found = find(tokens, at);
+      if (found != null) {
+        all.add(found);
       }
-      text = word == null ? text : word;
+      at = found == null ? at + 1 : found.to;
+    }
+    return all;
+  }
+
+  private @Nullable Found find(List<Token> tokens, int at) {
+    String text = tokens.get(at).text();
+    for (Step step : stepsOf(tokens.get(at).kind())) {
+      if (step.dictionary instanceof SearchDictionary.Filter filter) {
+        text = filter.change().apply(text);
+      } else if (step.dictionary instanceof SearchDictionary.Thesaurus thesaurus) {
+        String first = text;
+        Phrases.Rule rule =
+            thesaurus
+                .phrases()
+                .longest(
+                    thesaurus.normalizer(),
+                    index -> index == 0 ? first : textFor(step, tokens, after(tokens, at, index)));
+        if (rule != null) {
+          return new Found(at, after(tokens, at, rule.sample().size() - 1) + 1, rule.substitute());
+        }
+      } else {
+        List<SearchDictionary.Term> terms = step.dictionary.lexize(text);
+        if (terms != null) {
+          return new Found(at, at + 1, terms);
+        }
+      }
     }
     return null;
+  }
+
+  /** The place so many tokens further on; tokens without dictionaries do not count. */
+  private int after(List<Token> tokens, int from, int count) {
+    int at = from;
+    for (int left = count; left > 0 && ++at < tokens.size(); ) {
+      left -= stepsOf(tokens.get(at).kind()).isEmpty() ? 0 : 1;
+    }
+    return at;
+  }
+
+  /** The text of a token, if there is one at that place and it goes through a step's dictionary. */
+  private @Nullable String textFor(Step step, List<Token> tokens, int at) {
+    return at < tokens.size()
+            && stepsOf(tokens.get(at).kind()).stream().anyMatch(each -> each.oid == step.oid)
+        ? tokens.get(at).text()
+        : null;
   }
 }

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.json.JsonValue;
@@ -54,18 +55,6 @@ record Documents(EvaluationContext context, Configuration configuration) {
     return true;
   }
 
-  /** The words of a text by position, with its stop words. */
-  private List<Configuration.Found> words(String text) {
-    var words = new ArrayList<Configuration.Found>();
-    for (Token token : tokens(text)) {
-      Configuration.Found found = configuration.find(token);
-      if (found != null) {
-        words.add(found);
-      }
-    }
-    return words;
-  }
-
   /**
    * The document of texts that follow each other.
    *
@@ -76,13 +65,12 @@ record Documents(EvaluationContext context, Configuration configuration) {
     int position = 0;
     for (String text : texts) {
       boolean hasWords = false;
-      for (Configuration.Found found : words(text)) {
-        String word = found.word();
-        position++;
-        if (!word.equals(SearchDictionary.STOP)) {
-          builder.add(word, List.of(Position.of(position, 0)));
+      for (Configuration.Found found : configuration.read(tokens(text))) {
+        for (SearchDictionary.Term term : found.terms()) {
+          builder.add(term.word(), List.of(Position.of(position + 1 + term.offset(), 0)));
           hasWords = true;
         }
+        position += found.positions();
       }
       position += areApart && hasWords ? 1 : 0;
     }
@@ -162,15 +150,37 @@ record Documents(EvaluationContext context, Configuration configuration) {
   private QueryPart joined(Word written, Operator operator) {
     TsQuery.Node all = null;
     int distance = 0;
-    for (Configuration.Found found : words(written.word())) {
-      String word = found.word();
-      distance += operator == Operator.PHRASE ? 1 : 0;
-      if (!word.equals(SearchDictionary.STOP)) {
-        var node = new Word(word, written.weights(), written.isPrefix() || found.isPrefix());
-        all = TsQuery.join(operator, all, node, distance);
-        distance = 0;
+    for (Configuration.Found found : configuration.read(tokens(written.word()))) {
+      for (int offset = 0; offset < found.positions(); offset++) {
+        distance += operator == Operator.PHRASE ? 1 : 0;
+        TsQuery.Node node = anyVariant(found.terms(), offset, written);
+        if (node != null) {
+          all = TsQuery.join(operator, all, node, distance);
+          distance = 0;
+        }
       }
     }
     return QueryPart.of(all);
+  }
+
+  /** Asks for all words of any variant at one position; null where there is no word. */
+  private static TsQuery.@Nullable Node anyVariant(
+      List<SearchDictionary.Term> terms, int offset, Word written) {
+    TsQuery.Node any = null;
+    TsQuery.Node all = null;
+    int variant = 0;
+    for (SearchDictionary.Term term : terms) {
+      if (term.offset() != offset) {
+        continue;
+      }
+      if (term.variant() != variant) {
+        any = TsQuery.join(Operator.OR, any, all, 0);
+        all = null;
+        variant = term.variant();
+      }
+      var word = new Word(term.word(), written.weights(), written.isPrefix() || term.isPrefix());
+      all = TsQuery.join(Operator.AND, all, word, 0);
+    }
+    return TsQuery.join(Operator.OR, any, all, 0);
   }
 }

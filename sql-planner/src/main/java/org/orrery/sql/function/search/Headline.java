@@ -110,20 +110,33 @@ final class Headline {
     this.options = Options.parse(options);
     this.query = query;
     List<Word> wanted = query.words();
+    List<Token> tokens = documents.tokens(text);
     int position = 0;
-    for (Token token : documents.tokens(text)) {
-      Configuration.Found found = documents.configuration().find(token);
-      String word = found == null ? null : found.word();
-      position += word == null ? 0 : 1;
-      int first = items.size();
+    int next = 0;
+    for (Configuration.Found found : documents.configuration().read(tokens)) {
+      for (; next < found.to(); next++) {
+        boolean isKnown = next >= found.from();
+        add(tokens.get(next), position + 1, isKnown ? found.terms() : List.of(), wanted);
+      }
+      position += found.positions();
+    }
+    for (; next < tokens.size(); next++) {
+      add(tokens.get(next), position, List.of(), wanted);
+    }
+  }
+
+  private void add(
+      Token token, int position, List<SearchDictionary.Term> terms, List<Word> wanted) {
+    int first = items.size();
+    for (SearchDictionary.Term term : terms) {
       for (Word each : wanted) {
-        if (word != null && each.finds(word)) {
-          items.add(new Item(token, position, each, items.size() > first));
+        if (each.finds(term.word())) {
+          items.add(new Item(token, position + term.offset(), each, items.size() > first));
         }
       }
-      if (items.size() == first) {
-        items.add(new Item(token, position, null, false));
-      }
+    }
+    if (items.size() == first) {
+      items.add(new Item(token, position, null, false));
     }
   }
 

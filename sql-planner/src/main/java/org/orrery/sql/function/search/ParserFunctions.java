@@ -48,13 +48,13 @@ final class ParserFunctions {
         "ts_debug(regconfig,text)");
   }
 
-  /** Stores what a dictionary has said: an array of a word or of none, or NULL. */
-  private static void store(@Nullable String word, BytesVector result, int row) {
-    if (word == null) {
+  /** Stores what a dictionary has said: an array of words, or NULL. */
+  private static void store(
+      @Nullable List<SearchDictionary.Term> terms, BytesVector result, int row) {
+    if (terms == null) {
       result.setNull(row);
     } else {
-      TextArrays.storeTexts(
-          word.equals(SearchDictionary.STOP) ? List.of() : List.of(word), result, row);
+      TextArrays.storeTexts(terms.stream().map(SearchDictionary.Term::word).toList(), result, row);
     }
   }
 
@@ -114,15 +114,15 @@ final class ParserFunctions {
       texts.setString(i, token.text());
       List<Configuration.Step> steps = configuration.stepsOf(token.kind());
       var oids = new LongVector(steps.size());
-      String word = null;
+      List<SearchDictionary.Term> terms = null;
       dictionary.setNull(i);
       for (int step = 0; step < steps.size(); step++) {
         oids.setLong(step, steps.get(step).oid());
-        if (word == null && (word = steps.get(step).dictionary().lexize(token.text())) != null) {
+        if (terms == null && (terms = steps.get(step).dictionary().lexize(token.text())) != null) {
           dictionary.set(i, oids.getLong(step));
         }
       }
-      store(word, lexemes, i);
+      store(terms, lexemes, i);
       ArrayValue.of(BuiltinTypes.REGDICTIONARY, oids, steps.size()).store(dictionaries, i);
     }
     return VectorRows.of(
