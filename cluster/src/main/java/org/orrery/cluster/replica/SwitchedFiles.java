@@ -30,6 +30,7 @@ public final class SwitchedFiles implements FileStore {
 
   private final FileStore local;
   private volatile FileStore current;
+  private volatile @Nullable IOException syncFailure;
 
   public SwitchedFiles(FileStore local) {
     this.local = local;
@@ -49,10 +50,7 @@ public final class SwitchedFiles implements FileStore {
   public void switchTo(SharedFiles shared, Work<FileStore> next) throws IOException {
     long stamp = switching.writeLock();
     try {
-      for (Writer writer : writers) {
-        writer.file.sync();
-      }
-      shared.syncNames(current);
+      syncAll(shared);
       current = next.run();
       for (Writer writer : writers) {
         Path path = writer.path;
@@ -70,6 +68,26 @@ public final class SwitchedFiles implements FileStore {
       readers.clear();
     } finally {
       switching.unlockWrite(stamp);
+    }
+  }
+
+  private void syncAll(SharedFiles shared) throws IOException {
+    try {
+      for (Writer writer : writers) {
+        writer.file.sync();
+      }
+      shared.syncNames(current);
+    } catch (IOException e) {
+      syncFailure = e;
+      throw e;
+    }
+  }
+
+  /** The system reports lost writes once. If the switch has heard of them, their writer has not. */
+  private void requireNothingLost() throws IOException {
+    IOException failure = syncFailure;
+    if (failure != null) {
+      throw new IOException("an earlier sync has failed", failure);
     }
   }
 
@@ -156,6 +174,7 @@ public final class SwitchedFiles implements FileStore {
   @Override
   public void syncDirectory(Path directory) throws IOException {
     current.syncDirectory(directory);
+    requireNothingLost();
   }
 
   @Override
@@ -291,6 +310,7 @@ public final class SwitchedFiles implements FileStore {
     public void sync() throws IOException {
       long stamp = switching.readLock();
       try {
+        requireNothingLost();
         file.sync();
       } finally {
         switching.unlockRead(stamp);

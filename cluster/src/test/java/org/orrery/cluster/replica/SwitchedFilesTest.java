@@ -2,6 +2,7 @@ package org.orrery.cluster.replica;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.seam.FileStore.Mode;
 import org.orrery.base.seam.StoredFile;
+import org.orrery.base.seam.sim.FaultPlan;
+import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.manifest.AtomicFiles;
 
@@ -65,6 +68,20 @@ class SwitchedFilesTest {
       assertThat(local.crash(seed).content(SECOND)).asString(US_ASCII).isEqualTo("old");
     }
     assertThat(proposed).containsExactly(new Change.Write(SECOND, 3, text("new")));
+  }
+
+  @Test
+  void aWriterHearsOfASyncThatHasFailedInTheSwitch() throws IOException {
+    var faulty =
+        new SwitchedFiles(
+            new FaultyFileStore(
+                local, FaultPlan.of(0, FaultPlan.Kind.FAIL, FaultPlan.Operation.SYNC)));
+    try (StoredFile file = faulty.open(FIRST, Mode.CREATE)) {
+      file.write(0, text("lost"));
+      assertThatIOException().isThrownBy(() -> faulty.switchTo(SHARED, () -> local));
+
+      assertThatIOException().isThrownBy(file::sync);
+    }
   }
 
   @Test
