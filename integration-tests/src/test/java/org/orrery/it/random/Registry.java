@@ -56,6 +56,7 @@ public final class Registry {
           "pg_orrery_add_nodes",
           "pg_orrery_remove_node",
           "pg_orrery_drain",
+          "pg_orrery_update",
           "pg_sleep",
           "pg_sleep_for",
           "pg_sleep_until",

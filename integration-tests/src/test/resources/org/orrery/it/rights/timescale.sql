@@ -291,6 +291,8 @@ SELECT pg_orrery_remove_node('b');
 --> ERROR | 42501 | must be superuser to call orrery.remove_node()
 SELECT pg_orrery_drain('b');
 --> ERROR | 42501 | must be superuser to call orrery.drain()
+SELECT pg_orrery_update(1, 'datallowconn', 0);
+--> ERROR | 42501 | must be superuser to call pg_orrery_update()
 SELECT count(address), count(version) FROM orrery.cluster;
 --> (count int8, count int8)
 --> 0 | 0

@@ -88,3 +88,45 @@ select currval('s');
 --> (currval int8)
 --> 2
 commit;
+
+-- A recursion with a correlated subquery ends with its reader, so a queue locks only the jobs that it takes.
+CREATE TABLE waiting AS SELECT generate_series(1, 8) AS id;
+--> 8 rows
+CREATE SEQUENCE taken;
+WITH RECURSIVE walk AS (
+  SELECT 1 AS id, nextval('taken')
+  UNION ALL
+  SELECT id, nextval('taken') FROM (SELECT (SELECT min(id) FROM waiting WHERE id > walk.id) AS id FROM walk WHERE id IS NOT NULL LIMIT 1) next)
+SELECT id FROM walk LIMIT 2;
+--> (id int4)
+--> 1
+--> 2
+SELECT currval('taken');
+--> (currval int8)
+--> 2
+WITH RECURSIVE circle AS (SELECT 7 AS id UNION ALL SELECT (SELECT min(id) FROM waiting WHERE id > circle.id % 8) FROM circle)
+SELECT id FROM circle LIMIT 3;
+--> (id int4)
+--> 7
+--> 8
+--> 1
+-- One that reads the row around it begins anew for each row.
+SELECT id, ARRAY(
+  WITH RECURSIVE up AS (SELECT w.id AS n UNION ALL SELECT (SELECT min(id) FROM waiting WHERE id > n) FROM up WHERE n < 8) SELECT n FROM up LIMIT 2)
+FROM waiting w WHERE id < 4 ORDER BY 1;
+--> (id int4, array _int4)
+--> 1 | {1,2}
+--> 2 | {2,3}
+--> 3 | {3,4}
+
+-- A call's arguments see what it has done for the row before.
+SET rows.counted = 0;
+SELECT count(*) FROM waiting WHERE set_config('rows.counted', (current_setting('rows.counted')::int + 1)::text, false) <> '3';
+--> (count int8)
+--> 7
+SHOW rows.counted;
+--> (rows.counted text)
+--> 8
+SELECT max(setval('taken', nextval('taken') + 10)) FROM waiting;
+--> (max int8)
+--> 90

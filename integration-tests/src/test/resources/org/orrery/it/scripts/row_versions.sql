@@ -115,3 +115,21 @@ SELECT attname, attnum FROM pg_attribute WHERE attrelid = 'blogs'::regclass AND 
 --> cmin | -3
 --> xmin | -2
 --> ctid | -1
+
+-- The age of a row's writer tells new rows from old ones.
+CREATE TABLE aged (id int);
+INSERT INTO aged VALUES (1);
+--> 1 row
+INSERT INTO aged VALUES (2);
+--> 1 row
+SELECT id, age(xmin) > 0 FROM aged ORDER BY age(xmin);
+--> (id int4, ?column? bool)
+--> 2 | t
+--> 1 | t
+BEGIN;
+INSERT INTO aged VALUES (3);
+--> 1 row
+SELECT id FROM aged WHERE age(xmin) <= 0;
+--> (id int4)
+--> 3
+COMMIT;

@@ -111,3 +111,7 @@ SELECT count(*) FROM drop_chunks('appended', 20);
 TABLE about_appended;
 --> (t int4)
 --> 21
+-- A chunk may be named beside its hypertable.
+DO $$ BEGIN EXECUTE 'TRUNCATE about_appended, appended, ' || (SELECT show_chunks('appended')); END $$;
+TABLE appended;
+--> (t int4)

@@ -105,8 +105,8 @@ public final class Binder {
             analysis, PlannedStatement.Kind.INSERT, write.rel(), write.columns(), List.of());
       }
       case UpdateStatement update -> {
-        BoundQuery settings = SettingsUpdate.bind(analysis, update);
-        BoundQuery write = settings != null ? settings : RuleBinder.bind(analysis, update, null);
+        BoundQuery ofCatalog = CatalogUpdateBinder.bind(analysis, update);
+        BoundQuery write = ofCatalog != null ? ofCatalog : RuleBinder.bind(analysis, update, null);
         yield bound(
             analysis, PlannedStatement.Kind.UPDATE, write.rel(), write.columns(), List.of());
       }

@@ -10,8 +10,8 @@ import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.plan.RowIdColumns;
 import org.orrery.sql.privilege.RequiredPrivileges;
-import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Kind;
+import org.orrery.sql.session.PlannedStatement.RuleQuery;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
@@ -36,7 +36,7 @@ public record BoundStatement(
     RequiredPrivileges privileges,
     List<RowIdColumns> rowIds,
     boolean namesPresent,
-    PlannedStatement.@Nullable RuleQuery ruleQuery) {
+    @Nullable RuleQuery ruleQuery) {
 
   public BoundStatement {
     columns = List.copyOf(columns);

@@ -83,9 +83,9 @@ public record ForeignKeyEntry(
     return with(newName, isDeferrable, isDeferred, isValidated, disabledSides);
   }
 
-  /** A copy that says that all rows were checked. */
-  public ForeignKeyEntry validated() {
-    return with(name, isDeferrable, isDeferred, true, disabledSides);
+  /** A copy that says whether all rows were checked. */
+  public ForeignKeyEntry withValidated(boolean validated) {
+    return with(name, isDeferrable, isDeferred, validated, disabledSides);
   }
 
   /** A copy with other times of checking. */

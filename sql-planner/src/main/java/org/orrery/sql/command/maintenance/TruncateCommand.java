@@ -78,6 +78,7 @@ public final class TruncateCommand {
     if (truncate.cascade()) {
       addReferencing(oids);
     }
+    chunks.removeIf(chunk -> oids.contains(chunk.table().oid()));
     var triggers = new ArrayList<FiringTriggers>();
     for (int oid : oids) {
       FiringTriggers fired = FiringTriggers.ofTruncate(session, oid);

@@ -457,7 +457,7 @@ public final class ForeignKeyCommands {
           : missing(table, name);
     }
     if (!key.isValidated()) {
-      changeAll(key, ForeignKeyEntry::validated);
+      changeAll(key, each -> each.withValidated(true));
       ReferentialIntegrity.of(session).validate(key);
     }
   }

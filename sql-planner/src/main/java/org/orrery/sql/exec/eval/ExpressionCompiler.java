@@ -163,12 +163,21 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator call(Expr.Call call) {
-    return new CallEvaluator(
-        context,
-        kernel(call.function(), Exprs.types(call.arguments()), call.type()),
-        call.function(),
-        arguments(call),
-        call.type());
+    var evaluator =
+        new CallEvaluator(
+            context,
+            kernel(call.function(), Exprs.types(call.arguments()), call.type()),
+            call.function(),
+            arguments(call),
+            call.type());
+    return call.function().hasEffects()
+            && Exprs.any(call.arguments(), ExpressionCompiler::seesEffects)
+        ? new SingleRowsEvaluator(evaluator, call.type())
+        : evaluator;
+  }
+
+  private static boolean seesEffects(Expr argument) {
+    return Exprs.readsSetting(argument) || Exprs.has(argument, Exprs::changesState);
   }
 
   /** Evaluators of a call's arguments; of an array's dimensions alone where nothing else counts. */

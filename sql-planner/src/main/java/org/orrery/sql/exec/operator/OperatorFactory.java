@@ -298,12 +298,13 @@ public final class OperatorFactory implements Operators {
       mayStopEarly = isOfCursor || Plans.mayStopEarly(whole);
     }
     // Rows that will all be read come in fuller batches when they are computed at once.
-    if (whole == null || !Boolean.TRUE.equals(mayStopEarly) || Plans.readsAround(query)) {
-      return Plans.isClosedRecursion(query);
+    if (whole == null || !Boolean.TRUE.equals(mayStopEarly)) {
+      return Plans.isRecursive(query) && Plans.isClosed(query);
     }
     mayWrite = mayWrite == null ? Plans.mayWrite(whole) : mayWrite;
     // A scan that stays open may meet the statement's writes. But a recursion may have no end.
-    return !mayWrite || !Plans.scansStorage(query) || Plans.isClosedRecursion(query);
+    return (!mayWrite || !Plans.scansStorage(query) || Plans.isRecursive(query))
+        && Plans.isClosed(query);
   }
 
   private Operator distinctOn(PhysicalPlan.DistinctOn distinct) {

@@ -13,6 +13,8 @@ import org.orrery.sql.function.FunctionDef;
 /** Walks over expressions. */
 public final class Exprs {
 
+  private static final Set<Integer> CURRENT_SETTING = Set.of(2077, 3294);
+
   private Exprs() {}
 
   /** The types of expressions. Asked each time a plan starts, so without a stream. */
@@ -213,6 +215,13 @@ public final class Exprs {
         node ->
             node instanceof Expr.Call(FunctionDef function, var _, var _)
                 && (function.runsStatements() || function.hasEffects()));
+  }
+
+  /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
+  public static boolean readsSetting(Expr expression) {
+    return has(
+        expression,
+        node -> node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
   }
 
   /** Whether a node itself is a call of a volatile function with {@link #hasEffects effects}. */

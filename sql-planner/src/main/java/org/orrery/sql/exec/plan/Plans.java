@@ -361,21 +361,38 @@ public final class Plans {
     return null;
   }
 
-  /** Whether a plan has a recursion, and reads nothing that is bound around it. */
-  public static boolean isClosedRecursion(PhysicalPlan plan) {
-    var own = new HashSet<Integer>();
-    var read = new HashSet<Integer>();
+  /** Whether a plan has a recursion. */
+  public static boolean isRecursive(PhysicalPlan plan) {
+    return has(plan, node -> node instanceof PhysicalPlan.RecursiveUnion);
+  }
+
+  /** Whether a plan itself binds all outer rows and rounds of recursions that it reads. */
+  public static boolean isClosed(PhysicalPlan plan) {
+    var rounds = new HashSet<Integer>();
+    var correlations = new HashSet<Integer>();
     visit(
         plan,
         node -> {
           if (node instanceof PhysicalPlan.RecursiveUnion union) {
-            own.add(union.number());
-          } else if (node instanceof PhysicalPlan.WorkTable table) {
-            read.add(table.number());
+            rounds.add(union.number());
+          } else if (node instanceof PhysicalPlan.NestedLoop join) {
+            correlations.add(join.correlation());
           }
         });
-    return !own.isEmpty()
-        && own.containsAll(read)
-        && !hasExpression(plan, node -> node instanceof Expr.Outer);
+    visitExpressions(
+        plan,
+        node -> {
+          if (node instanceof Expr.Subquery subquery) {
+            correlations.add(subquery.correlation());
+          }
+        });
+    return !has(
+            plan,
+            node ->
+                node instanceof PhysicalPlan.WorkTable table && !rounds.contains(table.number()))
+        && !hasExpression(
+            plan,
+            node ->
+                node instanceof Expr.Outer outer && !correlations.contains(outer.correlation()));
   }
 }

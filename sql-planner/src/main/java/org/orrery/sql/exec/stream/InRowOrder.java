@@ -2,7 +2,6 @@ package org.orrery.sql.exec.stream;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -19,7 +18,6 @@ import org.orrery.sql.exec.rows.VectorCopy;
  * nextval} and {@code currval}: all of them for one row, then for the next.
  */
 final class InRowOrder {
-  private static final Set<Integer> CURRENT_SETTING = Set.of(2077, 3294);
 
   private final int[] places;
   private final List<SqlType> types;
@@ -35,7 +33,7 @@ final class InRowOrder {
     for (int i = 0; i < expressions.size(); i++) {
       calls += callsWithEffects(expressions.get(i), compiler);
     }
-    if (calls == 0 || calls + expressions.stream().filter(InRowOrder::readsSetting).count() < 2) {
+    if (calls == 0 || calls + expressions.stream().filter(Exprs::readsSetting).count() < 2) {
       return null;
     }
     int[] places =
@@ -43,17 +41,10 @@ final class InRowOrder {
             .filter(
                 i ->
                     callsWithEffects(expressions.get(i), compiler) > 0
-                        || readsSetting(expressions.get(i)))
+                        || Exprs.readsSetting(expressions.get(i)))
             .toArray();
     return new InRowOrder(
         places, Arrays.stream(places).mapToObj(i -> expressions.get(i).type()).toList());
-  }
-
-  /** Whether an expression calls {@code current_setting}, which sees what other calls have set. */
-  private static boolean readsSetting(Expr expression) {
-    return Exprs.has(
-        expression,
-        node -> node instanceof Expr.Call call && CURRENT_SETTING.contains(call.function().oid()));
   }
 
   private static int callsWithEffects(Expr expression, ExpressionCompiler compiler) {

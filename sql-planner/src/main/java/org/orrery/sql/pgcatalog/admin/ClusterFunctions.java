@@ -121,7 +121,7 @@ public final class ClusterFunctions {
             new Implementation.Scalar(kernel)));
   }
 
-  private static void checkAllowed(EvaluationContext context, String function) {
+  static void checkAllowed(EvaluationContext context, String function) {
     SessionInfo session = SessionInfo.of(context);
     if (!session.currentRole().isSuperuser()) {
       throw OrreryException.of(

@@ -37,6 +37,7 @@ public final class SnapshotFunctions {
     to.text("pg_current_snapshot()", (context, _, _) -> current(context).toString());
     to.text("txid_current_snapshot()", (context, _, _) -> current(context).toString());
     to.text("pg_xact_status(xid8)", (context, a, row) -> status(context, longAt(a, 0, row)));
+    to.count("age(xid)", (context, a, row) -> age(context, longAt(a, 0, row)));
     to.text("txid_status(int8)", (context, a, row) -> status(context, longAt(a, 0, row)));
   }
 
@@ -55,6 +56,18 @@ public final class SnapshotFunctions {
     Transaction transaction = session.transaction();
     boolean hasWritten = session.snapshot().transactionId() != 0;
     return hasWritten || transaction.hasNumber() ? transaction.number() : null;
+  }
+
+  /**
+   * How many transactions have got a number since. Nothing here wraps around, so the number 0 of
+   * {@code relfrozenxid} and its like has no age that would alarm a monitor.
+   */
+  private static long age(EvaluationContext context, long number) {
+    if (number == 0) {
+      return 0;
+    }
+    Long own = assigned(context);
+    return (int) ((own == null ? current(context).max() : own) - number);
   }
 
   /** What the statement sees. */

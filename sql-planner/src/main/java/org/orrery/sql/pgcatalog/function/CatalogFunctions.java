@@ -8,6 +8,7 @@ import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.admin.CatalogUpdates;
 import org.orrery.sql.pgcatalog.admin.ClusterFunctions;
 import org.orrery.sql.pgcatalog.admin.FileFunctions;
 import org.orrery.sql.pgcatalog.admin.IndexMaintenance;
@@ -39,6 +40,7 @@ public final class CatalogFunctions {
     LockFunctions.addTo(to);
     SignalFunctions.addTo(to);
     ClusterFunctions.addTo(to);
+    CatalogUpdates.addTo(to);
     NotifyFunctions.addTo(to);
     LargeObjectFunctions.addTo(to);
     IndexProperties.addTo(to);

@@ -128,8 +128,7 @@ final class SessionFunctions {
         (context, _, _) -> (long) Routines.of(SessionAccess.of(context)).triggerDepth());
     to.nothing("pg_current_logfile()", "pg_current_logfile(text)");
     bindStatistics(to);
-    // Rows have no numbers of transactions that could wrap around.
-    to.count("age(xid)", (_, _, _) -> 0L);
+    // No number stands for several transactions.
     to.count("mxid_age(xid)", (_, _, _) -> 0L);
     // Blocks of columns are compressed, never one value by itself.
     to.nothing("pg_column_compression(any)");
