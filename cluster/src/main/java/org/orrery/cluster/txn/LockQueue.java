@@ -30,9 +30,14 @@ final class LockQueue {
   private final int[] holders = new int[MODES.length];
 
   private final List<Waiter> waiters = new ArrayList<>();
+  private long passCount;
 
   LockQueue(LockTag tag) {
     this.tag = tag;
+  }
+
+  long passCount() {
+    return passCount;
   }
 
   LockTag tag() {
@@ -153,6 +158,7 @@ final class LockQueue {
 
   /** Lets those go on who only wait. */
   void pass() {
+    passCount++;
     for (Iterator<Waiter> each = waiters.iterator(); each.hasNext(); ) {
       Waiter waiter = each.next();
       if (waiter.isPassing) {

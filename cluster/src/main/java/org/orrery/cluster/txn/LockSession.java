@@ -48,6 +48,11 @@ final class LockSession implements SessionLocks {
 
   private LockTag.@Nullable Transaction transaction;
 
+  /** The transaction that was waited for last, and how often it had undone something by then. */
+  private long awaitedId;
+
+  private long awaitedUndoCount;
+
   /** A group, with the {@link #mark} before it was taken. */
   private record Grouped(LockGroup group, int mark) {}
 
@@ -157,7 +162,10 @@ final class LockSession implements SessionLocks {
 
   @Override
   public void awaitTransaction(long transactionId) {
-    table.await(this, new LockTag.Transaction(transactionId), LockMode.SHARE);
+    long known = transactionId == awaitedId ? awaitedUndoCount : 0;
+    awaitedUndoCount =
+        table.await(this, new LockTag.Transaction(transactionId), LockMode.SHARE, known);
+    awaitedId = transactionId;
   }
 
   @Override

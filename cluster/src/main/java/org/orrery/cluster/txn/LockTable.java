@@ -161,14 +161,23 @@ public final class LockTable implements LockSpace {
     }
   }
 
-  /** Waits until nobody holds anything that conflicts, or {@link #pass}. */
-  void await(LockSession session, LockTag tag, LockMode mode) {
+  /**
+   * Waits until nobody holds anything that conflicts, or until there has been a {@link #pass}
+   * beyond the known ones.
+   *
+   * @return how many passes there have been
+   */
+  long await(LockSession session, LockTag tag, LockMode mode, long knownPasses) {
     mutex.lock();
     try {
       LockQueue queue = queues.get(tag);
-      if (queue != null && !queue.isFree(session, mode)) {
+      if (queue == null) {
+        return 0;
+      }
+      if (queue.passCount() == knownPasses && !queue.isFree(session, mode)) {
         await(queue, session, mode, true);
       }
+      return queue.passCount();
     } finally {
       mutex.unlock();
     }

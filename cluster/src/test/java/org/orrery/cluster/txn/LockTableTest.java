@@ -508,4 +508,29 @@ class LockTableTest {
     assertThat(events).containsExactly("undone", "holder done", "waiter done");
     assertThat(table.isEmpty()).isTrue();
   }
+
+  @Test
+  void whatATransactionHasUndoneJustBeforeIsNotWaitedFor() {
+    SessionLocks holder = session(1);
+    holder.begin(42);
+    holder.undone();
+    spawn(
+        "waiter",
+        () -> {
+          SessionLocks waiter = session(2);
+          waiter.awaitTransaction(42);
+          events.add("undone");
+          waiter.awaitTransaction(42);
+        });
+    spawn(
+        "holder",
+        () -> {
+          sleep(SECOND);
+          holder.releaseTransaction();
+        });
+
+    scheduler.run();
+
+    assertThat(events).containsExactly("undone", "holder done", "waiter done");
+  }
 }

@@ -42,7 +42,10 @@ public interface SessionLocks extends AutoCloseable {
   /** The session's transaction has a number now, for which others can wait until it ends. */
   void begin(long transactionId);
 
-  /** Waits until a transaction has ended or has undone some of what it did. */
+  /**
+   * Waits until a transaction has ended or has undone some of what it did. An undoing before the
+   * call counts too, once: the caller may have learnt before it what the transaction holds.
+   */
   void awaitTransaction(long transactionId);
 
   /** Wakes the sessions that wait for this session's transaction. */
