@@ -19,7 +19,10 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
@@ -27,6 +30,9 @@ import org.orrery.sql.rule.PlanContext;
 
 /** Lowers grouping, GROUPING() included. */
 final class AggregateLowering {
+
+  /** With fewer groups for each wanted one, all are made as fast as some are looked up. */
+  private static final double GROUPS_A_WANTED_GROUP = 256;
 
   /** Aggregates that one end of an index may answer. */
   private static final Set<String> OF_EDGES = Set.of("min", "max");
@@ -235,5 +241,34 @@ final class AggregateLowering {
       whens.add(new Expr.Case.When(new Expr.Call(equal, operands, BuiltinTypes.BOOL), value));
     }
     return new Expr.Case(whens, new Expr.Constant(null, type), type);
+  }
+
+  /**
+   * A plan of which any {@code count} rows are wanted. If these are a few of many small groups, it
+   * sorts them by a key that leads an index, whose first values then find them without the others.
+   */
+  PhysicalPlan inOrderOfIndex(PhysicalPlan plan, long count) {
+    if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)) {
+      return new PhysicalPlan.Project(inOrderOfIndex(input, count), outputs);
+    }
+    if (!(plan instanceof PhysicalPlan.HashAggregate groups) || groups.keys().isEmpty()) {
+      return plan;
+    }
+    for (int key = 0; key < groups.keys().size(); key++) {
+      SqlType type = groups.types().get(key);
+      List<KeySources.Source> sources = KeySources.of(groups, key);
+      if (sources.size() == 1
+          && sources.getFirst().scan() instanceof PhysicalPlan.TableScan scan
+          && ScanOrder.isKept(type)
+          && scan.indexes()
+              .byFirstColumn()
+              .containsKey(scan.columns().get(sources.getFirst().column()))
+          && context.estimates().isListable(groups, List.of(new Expr.Input(key, type)), false)
+          && context.estimates().rows(groups) >= GROUPS_A_WANTED_GROUP * count) {
+        return new PhysicalPlan.Sort(
+            plan, List.of(new SortKey(key, context.comparison("<", type, type), false, false)));
+      }
+    }
+    return plan;
   }
 }

@@ -225,7 +225,7 @@ record JoinCondition(
         return false;
       }
       HashKeys keys =
-          HashKeys.of(
+          ofLeft.keys(
               ofLeft.lower(isInOrder ? a : b, leftColumns),
               ofRight.lower(isInOrder ? b : a, rightColumns));
       result.left().add(keys.left());

@@ -77,7 +77,7 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows) {
     IntUnaryOperator columns = lowered::column;
     for (int i = 0; i < values.size(); i++) {
       HashKeys keys =
-          HashKeys.of(
+          expressions.keys(
               expressions.lowerConstant(values.get(i)), expressions.lower(ofRows.get(i), columns));
       compared.values.add(keys.left());
       compared.ofRows.add(keys.right());

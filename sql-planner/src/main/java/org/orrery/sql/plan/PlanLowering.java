@@ -455,8 +455,17 @@ final class PlanLowering {
     }
     ImmutableBitSet used = needed.union(keyColumns(sort.getCollation()));
     Lowered input = lower(sort.getInput(), used);
-    List<SortKey> keys = sortKeys(sort.getCollation(), types(sort.getRowType()), input::column);
-    return input.over(keys.isEmpty() ? input.plan() : new PhysicalPlan.Sort(input.plan(), keys));
+    List<SqlType> types = new ArrayList<>(types(sort.getRowType()));
+    List<Integer> columns = sort.getCollation().getKeys();
+    List<Expr> values =
+        columns.stream()
+            .map(i -> context.compared(new Expr.Input(input.column(i), types.get(i))))
+            .toList();
+    KeyColumns keyed = KeyColumns.of(input.plan(), values);
+    columns.forEach(i -> types.set(i, values.get(columns.indexOf(i)).type()));
+    List<SortKey> keys =
+        sortKeys(sort.getCollation(), types, i -> keyed.keys().get(columns.indexOf(i)));
+    return input.over(keys.isEmpty() ? input.plan() : new PhysicalPlan.Sort(keyed.plan(), keys));
   }
 
   private static ImmutableBitSet keyColumns(RelCollation collation) {
@@ -517,10 +526,13 @@ final class PlanLowering {
         order == null
             ? List.of()
             : sortKeys(order, types(limit.getInput().getRowType()), input::column);
+    Expr fetch = constant(limit.fetch());
+    PhysicalPlan rows =
+        fetch instanceof Expr.Constant(Long count, var _)
+            ? aggregates.inOrderOfIndex(input.plan(), count)
+            : input.plan();
     return input.over(
-        LimitedWindows.of(
-            new PhysicalPlan.Limit(
-                input.plan(), constant(limit.offset()), constant(limit.fetch()), ties)));
+        LimitedWindows.of(new PhysicalPlan.Limit(rows, constant(limit.offset()), fetch, ties)));
   }
 
   /** The order of a sort, as seen above projections that keep its keys; else null. */

@@ -313,7 +313,7 @@ final class RexLowering {
     var operands = new ArrayList<Expr>();
     var columns = new ArrayList<Expr>();
     for (int i = 0; i < found.columns().size(); i++) {
-      HashKeys keys = HashKeys.of(captures.get(found.captured().get(i)), found.columns().get(i));
+      HashKeys keys = keys(captures.get(found.captured().get(i)), found.columns().get(i));
       operands.add(keys.left());
       columns.add(keys.right());
     }
@@ -403,6 +403,11 @@ final class RexLowering {
     return new Members(lowered, lowerAll(ofRows, lowered::column), captured, others);
   }
 
+  /** Two values that are compared for equality, as keys of a hash table. */
+  HashKeys keys(Expr left, Expr right) {
+    return HashKeys.of(context.compared(left), context.compared(right));
+  }
+
   /** Which side of an equality of keys is a captured value; -1 for other conditions. */
   private static int capturedSide(RexNode condition, int correlation) {
     if (!(condition instanceof RexCall call)
@@ -434,7 +439,7 @@ final class RexLowering {
           || !HashKeys.areComparable(operands.get(i).type(), column)) {
         return null;
       }
-      keys.add(HashKeys.of(operands.get(i), new Expr.Input(i, column)));
+      keys.add(keys(operands.get(i), new Expr.Input(i, column)));
     }
     return keys;
   }

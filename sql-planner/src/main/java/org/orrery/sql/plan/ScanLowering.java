@@ -287,9 +287,9 @@ final class ScanLowering {
       }
       if (branches.stream().allMatch(branch -> isLookup(bounded(scan, branch)))) {
         var parts = new ArrayList<PhysicalPlan>();
-        var before = new ArrayList<>(conjuncts);
+        var before = new ArrayList<>(others);
         for (Expr branch : branches) {
-          parts.add(bounded(scan, and(new Expr.And(before), branch)));
+          parts.add(bounded(scan, before.isEmpty() ? branch : and(new Expr.And(before), branch)));
           before.add(new Expr.IsBoolean(branch, true, true));
         }
         return new PhysicalPlan.Append(parts, scan.types(), null);

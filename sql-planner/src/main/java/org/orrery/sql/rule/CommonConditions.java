@@ -27,8 +27,8 @@ final class CommonConditions extends PlanShuttle {
   }
 
   /** The plan with such conditions outside; the same object when there are none. */
-  static RelNode taken(RelNode plan) {
-    return plan.accept(new CommonConditions(new ListedValues(plan.getCluster())));
+  static RelNode taken(RelNode plan, PlanContext context) {
+    return plan.accept(new CommonConditions(new ListedValues(plan.getCluster(), context)));
   }
 
   @Override

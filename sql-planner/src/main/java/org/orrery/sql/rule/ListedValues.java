@@ -14,6 +14,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
@@ -39,8 +41,10 @@ final class ListedValues extends RexShuttle {
 
   private final RelOptCluster cluster;
   private final RexBuilder rex;
+  private final PlanContext context;
 
-  ListedValues(RelOptCluster cluster) {
+  ListedValues(RelOptCluster cluster, PlanContext context) {
+    this.context = context;
     this.cluster = cluster;
     this.rex = cluster.getRexBuilder();
   }
@@ -81,10 +85,10 @@ final class ListedValues extends RexShuttle {
   }
 
   /** What a branch consists of, if these are equalities of expressions with constants. */
-  private static @Nullable List<RexCall> equalities(RexNode branch) {
+  private @Nullable List<RexCall> equalities(RexNode branch) {
     List<RexCall> equalities = new ArrayList<>();
     for (RexNode part : RelOptUtil.conjunctions(branch)) {
-      if (part instanceof RexCall call
+      if (ofOneType(part) instanceof RexCall call
           && call.getKind() == SqlKind.EQUALS
           && call.getOperator() instanceof PgOperator
           && constant(call.getOperands().get(1)) != null
@@ -96,6 +100,32 @@ final class ListedValues extends RexShuttle {
       }
     }
     return equalities;
+  }
+
+  /** An equality with an integer as one of the other side's type, if the integer fits that. */
+  private RexNode ofOneType(RexNode condition) {
+    if (!(condition instanceof RexCall call
+        && call.getKind() == SqlKind.EQUALS
+        && call.getOperator() instanceof PgOperator operator
+        && Oids.isBuiltIn(operator.function().oid())
+        && constant(call.getOperands().get(1)) instanceof PgForm.Constant(Long value))) {
+      return condition;
+    }
+    RexNode operand = call.getOperands().get(0);
+    SqlType type = PgRelType.typeOf(operand.getType());
+    SqlType given = PgRelType.typeOf(call.getOperands().get(1).getType());
+    boolean fits =
+        type == BuiltinTypes.INT8
+            || value == (type == BuiltinTypes.INT4 ? value.intValue() : value.shortValue());
+    if (type == given || !type.isInteger() || !given.isInteger() || !fits) {
+      return condition;
+    }
+    RelDataType wide = context.types().of(type);
+    return rex.makeCall(
+        call.getType(),
+        new PgOperator(context.comparison("=", type, type), SqlKind.EQUALS, call.getType()),
+        List.of(
+            operand, rex.makeCall(wide, new PgForm(new PgForm.Constant(value), wide), List.of())));
   }
 
   private static boolean isKey(RexCall equality) {

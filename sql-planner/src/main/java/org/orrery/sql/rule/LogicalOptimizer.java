@@ -155,18 +155,18 @@ public final class LogicalOptimizer {
                 return visitChildren(node).accept(new SubqueryOptimizer(context));
               }
             });
-    RelNode optimized = rewrite(withSubqueries);
+    RelNode optimized = rewrite(withSubqueries, context);
     RelNode moved =
         optimized
             .accept(new LinkedJoins(context))
             .accept(new EarlyLaterals())
             .accept(new LateOuterJoins());
-    return moved.equals(optimized) ? optimized : rewrite(moved);
+    return moved.equals(optimized) ? optimized : rewrite(moved, context);
   }
 
   /** Rewrites a plan; the row type stays the same. */
-  private static RelNode rewrite(RelNode plan) {
-    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan)));
+  private static RelNode rewrite(RelNode plan, PlanContext context) {
+    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan, context)));
     RelNode narrowed = BranchConditions.spread(optimized);
     if (!narrowed.equals(optimized)) {
       optimized = pushed(narrowed);

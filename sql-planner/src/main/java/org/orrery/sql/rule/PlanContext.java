@@ -1,5 +1,6 @@
 package org.orrery.sql.rule;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.calcite.rex.RexBuilder;
@@ -12,6 +13,7 @@ import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -107,6 +109,16 @@ public final class PlanContext {
         left.name(),
         symbol,
         right.name());
+  }
+
+  /** What a value compares by, and an index keeps: of a {@code citext} its lower case. */
+  public Expr compared(Expr value) {
+    if (value.type() != BuiltinTypes.CITEXT) {
+      return value;
+    }
+    FunctionDef lower = catalog.functions().functions("lower").getFirst();
+    return new Expr.Call(
+        lower, List.of(new Expr.Relabel(value, BuiltinTypes.TEXT)), BuiltinTypes.TEXT);
   }
 
   /** The ordering comparison a function stands behind, or null. */

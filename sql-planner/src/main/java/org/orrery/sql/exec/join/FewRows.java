@@ -42,9 +42,10 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
       case PhysicalPlan.Filter filter -> of(filter.input(), filters);
       case PhysicalPlan.Sort sort -> of(sort.input(), filters);
       case PhysicalPlan.Project project ->
-          of(
-              project.input(),
-              KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
+          filters.stream().anyMatch(each -> each.listed() != null && isKept(project, each.column()))
+              || of(
+                  project.input(),
+                  KeyFilter.moved(filters, i -> Pipelines.input(project.expressions().get(i))));
       case PhysicalPlan.HashAggregate groups ->
           of(groups.input(), KeyFilter.moved(filters, i -> KeySources.key(groups, i)));
       case PhysicalPlan.Window window ->
@@ -90,6 +91,9 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
   boolean finds(PhysicalPlan plan, List<Integer> columns) {
     for (int column : columns) {
       List<KeySources.Source> sources = KeySources.of(plan, column);
+      if (isKept(plan, column)) {
+        return true;
+      }
       if (!sources.isEmpty()
           && sources.stream()
               .allMatch(
@@ -100,6 +104,13 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
       }
     }
     return false;
+  }
+
+  /** Whether a column is an expression that leads an index of a large table. */
+  boolean isKept(PhysicalPlan plan, int column) {
+    int kept = Pipelines.keptColumn(plan, column);
+    PhysicalPlan.TableScan scan = kept < 0 ? null : Pipelines.scan(plan);
+    return scan != null && isIndexed(scan.table(), kept) && !isSmall(scan);
   }
 
   private boolean finds(PhysicalPlan.TableScan scan, int column) {

@@ -60,8 +60,11 @@ public final class LeftRowsFirst implements Operator {
         && (few.of(join.left(), filters.left()) || isShortRange(join, few, factory))
         && !few.of(join.right(), filters.right())
         && join.alternatives().getFirst().right().stream()
-            .flatMap(column -> KeySources.of(join.right(), column).stream())
-            .anyMatch(source -> !few.isSmall(source.scan()));
+            .anyMatch(
+                column ->
+                    few.isKept(join.right(), column)
+                        || KeySources.of(join.right(), column).stream()
+                            .anyMatch(source -> !few.isSmall(source.scan())));
   }
 
   /** Whether storage has few rows for a range of the left scan, and an index for their partners. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -74,6 +75,10 @@ public final class OperatorFactory implements Operators {
 
   /** By the node itself, with the rows that each has read for all outer rows. */
   private final IdentityHashMap<PhysicalPlan.KeyedRows, RowsByKey> keyed = new IdentityHashMap<>(1);
+
+  /** By the node itself: for how many runs in a row no index has given a sort's first rows. */
+  private final IdentityHashMap<PhysicalPlan.Sort, Integer> missesInOrder =
+      new IdentityHashMap<>(1);
 
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
@@ -441,8 +446,18 @@ public final class OperatorFactory implements Operators {
     if (nearest != null) {
       return nearest;
     }
-    Operator ordered =
-        OrderedScanOperator.first(sort, rows, this, () -> TopByKeys.of(sort, rows, this));
+    int misses = missesInOrder.getOrDefault(sort, 0);
+    Supplier<Operator> unordered =
+        () -> {
+          missesInOrder.put(sort, misses + 1);
+          return TopByKeys.of(sort, rows, this);
+        };
+    // After each miss in a row, twice as many runs go without the index.
+    if (Integer.bitCount(misses) > 1) {
+      return unordered.get();
+    }
+    missesInOrder.remove(sort);
+    Operator ordered = OrderedScanOperator.first(sort, rows, this, unordered);
     return ordered == null ? TopByKeys.of(sort, rows, this) : ordered;
   }
 

@@ -201,13 +201,13 @@ final class SharedInput implements AutoCloseable {
               null);
       case PhysicalPlan.Filter(PhysicalPlan input, Expr condition)
           when !Exprs.mayWrite(condition) ->
-          chain(input, filters, null)
+          chain(input, filters, null, kept)
               .below(
                   Pipelines.isParallelSafe(condition),
                   rows -> new FilterOperator(rows, condition, factory.expressions()));
       case PhysicalPlan.Project project
           when project.expressions().stream().allMatch(Pipelines::isStable) ->
-          project(project, filters);
+          project(project, filters, kept);
       case HashJoin join -> join(join, filters, wanted);
       case PhysicalPlan.HashAggregate groups when !filters.isEmpty() ->
           new Chain(() -> new AggregateOperator(groups, factory, filters), null);
@@ -253,7 +253,8 @@ final class SharedInput implements AutoCloseable {
         : null;
   }
 
-  private Chain project(PhysicalPlan.Project project, List<KeyFilter> filters) {
+  private Chain project(
+      PhysicalPlan.Project project, List<KeyFilter> filters, List<ColumnRange> above) {
     List<Expr> outputs = project.expressions();
     boolean isParallelSafe = outputs.stream().allMatch(Pipelines::isParallelSafe);
     BitSet wanted = null;
@@ -264,9 +265,7 @@ final class SharedInput implements AutoCloseable {
       }
     }
     List<ColumnRange> kept =
-        !filters.isEmpty() && project.input() instanceof PhysicalPlan.TableScan scan
-            ? KeyFilter.keptRanges(filters, outputs, scan)
-            : List.of();
+        filters.isEmpty() || !above.isEmpty() ? above : KeyFilter.keptRanges(filters, project);
     return chain(project.input(), KeyFilter.below(filters, outputs), wanted, kept)
         .below(isParallelSafe, rows -> new ProjectOperator(rows, outputs, factory.expressions()));
   }

@@ -118,20 +118,15 @@ public record KeyFilter(
     return below;
   }
 
-  /** What filters on a projection of a scan ask of the indexes on its expressions. */
-  public static List<ColumnRange> keptRanges(
-      List<KeyFilter> filters, List<Expr> outputs, PhysicalPlan.TableScan scan) {
+  /** What filters on a chain over a scan ask of the indexes on its expressions. */
+  public static List<ColumnRange> keptRanges(List<KeyFilter> filters, PhysicalPlan chain) {
     var ranges = new ArrayList<ColumnRange>(0);
-    IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
     for (KeyFilter filter : filters) {
-      for (KeptExpression kept : scan.indexes().kept()) {
-        if (filter.listed != null
-            && isSameOrder(kept.type(), filter.type)
-            && kept.is(outputs.get(filter.column), inSchema)) {
-          ColumnRange range = ScanBounds.anyOf(kept.column(), filter.listed);
-          if (range != null) {
-            ranges.add(range);
-          }
+      KeptExpression kept = Pipelines.kept(chain, filter.column);
+      if (kept != null && filter.listed != null && isSameOrder(kept.type(), filter.type)) {
+        ColumnRange range = ScanBounds.anyOf(kept.column(), filter.listed);
+        if (range != null) {
+          ranges.add(range);
         }
       }
     }

@@ -2,6 +2,7 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.PhysicalKind;
@@ -10,6 +11,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -114,6 +116,41 @@ public final class Pipelines {
               : -1;
       default -> -1;
     };
+  }
+
+  /**
+   * The position in the schema of the hidden column that has a computed column of a chain; else -1.
+   */
+  public static int keptColumn(PhysicalPlan plan, int column) {
+    KeptExpression kept = kept(plan, column);
+    return kept == null ? -1 : kept.column();
+  }
+
+  /** The expression of an index that a column of a chain is; null for none. */
+  static @Nullable KeptExpression kept(PhysicalPlan plan, int column) {
+    if (plan instanceof PhysicalPlan.Filter filter) {
+      return kept(filter.input(), column);
+    }
+    PhysicalPlan.TableScan scan = scan(plan);
+    if (scan == null
+        || scan.indexes().kept().isEmpty()
+        || !(plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs))) {
+      return null;
+    }
+    if (outputs.get(column) instanceof Expr.Input(int index, var _)) {
+      return kept(input, index);
+    }
+    IntUnaryOperator inSchema =
+        index -> {
+          int scanned = scanColumn(input, index);
+          return scanned < 0 ? -1 : scan.columns().get(scanned);
+        };
+    for (KeptExpression kept : scan.indexes().kept()) {
+      if (kept.is(outputs.get(column), inSchema)) {
+        return kept;
+      }
+    }
+    return null;
   }
 
   /** Whether threads of the compute pool may compute an expression. */

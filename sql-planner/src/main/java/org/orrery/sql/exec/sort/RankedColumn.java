@@ -65,8 +65,8 @@ final class RankedColumn {
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
-    if (type == BuiltinTypes.JSONB) {
-      return new RankedColumn(sortKeys(pages, rows.rowCount()), key, type, 0);
+    if (type == BuiltinTypes.JSONB || ArrayOrder.suits(type)) {
+      return new RankedColumn(sortKeys(type, pages, rows.rowCount()), key, type, 0);
     }
     int scale =
         switch (type.kind()) {
@@ -78,8 +78,8 @@ final class RankedColumn {
     return scale == NO_SCALE ? null : new RankedColumn(pages, key, type, scale);
   }
 
-  /** Bytes in the order of some jsonb values. */
-  private static Vector[] sortKeys(Vector[] pages, int rowCount) {
+  /** Bytes in the order of some jsonb values or arrays. */
+  private static Vector[] sortKeys(SqlType type, Vector[] pages, int rowCount) {
     var keys = new Vector[pages.length];
     var key = new ByteSink(64);
     for (int page = 0; page < pages.length; page++) {
@@ -91,7 +91,11 @@ final class RankedColumn {
           ofPage.setNull(at);
         } else {
           key.truncate(0);
-          JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
+          if (type.isArray()) {
+            ArrayOrder.writeSortKey(type, (BytesVector) pages[page], at, key);
+          } else {
+            JsonOrder.writeSortKey((BytesVector) pages[page], at, key);
+          }
           ofPage.setBytes(at, key.array(), 0, key.length());
         }
       }

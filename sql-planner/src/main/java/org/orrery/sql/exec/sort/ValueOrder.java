@@ -26,7 +26,7 @@ public interface ValueOrder {
 
   /** The order of a type, by its physical kind where that decides, else by its {@code <}. */
   static ValueOrder of(SqlType type, FunctionDef lessThan) {
-    if (TypeOrder.isUnsigned(type) || type == BuiltinTypes.JSONB) {
+    if (TypeOrder.isUnsigned(type) || type == BuiltinTypes.JSONB || ArrayOrder.suits(type)) {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     return switch (type.kind()) {
@@ -73,7 +73,7 @@ public interface ValueOrder {
     return BytesVector.compare((BytesVector) a, rowA, (BytesVector) b, rowB);
   }
 
-  /** For types without a simple order, such as arrays: two calls of the operator's function. */
+  /** For types without a simple order, such as rows: two calls of the operator's function. */
   private static ValueOrder byOperator(SqlType type, FunctionDef lessThan) {
     if (!(lessThan.implementation() instanceof FunctionDef.Implementation.Scalar(var generic))) {
       throw Invariant.broken("sort operator is not a scalar function");

@@ -12,6 +12,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.form.QuotedNames;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.sql.function.Bindings;
@@ -93,9 +94,28 @@ public final class TextFunctions {
   }
 
   private static void bindCases(Bindings to) {
-    to.scalar(Kernels.toText((_, a, row) -> mapCase(textAt(a, 0, row), false)), "lower(text)");
-    to.scalar(Kernels.toText((_, a, row) -> mapCase(textAt(a, 0, row), true)), "upper(text)");
+    to.scalar(
+        Kernels.rows((_, a, row, result) -> mapCase(a[0], row, false, result)), "lower(text)");
+    to.scalar(Kernels.rows((_, a, row, result) -> mapCase(a[0], row, true, result)), "upper(text)");
     to.scalar(Kernels.toText((_, a, row) -> capitalise(textAt(a, 0, row))), "initcap(text)");
+  }
+
+  /** Changes the letters of ASCII in a copy; only other texts become strings. */
+  private static void mapCase(Vector source, int row, boolean isUpper, Vector target) {
+    var texts = (BytesVector) source;
+    var result = (BytesVector) target;
+    result.setBytes(row, texts.data(), texts.offsets()[row], texts.lengths()[row]);
+    byte[] data = result.data();
+    int first = isUpper ? 'a' : 'A';
+    for (int at = result.offsets()[row], end = at + result.lengths()[row]; at < end; at++) {
+      if (data[at] < 0) {
+        result.setString(row, mapCase(texts.getString(row), isUpper));
+        return;
+      }
+      if (data[at] >= first && data[at] <= first + ('z' - 'a')) {
+        data[at] = (byte) (data[at] ^ ('a' - 'A'));
+      }
+    }
   }
 
   /** Maps one character to one, as C libraries do (ß stays ß). */

@@ -18,7 +18,8 @@ import org.orrery.sql.rule.PlanContext;
 /**
  * Bounds that hold for a whole OR. When every branch bounds a column from below, the least of these
  * values bounds the column; likewise from above. So {@code (at, id) > ($1, $2)} starts a scan at
- * {@code $1}, and two ranges of time leave out the chunks before and after both.
+ * {@code $1}, and two ranges of time leave out the chunks before and after both. When every branch
+ * gives a column one value, these values are a list.
  */
 public record BranchBounds(PlanContext context) {
 
@@ -29,8 +30,14 @@ public record BranchBounds(PlanContext context) {
   List<Bound> around(List<List<Bound>> branches) {
     List<Bound> bounds = new ArrayList<>();
     for (int column : branches.getFirst().stream().mapToInt(Bound::column).distinct().toArray()) {
-      add(branches, column, Comparison.GREATER, Comparison.GREATER_OR_EQUAL, bounds);
-      add(branches, column, Comparison.LESS, Comparison.LESS_OR_EQUAL, bounds);
+      List<Expr> values = values(branches, column, EnumSet.of(Comparison.EQUAL));
+      SqlType array = values.isEmpty() ? null : BuiltinTypes.arrayOf(values.getFirst().type());
+      if (array != null && !values.getFirst().type().isArray()) {
+        bounds.add(new Bound(column, Comparison.ANY, new Expr.ArrayOf(values, false, array)));
+      } else if (branches.size() <= BRANCHES_MAX) {
+        add(branches, column, Comparison.GREATER, Comparison.GREATER_OR_EQUAL, bounds);
+        add(branches, column, Comparison.LESS, Comparison.LESS_OR_EQUAL, bounds);
+      }
     }
     return bounds;
   }
@@ -41,25 +48,35 @@ public record BranchBounds(PlanContext context) {
       Comparison open,
       Comparison closed,
       List<Bound> bounds) {
-    Set<Comparison> ofSide = EnumSet.of(open, closed, Comparison.EQUAL);
+    List<Expr> values = values(branches, column, EnumSet.of(open, closed, Comparison.EQUAL));
+    SqlType type = values.isEmpty() ? null : values.getFirst().type();
+    // Storage finds equal values of these types, but in an order of its own.
+    if (type != null && !type.isArray() && !TypeOrder.isUnsigned(type)) {
+      bounds.add(
+          new Bound(column, closed, outermost(values, open == Comparison.GREATER ? "<=" : ">=")));
+    }
+  }
+
+  /**
+   * What the branches compare a column with; nothing unless each has a value, and all are of one
+   * type.
+   */
+  private static List<Expr> values(
+      List<List<Bound>> branches, int column, Set<Comparison> comparisons) {
     Set<Expr> values = new LinkedHashSet<>();
     for (List<Bound> branch : branches) {
       Optional<Bound> bound =
           branch.stream()
-              .filter(each -> each.column() == column && ofSide.contains(each.comparison()))
+              .filter(each -> each.column() == column && comparisons.contains(each.comparison()))
               .findFirst();
       if (bound.isEmpty()) {
-        return;
+        return List.of();
       }
       values.add(bound.get().value());
     }
-    SqlType type = values.iterator().next().type();
-    // Storage finds equal values of these types, but in an order of its own.
-    boolean isOrdered = !type.isArray() && !TypeOrder.isUnsigned(type);
-    if (isOrdered && values.stream().allMatch(value -> value.type() == type)) {
-      String symbol = open == Comparison.GREATER ? "<=" : ">=";
-      bounds.add(new Bound(column, closed, outermost(List.copyOf(values), symbol)));
-    }
+    return values.stream().map(Expr::type).distinct().count() == 1
+        ? List.copyOf(values)
+        : List.of();
   }
 
   /** The least or the greatest of some values. NULL does not count: its branch has no rows. */

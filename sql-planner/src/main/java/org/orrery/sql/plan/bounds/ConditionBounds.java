@@ -124,8 +124,8 @@ public final class ConditionBounds {
         addBound(operands.get(0), comparison, operands.get(1), bounds);
         addBound(operands.get(1), flip(comparison), operands.get(0), bounds);
         if (!expressions.isEmpty() && function.argumentTypes().getFirst() == BuiltinTypes.CITEXT) {
-          Expr left = folded(operands.get(0));
-          Expr right = folded(operands.get(1));
+          Expr left = context.compared(operands.get(0));
+          Expr right = context.compared(operands.get(1));
           addBound(left, comparison, right, bounds);
           addBound(right, flip(comparison), left, bounds);
         }
@@ -139,11 +139,14 @@ public final class ConditionBounds {
       case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
           when !isAll && context.ordering(operator) == Comparison.EQUAL ->
           addListed(operand, array, bounds);
-      case Expr.Or(List<Expr> operands) when operands.size() <= BranchBounds.BRANCHES_MAX -> {
+      case Expr.Or(List<Expr> operands) -> {
         List<List<Bound>> branches = new ArrayList<>();
         for (Expr operand : operands) {
           List<Bound> ofBranch = new ArrayList<>();
           Exprs.conjuncts(operand).forEach(each -> addBounds(each, ofBranch));
+          if (ofBranch.isEmpty()) {
+            return;
+          }
           branches.add(ofBranch);
         }
         bounds.addAll(new BranchBounds(context).around(branches));
@@ -179,16 +182,11 @@ public final class ConditionBounds {
         && operand.type() == BuiltinTypes.CITEXT
         && array.type().element() == BuiltinTypes.CITEXT) {
       SqlType texts = Objects.requireNonNull(BuiltinTypes.arrayOf(BuiltinTypes.TEXT));
-      Expr keys = new Expr.ArrayCast(array, folded(new Expr.Input(0, BuiltinTypes.CITEXT)), texts);
-      addBound(folded(operand), Comparison.ANY, keys, bounds);
+      Expr keys =
+          new Expr.ArrayCast(
+              array, context.compared(new Expr.Input(0, BuiltinTypes.CITEXT)), texts);
+      addBound(context.compared(operand), Comparison.ANY, keys, bounds);
     }
-  }
-
-  /** What a unique key on a {@code citext} keeps, and that it compares by. */
-  private Expr folded(Expr citext) {
-    FunctionDef lower = context.catalog().functions().functions("lower").getFirst();
-    Expr text = new Expr.Relabel(citext, BuiltinTypes.TEXT);
-    return new Expr.Call(lower, List.of(text), BuiltinTypes.TEXT);
   }
 
   /** What LIKE or a regular expression with a known pattern says of a string. */

@@ -90,18 +90,27 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     }
     Map<Integer, Integer> byFirstColumn = new HashMap<>();
     for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
-      int column = scan.table().indexOf(index.storedColumns().getFirst());
-      if (index.predicateSql() == null && column >= 0) {
-        byFirstColumn.putIfAbsent(column, index.oid());
+      for (int columnId : List.of(index.storedColumns().getFirst(), index.columns().getFirst())) {
+        int column = scan.table().indexOf(columnId);
+        if (index.predicateSql() == null && column >= 0) {
+          byFirstColumn.putIfAbsent(column, index.oid());
+        }
       }
     }
     IndexPath path = of(scan, catalog);
     return scan.indexes().by(path == null ? 0 : path.index().oid(), byFirstColumn);
   }
 
+  /** A text with a kept sort key is found by that key in a range, and by its bytes if equal. */
   private static List<Bound> boundsOf(TableScan scan, IndexEntry index) {
+    List<Bound> ofKept = boundsOf(scan, index.storedColumns());
+    List<Bound> ofColumns = index.hasStoredKeys() ? boundsOf(scan, index.columns()) : ofKept;
+    return ofColumns.size() > ofKept.size() ? ofColumns : ofKept;
+  }
+
+  private static List<Bound> boundsOf(TableScan scan, List<Integer> columnIds) {
     List<Bound> bounds = new ArrayList<>();
-    for (int columnId : index.storedColumns()) {
+    for (int columnId : columnIds) {
       int column = scan.table().indexOf(columnId);
       List<Bound> ofColumn = scan.bounds().stream().filter(b -> b.column() == column).toList();
       boolean isOne = ofColumn.stream().anyMatch(b -> b.comparison() == Comparison.EQUAL);

@@ -2,6 +2,7 @@ package org.orrery.sql.plan.estimate;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
@@ -37,6 +38,12 @@ public record ColumnSource(PhysicalPlan plan, int column) {
     return switch (expression) {
       case Expr.Input(int index, var _) -> of(input, index);
       case Expr.Relabel(Expr operand, var _) -> of(input, operand);
+      // The key of a citext has as many different values as the column.
+      case Expr.Call call
+          when call.function().name().equals("lower")
+              && call.arguments().getFirst() instanceof Expr.Relabel(Expr operand, var _)
+              && operand.type() == BuiltinTypes.CITEXT ->
+          of(input, operand);
       default -> null;
     };
   }
