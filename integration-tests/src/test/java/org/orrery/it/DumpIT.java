@@ -76,6 +76,7 @@ class DumpIT {
               + " FROM timescaledb_information.hypertables ORDER BY 1",
           "SELECT hypertable_name, dimension_number, column_name, time_interval, integer_interval,"
               + " num_partitions FROM timescaledb_information.dimensions ORDER BY 1, 2",
+          "SELECT id, hypertable_id, column_name FROM _timescaledb_catalog.dimension ORDER BY 1",
           "SELECT hypertable_name, attname, segmentby_column_index, orderby_column_index"
               + " FROM timescaledb_information.compression_settings ORDER BY 1, 2",
           "SELECT hypertable::text, compress_interval_length"

@@ -56,3 +56,12 @@ CREATE MATERIALIZED VIEW spelled_join WITH (timescaledb.continuous, timescaledb.
 SELECT * FROM spelled_join;
 --> (time_partition_col text, count int8)
 --> one | 2
+-- GROUP BY and ORDER BY may call a column by the name that it has without an alias.
+CREATE MATERIALIZED VIEW spelled_bare WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS SELECT time_bucket('1 day', t), abs(k), count(*) FROM spelled GROUP BY time_bucket, abs ORDER BY count;
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_bare" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+SELECT abs, count FROM spelled_bare;
+--> (abs int4, count int8)
+--> 1 | 2
+SELECT count(*) FROM pg_indexes WHERE indexname LIKE '%\_abs\_time\_bucket\_idx';
+--> (count int8)
+--> 2

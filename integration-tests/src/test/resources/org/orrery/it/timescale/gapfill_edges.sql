@@ -45,16 +45,14 @@ SELECT time_bucket_gapfill('1 s', t, start => '2020-01-01Z', finish => 'infinity
 --> 2020-01-01 00:00:00+00
 --> 2020-01-01 00:00:01+00
 
--- The first bucket after a change of the clocks may begin before the last bucket before it.
+-- A bucket whose start the clocks skip does not begin before the last bucket before the change.
 SELECT time_bucket_gapfill('19 min', t, 'Europe/Berlin', '2024-03-31 00:30Z', '2024-03-31 01:10Z') FROM (VALUES (now())) v(t) WHERE false GROUP BY 1;
 --> (time_bucket_gapfill timestamptz)
 --> 2024-03-31 00:16:00+00
 --> 2024-03-31 00:35:00+00
---> 2024-03-31 00:51:00+00
 --> 2024-03-31 00:54:00+00
 SELECT DISTINCT time_bucket('19 min', t, 'Europe/Berlin') FROM generate_series(timestamptz '2024-03-31 00:30Z', '2024-03-31 01:09Z', '1 min') t ORDER BY 1;
 --> (time_bucket timestamptz)
 --> 2024-03-31 00:16:00+00
 --> 2024-03-31 00:35:00+00
---> 2024-03-31 00:51:00+00
 --> 2024-03-31 00:54:00+00

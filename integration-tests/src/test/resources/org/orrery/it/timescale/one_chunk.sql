@@ -151,6 +151,9 @@ DO $$ DECLARE c regclass := (SELECT show_chunks('sent')); BEGIN CALL split_chunk
 TABLE published;
 --> (is_chunk bool)
 --> t
+SELECT tablename LIKE '\_hyper%' AS is_chunk, attnames FROM pg_publication_tables WHERE pubname = 'of_chunks';
+--> (is_chunk bool, attnames _name)
+--> t | {t,v}
 TRUNCATE sent;
 TABLE published;
 --> (is_chunk bool)

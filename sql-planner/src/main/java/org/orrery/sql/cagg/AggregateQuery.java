@@ -13,6 +13,7 @@ import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
@@ -310,12 +311,16 @@ final class AggregateQuery {
       boolean isNamed =
           isName
               && group instanceof Expression.ColumnRef column
-              && column.names().getFirst().equals(target.alias());
+              && column.names().getFirst().equals(nameOf(target));
       if (isNamed || text.equals(Deparser.expression(target.expression()))) {
         return i;
       }
     }
     return -1;
+  }
+
+  private static String nameOf(TargetItem target) {
+    return target.alias() == null ? ColumnNames.of(target.expression()) : target.alias();
   }
 
   /** By the name alone, since the extension may be in any schema; {@link Buckets} makes sure. */
@@ -411,7 +416,7 @@ final class AggregateQuery {
   private int sortedTarget(Expression key) {
     if (key instanceof Expression.ColumnRef column && column.names().size() == 1) {
       for (int i = 0; i < body.targets().size(); i++) {
-        if (column.names().getFirst().equals(body.targets().get(i).alias())) {
+        if (column.names().getFirst().equals(nameOf(body.targets().get(i)))) {
           return i;
         }
       }

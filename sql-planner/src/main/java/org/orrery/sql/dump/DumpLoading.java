@@ -327,6 +327,7 @@ public final class DumpLoading {
    */
   private void raiseNumbers(LoadedCatalog loaded) {
     loaded.hypertables().forEach(each -> raise(ObjectNumbers.HYPERTABLE, each.number("id")));
+    loaded.dimensions().forEach(each -> raise(ObjectNumbers.DIMENSION, each.number("id")));
     raise(
         ObjectNumbers.CHUNK,
         loaded.chunks().stream().mapToLong(each -> each.number("id")).max().orElse(0));
@@ -400,6 +401,7 @@ public final class DumpLoading {
     for (LoadedRow dimension : loaded.dimensionsOf(hypertable)) {
       dimensions.add(
           new DumpedHypertable.Dimension(
+              (int) dimension.number("id"),
               dimension.text("column_name"),
               dimension.number("num_slices"),
               dimension.number("interval_length"),

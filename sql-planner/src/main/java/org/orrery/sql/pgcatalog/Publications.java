@@ -11,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.PublicationEntry;
 import org.orrery.sql.catalog.PublishedSchemaEntry;
@@ -81,10 +82,19 @@ public final class Publications {
     return above != null ? above : isIn && unfit(catalog, table) == null ? table : null;
   }
 
-  /** The tables under whose names a publication's changes would be sent. */
-  public static List<TableEntry> tables(Catalog catalog, PublicationEntry publication) {
+  /**
+   * The tables under whose names a publication's changes would be sent.
+   *
+   * @param chunks the database's chunks, which are published as tables of their own
+   */
+  public static List<TableEntry> tables(
+      Catalog catalog, PublicationEntry publication, List<ChunkRelation> chunks) {
     var tables = new ArrayList<TableEntry>();
-    for (Relation relation : catalog.relations()) {
+    var relations = new ArrayList<Relation>(catalog.relations());
+    chunks.stream()
+        .filter(chunk -> unfit(catalog, chunk.table()) == null)
+        .forEach(chunk -> relations.add(chunk.described()));
+    for (Relation relation : relations) {
       if (relation instanceof TableEntry table) {
         TableEntry highest = highest(catalog, publication, table);
         if (highest != null

@@ -76,8 +76,7 @@ final class BucketSteps {
     long length = months == 0 ? fixed : addMonths(local) - local;
     int offset = in.offsetSeconds(bucket);
     long reach = bucket + length + Math.min(length, CHANGE_MAX);
-    boolean isBeforeChange = in.offsetSeconds(reach) != offset;
-    if (!isBeforeChange
+    if (in.offsetSeconds(reach) == offset
         && in.offsetSeconds(bucket + length) == offset
         && in.offsetSeconds(bucket - Math.min(length, CHANGE_MAX)) == offset) {
       return bucket + length;
@@ -93,13 +92,6 @@ final class BucketSteps {
     for (long before = next; before > bucket; ) {
       next = before;
       before = bucketOf(next - 1, in);
-    }
-    if (isBeforeChange) {
-      // The first bucket after a change may begin earlier than the last one before it.
-      long change = in.change(bucket, reach);
-      for (long start : new long[] {bucketOf(change - 1, in), bucketOf(change, in)}) {
-        next = start > bucket ? Math.min(next, start) : next;
-      }
     }
     return next;
   }

@@ -16,6 +16,7 @@ import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.Publications;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.VisibleChunks;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.ViewText;
 
@@ -102,7 +103,8 @@ final class PublicationRows {
     SessionInfo session = SessionInfo.of(context);
     Catalog catalog = session.catalog();
     for (PublicationEntry publication : catalog.all(PublicationEntry.class)) {
-      for (TableEntry table : Publications.tables(catalog, publication)) {
+      for (TableEntry table :
+          Publications.tables(catalog, publication, VisibleChunks.all(context))) {
         boolean isWhole =
             catalog.all(PublishedSchemaEntry.class, publication.oid()).stream()
                 .anyMatch(each -> each.schemaOid() == table.schemaOid());

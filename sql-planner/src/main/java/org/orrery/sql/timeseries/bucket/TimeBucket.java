@@ -193,12 +193,20 @@ public final class TimeBucket {
       return Timestamps.checked(sameOffset);
     }
     long utc = Zones.toUtc(start, zone);
-    // A local time that occurs twice is read as the later one, which may be past the instant.
-    if (utc > micros) {
-      return Timestamps.checked(sameOffset);
+    if (utc <= micros) {
+      boolean wentBack = isShort && zone.offsetSeconds(utc) > inForce;
+      return wentBack ? afterChange(width, micros, zone, localOrigin, offset, utc) : utc;
     }
-    boolean wentBack = isShort && zone.offsetSeconds(utc) > inForce;
-    return wentBack ? afterChange(width, micros, zone, localOrigin, offset, utc) : utc;
+    // The clocks skip the start or show it twice, and it is read as a time that is yet to come.
+    if (isShort) {
+      // Until then, buckets follow the clocks as they were before the change.
+      long before = start - utc;
+      return localStart(width, micros + before, localOrigin, offset) - before;
+    }
+    boolean goesBackToStart = zone.offsetSeconds(utc - 1) > zone.offsetSeconds(utc);
+    return goesBackToStart
+        ? Timestamps.checked(sameOffset)
+        : Zones.toUtc(localStart(width, start - 1, localOrigin, offset), zone);
   }
 
   private static long localStart(Width width, long local, long origin, Interval offset) {

@@ -12,7 +12,6 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
-import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.PartitioningFunction;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -128,8 +127,7 @@ final class DimensionAddition {
       interval = TimeDimension.interval(context, type, request.interval(), request.intervalType());
     }
     return new Dimension(
-        ObjectNumbers.next(
-            session.catalog(), session.tables().sequences(), ObjectNumbers.DIMENSION),
+        request.takeId(session),
         (int) session.tables().catalog().allocateOids(1),
         column.number(),
         partitions,

@@ -3,6 +3,8 @@ package org.orrery.sql.timeseries.hypertable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.ObjectNumbers;
+import org.orrery.sql.session.SessionAccess;
 
 /**
  * A dimension as it is asked for.
@@ -11,6 +13,7 @@ import org.orrery.data.type.SqlType;
  * @param partitions parts of a dimension by hash; 0 for one by range
  * @param interval width of ranges, of {@code intervalType}; null for the default
  * @param function the partitioning function's name with its schema; null for none
+ * @param id the number that a dump knows it by; 0 for the next one
  */
 record DimensionRequest(
     String column,
@@ -18,14 +21,29 @@ record DimensionRequest(
     long partitions,
     @Nullable Object interval,
     SqlType intervalType,
-    @Nullable String function) {
+    @Nullable String function,
+    int id) {
 
   static DimensionRequest byHash(String column, long partitions, @Nullable String function) {
-    return new DimensionRequest(column, true, partitions, null, BuiltinTypes.INT8, function);
+    return new DimensionRequest(column, true, partitions, null, BuiltinTypes.INT8, function, 0);
   }
 
   static DimensionRequest byRange(
       String column, @Nullable Object interval, SqlType intervalType, @Nullable String function) {
-    return new DimensionRequest(column, false, 0, interval, intervalType, function);
+    return new DimensionRequest(column, false, 0, interval, intervalType, function, 0);
+  }
+
+  /** A copy that asks for a certain number. */
+  DimensionRequest numbered(int number) {
+    return new DimensionRequest(
+        column, isSpace, partitions, interval, intervalType, function, number);
+  }
+
+  /** The new dimension's number. */
+  int takeId(SessionAccess session) {
+    return id != 0
+        ? id
+        : ObjectNumbers.next(
+            session.catalog(), session.tables().sequences(), ObjectNumbers.DIMENSION);
   }
 }

@@ -27,12 +27,15 @@ public record DumpedHypertable(
    * @param interval width of ranges in the unit of the catalog; 0 for a dimension by hash
    * @param function the partitioning function's name with its schema; null for none
    */
-  public record Dimension(String column, long slices, long interval, @Nullable String function) {
+  public record Dimension(
+      int id, String column, long slices, long interval, @Nullable String function) {
 
     private DimensionRequest request() {
-      return slices > 0
-          ? DimensionRequest.byHash(column, slices, function)
-          : DimensionRequest.byRange(column, interval, BuiltinTypes.INT8, function);
+      DimensionRequest request =
+          slices > 0
+              ? DimensionRequest.byHash(column, slices, function)
+              : DimensionRequest.byRange(column, interval, BuiltinTypes.INT8, function);
+      return request.numbered(id);
     }
   }
 

@@ -205,14 +205,7 @@ public final class HypertableCreation {
     long interval =
         TimeDimension.interval(
             context, type, request.time().interval(), request.time().intervalType());
-    return new Dimension(
-        ObjectNumbers.next(
-            session.catalog(), session.tables().sequences(), ObjectNumbers.DIMENSION),
-        0,
-        column.number(),
-        0,
-        interval,
-        function);
+    return new Dimension(request.time().takeId(session), 0, column.number(), 0, interval, function);
   }
 
   private Dimension space(TableEntry table, DimensionRequest space) {

@@ -46,11 +46,6 @@ class BucketStepsTest {
           long origin = width.isFixed() ? TimeBucket.DEFAULT_ORIGIN : Dates.POSTGRES_EPOCH_MICROS;
           LongUnaryOperator bucketOf =
               time -> TimeBucket.inZone(width, time, zone, origin, NO_OFFSET);
-          if (bucketOf.applyAsLong(change) < bucketOf.applyAsLong(change - 1)) {
-            // The buckets before and after the change interleave, and the steps follow only one
-            // series.
-            return;
-          }
           long bucket =
               bucketOf.applyAsLong(change + draws.between(-3, 3) * minutes * Timestamps.MINUTE);
 

@@ -8,8 +8,11 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.fuzz.Draws;
 import org.orrery.base.zone.TimeZones;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.Interval;
@@ -81,6 +84,31 @@ class TimeBucketTransitionsTest {
         }
       }
     }
+  }
+
+  /** The same holds where the clocks skip a bucket's start or show it twice. */
+  @ParameterizedTest
+  @ValueSource(strings = {"Europe/Berlin", "America/Havana", "Australia/Lord_Howe"})
+  void bucketsOfAnyOriginPartitionTheLine(String name) {
+    ZoneOffsets zone = Objects.requireNonNull(TimeZones.named(name));
+    List<ZoneOffsetTransition> transitions = transitions(ZoneId.of(name));
+    Draws.repeat(
+        300,
+        draws -> {
+          ZoneOffsetTransition transition = transitions.get(transitions.size() - draws.oneOf(1, 2));
+          long at = transition.toEpochSecond() * Timestamps.SECOND;
+          long minutes = draws.oneOf(7, 25, 45, 90, 300, 1_440, 10_080);
+          var width = new TimeBucket.Width(0, minutes * Timestamps.MINUTE);
+          long origin = zone.toLocal(at) + draws.between(-18, 18) * 5L * Timestamps.MINUTE;
+          LongUnaryOperator bucketOf =
+              time -> TimeBucket.inZone(width, time, zone, origin, OFFSETS.getFirst());
+          long[] buckets =
+              LongStream.rangeClosed(-150, 150)
+                  .map(i -> bucketOf.applyAsLong(at + i * Timestamps.MINUTE))
+                  .toArray();
+          assertThat(buckets).isSorted();
+          assertThat(LongStream.of(buckets).map(bucketOf).toArray()).isEqualTo(buckets);
+        });
   }
 
   private static long bucket(TimeBucket.Width width, long time, ZoneOffsets zone, Interval offset) {
