@@ -24,6 +24,19 @@ SELECT count(*) FROM before WHERE chunk IN (SELECT show_chunks('events')::oid);
 --> (count int8)
 --> 1
 
+-- REINDEX INDEX has the chunks keep the values; REINDEX TABLE does not rewrite them.
+CREATE FUNCTION is_looked_up(query text) RETURNS boolean LANGUAGE plpgsql AS $$ DECLARE line text; BEGIN FOR line IN EXECUTE 'EXPLAIN ' || query LOOP IF line LIKE '%Index Cond%' THEN RETURN true; END IF; END LOOP; RETURN false; END $$;
+REINDEX TABLE events;
+SELECT is_looked_up('SELECT * FROM events WHERE lower(kind) = ''number''');
+--> (is_looked_up bool)
+--> f
+REINDEX INDEX events_lower_idx;
+INSERT INTO events VALUES (6, 'NUMBER', NULL), (7, NULL, NULL);
+--> 2 rows
+SELECT count(*), is_looked_up('SELECT * FROM events WHERE lower(kind) = ''number''') FROM events WHERE lower(kind) = 'number';
+--> (count int8, is_looked_up bool)
+--> 5 | t
+
 -- An index that is older than the rows keeps their values, through all changes.
 CREATE TABLE logs (t int NOT NULL, name text, n int) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 3000);
 CREATE INDEX ON logs (lower(name), t DESC);

@@ -283,9 +283,27 @@ public final class IndexCommands {
 
   /**
    * The same with columns for the keys that storage keeps: to enforce them, or to look rows up by
-   * them.
+   * them. No chunk is rewritten for look-ups alone.
    */
-  IndexEntry stored(TableEntry table, IndexEntry index) {
+  private IndexEntry stored(TableEntry table, IndexEntry index) {
+    return stored(
+        table, index, lacksValues(table, index) && ChunkLayout.of(session, table).isEmpty());
+  }
+
+  /** The same for a table whose rows are rewritten anyway. */
+  IndexEntry storedAnew(TableEntry table, IndexEntry index) {
+    return stored(table, index, true);
+  }
+
+  /** Whether an index would find rows by an expression if storage kept its values. */
+  static boolean lacksValues(TableEntry table, IndexEntry index) {
+    return !index.isOfExclude()
+        && index.keys().stream()
+            .anyMatch(
+                key -> key.column() == 0 && key.storedAs() == 0 && isForLookups(table, index, key));
+  }
+
+  private IndexEntry stored(TableEntry table, IndexEntry index, boolean mayRewrite) {
     if (index.isInvalid()) {
       return index;
     }
@@ -304,7 +322,10 @@ public final class IndexCommands {
               || i == conditional
               || (index.hasRowKeys() && !isTime(table, key))
               || (index.isEnforced() && isFolded(table, key))
-              || (key.column() == 0 && (index.isUnique() || isForLookups(table, index, key)));
+              || (key.column() == 0 && index.isUnique())
+              || (key.column() == 0
+                  && (mayRewrite || key.storedAs() != 0)
+                  && isForLookups(table, index, key));
       if (isKept != (key.storedAs() != 0)) {
         keys.set(
             i, key.withStoredAs(isKept ? (int) session.tables().catalog().allocateOids(1) : 0));
@@ -364,11 +385,10 @@ public final class IndexCommands {
     return type == BuiltinTypes.CITEXT;
   }
 
-  /** Whether rows are to be found by an expression. No chunk is rewritten for that. */
-  private boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+  /** Whether rows are to be found by an expression. */
+  private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     SqlType type = key.type();
     return type != null
-        && (key.storedAs() != 0 || ChunkLayout.of(session, table).isEmpty())
         && (index.method().equals(IndexEntry.BTREE)
             ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
             : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);

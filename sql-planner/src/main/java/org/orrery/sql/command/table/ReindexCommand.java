@@ -217,6 +217,37 @@ public final class ReindexCommand {
     return true;
   }
 
+  /**
+   * Rewrites a table to keep the values of an index's expressions, if they are not kept yet.
+   *
+   * @return whether the table was rewritten
+   */
+  private boolean addValues(TableEntry table, int indexOid) {
+    if (lackingValues(table, indexOid) == null) {
+      return false;
+    }
+    session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+    TableEntry locked = TableTree.table(session.catalog(), table.oid());
+    IndexEntry index = lackingValues(locked, indexOid);
+    if (index != null) {
+      PendingWork.requireNone(session, locked, "REINDEX INDEX");
+      var change =
+          new CatalogChange(session.catalog())
+              .put(new IndexCommands(session).storedAnew(locked, index));
+      session.maintain(locked, () -> new TableRewrite(session).copy(locked, change));
+    }
+    return true;
+  }
+
+  private @Nullable IndexEntry lackingValues(TableEntry table, int indexOid) {
+    IndexEntry index = session.catalog().index(indexOid);
+    return index != null
+            && !TableTree.isPartitioned(session.catalog(), table)
+            && IndexCommands.lacksValues(table, index)
+        ? index
+        : null;
+  }
+
   private boolean mayBeStale(IndexEntry index) {
     return index.hasStoredKeys()
         && session.catalog().dependencies().needs(ObjectAddress.of(index)).stream()
@@ -280,7 +311,11 @@ public final class ReindexCommand {
         }
       }
     }
-    if (!recomputeKeys(table, rebuilt)) {
+    // A rewrite locks readers out, so it is done only for an index that was named.
+    boolean isRewritten =
+        (indexOid != 0 && !isConcurrent && addValues(table, indexOid))
+            || recomputeKeys(table, rebuilt);
+    if (!isRewritten) {
       session.tables().buildIndexes(session.catalog().storageSchema(table));
     }
 
