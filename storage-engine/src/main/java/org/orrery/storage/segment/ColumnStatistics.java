@@ -133,12 +133,12 @@ public final class ColumnStatistics {
   }
 
   /** Values of each block's first row; NULL also when too long to be kept. */
-  Vector firsts() {
+  public Vector firsts() {
     return firsts;
   }
 
   /** Values of each block's last row; NULL also when too long to be kept. */
-  Vector lasts() {
+  public Vector lasts() {
     return lasts;
   }
 

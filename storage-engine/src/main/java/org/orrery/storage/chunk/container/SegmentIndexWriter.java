@@ -9,12 +9,14 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.chunk.index.ColumnOrder;
+import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.segment.SegmentWriter;
+import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Writes the rows of a {@code SegmentIndex}. Runs of a million rows are sorted each, or of fewer
- * when their values are long, so that memory stays below about 100 MiB whatever the segment. One
- * use, one thread.
+ * when their values are long, so that memory stays below about 100 MiB whatever the segment. {@link
+ * IndexRunMerge} makes one run of them. One use, one thread.
  */
 final class SegmentIndexWriter {
 
@@ -25,6 +27,12 @@ final class SegmentIndexWriter {
   private final int rowCount;
   private final List<Key> keys = new ArrayList<>();
   private final Vector[] output;
+
+  /** The first block of each run that does not continue the run before it. */
+  private final List<Integer> starts = new ArrayList<>();
+
+  /** The sum of each run's largest block. */
+  private long mergeBytes;
 
   /** A column in memory, a vector for each block of the run. */
   private static final class Key implements ColumnOrder.Column {
@@ -78,6 +86,14 @@ final class SegmentIndexWriter {
     }
   }
 
+  /**
+   * The first block of each sorted run that was written. None when there is one run, or when the
+   * keys are so long that a block of each run does not fit into memory.
+   */
+  List<Integer> runsToMerge() {
+    return starts.size() > 1 && mergeBytes <= RUN_BYTES_MAX ? starts : List.of();
+  }
+
   /** Reads the run that begins at a row; returns its rows. */
   private int read(int from) {
     keys.forEach(key -> key.blocks.clear());
@@ -99,7 +115,11 @@ final class SegmentIndexWriter {
   private void writeRun(int from, int count, SegmentWriter target) {
     int[] order = ColumnOrder.of(List.copyOf(keys), count, IntStream.range(0, count).toArray());
     Invariant.check(order.length == count, "an index leaves no row out");
+    if (from == 0 || isBeforeLastWritten(order[0])) {
+      starts.add(from / Batch.ROWS_MAX);
+    }
     var ordinals = (LongVector) output[keys.size()];
+    long largest = 0;
     for (int at = 0; at < count; at += Batch.ROWS_MAX) {
       int rows = Math.min(Batch.ROWS_MAX, count - at);
       for (int i = 0; i < keys.size(); i++) {
@@ -113,10 +133,24 @@ final class SegmentIndexWriter {
       for (int row = 0; row < rows; row++) {
         ordinals.values()[row] = (long) from + order[at + row];
       }
+      largest = Math.max(largest, Vector.retainedBytes(output));
       target.append(output, 0, rows, 0);
       if (rows < Batch.ROWS_MAX) {
         target.endBlock();
       }
     }
+    mergeBytes += largest;
+  }
+
+  /** Compares a row of the run in memory with the end of the run before, a full block's last. */
+  private boolean isBeforeLastWritten(int row) {
+    int order = 0;
+    for (int i = 0; i < keys.size() && order == 0; i++) {
+      Vector block = keys.get(i).blocks.get(row / Batch.ROWS_MAX);
+      order =
+          StoredOrder.compare(
+              IndexPlace.ASCENDING, block, row % Batch.ROWS_MAX, output[i], Batch.ROWS_MAX - 1);
+    }
+    return order < 0;
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -27,6 +28,7 @@ import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.SegmentColumn;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentMeta;
+import org.orrery.storage.segment.SegmentReader;
 import org.orrery.storage.segment.SegmentWriter;
 import org.orrery.storage.segment.SortColumn;
 import org.slf4j.Logger;
@@ -243,7 +245,7 @@ public final class SegmentIndexes {
    * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
    *     XX001} when the segment is damaged
    */
-  static void build(SealedRows rows, TableSchema schema) {
+  public static void build(SealedRows rows, TableSchema schema) {
     // Nothing may be asked of a segment that was let go.
     SealedRows.Reader reader = schema.indexes().isEmpty() ? null : rows.open();
     if (reader != null) {
@@ -303,19 +305,46 @@ public final class SegmentIndexes {
           terms == null ? columns(columnIds, kinds) : TermIndexWriter.columns(terms);
       Path path = path(columnIds);
       Path temporary = AtomicFiles.temporary(path);
-      AtomicFiles.delete(files.files(), temporary);
-      try (var writer = new SegmentWriter(files.files(), temporary, metaOf(rows), columns)) {
-        if (terms == null) {
-          new SegmentIndexWriter(reader, rows.rowCount(), columnIds, kinds).write(writer);
-        } else {
-          new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms).write(writer);
-        }
-        writer.finish();
+      SegmentMeta meta = metaOf(rows);
+      if (terms == null) {
+        var entries = new SegmentIndexWriter(reader, rows.rowCount(), columnIds, kinds);
+        create(temporary, meta, columns, entries::write);
+        temporary = merged(temporary, entries.runsToMerge());
+      } else {
+        var entries = new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms);
+        create(temporary, meta, columns, entries::write);
       }
       SegmentIndex index = place(temporary, path, columnIds);
       files.syncNames();
       return index;
     }
+  }
+
+  private void create(
+      Path path, SegmentMeta meta, List<SegmentColumn> columns, Consumer<SegmentWriter> entries) {
+    AtomicFiles.delete(files.files(), path);
+    try (var writer = new SegmentWriter(files.files(), path, meta, columns)) {
+      entries.accept(writer);
+      writer.finish();
+    }
+  }
+
+  /** Replaces a temporary file with one in which the runs that begin at some blocks are merged. */
+  private Path merged(Path runs, List<Integer> starts) {
+    if (starts.isEmpty()) {
+      return runs;
+    }
+    Path merged = AtomicFiles.temporary(runs);
+    try (SegmentReader source = SegmentReader.open(files.files(), runs)) {
+      create(
+          merged,
+          source.meta(),
+          source.columns(),
+          writer -> IndexRunMerge.merge(source, starts, writer));
+    } finally {
+      AtomicFiles.delete(files.files(), runs);
+    }
+    return merged;
   }
 
   private static List<PhysicalKind> kinds(TableSchema schema, List<Integer> columnIds) {

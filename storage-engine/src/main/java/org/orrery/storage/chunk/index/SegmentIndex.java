@@ -164,6 +164,14 @@ public final class SegmentIndex {
       decoders.giveBack(decoder);
     }
 
+    private ColumnStatistics bounds(int columnId, int block) {
+      try {
+        return reader.boundsOf(reader.columnIndex(columnId), block);
+      } catch (OrreryException e) {
+        throw reported(e);
+      }
+    }
+
     private OrreryException reported(OrreryException error) {
       if (error.state() == SqlState.DATA_CORRUPTED) {
         onDamage.accept(error);
@@ -173,12 +181,7 @@ public final class SegmentIndex {
 
     /** Compares the least value of a block with one; 0 when it is not known. */
     public int compareFirst(int columnId, int block, Vector value) {
-      ColumnStatistics known;
-      try {
-        known = reader.boundsOf(reader.columnIndex(columnId), block);
-      } catch (OrreryException e) {
-        throw reported(e);
-      }
+      ColumnStatistics known = bounds(columnId, block);
       int entry = block % PAGE_BLOCKS_MAX;
       return value.isNull(0) || !known.hasBounds(entry) || known.minima().isNull(entry)
           ? 0
@@ -211,18 +214,30 @@ public final class SegmentIndex {
 
     private boolean isAscending(List<ColumnSchema> columns, int block) {
       for (ColumnSchema column : columns) {
-        Vector last = Vector.allocate(column.kind(), Batch.ROWS_MAX);
-        Vector first = Vector.allocate(column.kind(), Batch.ROWS_MAX);
-        decode(column.columnId(), block - 1, last);
-        decode(column.columnId(), block, first);
-        int order =
-            StoredOrder.compare(
-                IndexPlace.ASCENDING, last, reader.blockRows(block - 1) - 1, first, 0);
+        int order = compareWithFirst(column, block);
         if (order != 0) {
           return order < 0;
         }
       }
       return true;
+    }
+
+    /** Compares the value before a block with the block's first. */
+    private int compareWithFirst(ColumnSchema column, int block) {
+      Vector last = bounds(column.columnId(), block - 1).lasts();
+      Vector first = bounds(column.columnId(), block).firsts();
+      int lastRow = (block - 1) % PAGE_BLOCKS_MAX;
+      int firstRow = block % PAGE_BLOCKS_MAX;
+      // Statistics have NULL for a long string too.
+      if (last.isNull(lastRow) || first.isNull(firstRow)) {
+        last = Vector.allocate(column.kind(), Batch.ROWS_MAX);
+        first = Vector.allocate(column.kind(), Batch.ROWS_MAX);
+        decode(column.columnId(), block - 1, last);
+        decode(column.columnId(), block, first);
+        lastRow = reader.blockRows(block - 1) - 1;
+        firstRow = 0;
+      }
+      return StoredOrder.compare(IndexPlace.ASCENDING, last, lastRow, first, firstRow);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.index;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.ShardDouble;
 import org.orrery.storage.chunk.Tables;
 import org.orrery.storage.chunk.Tables.Row;
@@ -85,6 +87,32 @@ class SegmentIndexTest {
 
     var wrongTime = new ColumnRange(0, 1L, 1L);
     assertThat(Tables.rows(shard.chunk, NOW, one(4321), wrongTime)).isEmpty();
+  }
+
+  @Test
+  void theIndexOfAVeryLargeSegmentIsOneSortedRun() throws IOException {
+    int count = (1 << 20) + 3000;
+    for (int from = 0; from < count; from += 1024) {
+      List<Row> rows = new ArrayList<>();
+      for (int i = from; i < Math.min(count, from + 1024); i++) {
+        rows.add(new Row(i, null, i % 100_000 == 1 ? null : Double.valueOf(i % 500_000)));
+      }
+      var batch = Tables.batch(rows);
+      shard.apply((chunk, index) -> chunk.applyAppend(index, 10, batch));
+    }
+
+    shard.seal(10);
+
+    SegmentIndex index = shard.chunk.version().segments()[0].rows().indexes().by(List.of(3, 1));
+    try (var opened = requireNonNull(requireNonNull(index).open(_ -> {}))) {
+      List<ColumnSchema> columns = Tables.CPU.columns();
+      assertThat(opened.runs(List.of(columns.get(2), columns.get(0)))).hasSize(2);
+    }
+    assertThat(Tables.rows(shard.chunk, NOW, new ColumnRange(2, 50_000.0, 50_000.0)))
+        .extracting(Row::time)
+        .containsExactly(50_000L, 550_000L, 1_050_000L);
+    assertThat(store.list(ShardDouble.SEGMENTS))
+        .noneMatch(each -> each.toString().endsWith(".tmp"));
   }
 
   @Test
