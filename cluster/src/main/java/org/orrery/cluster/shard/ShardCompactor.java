@@ -186,7 +186,11 @@ public final class ShardCompactor {
       OrderedSegment<MergedSegments> order =
           OrderedSegment.of(merge.input, manifest.segments(), workshops);
       MergedSegments taken = order == null ? null : order.take(isOver);
-      return taken != null ? taken : compactor.merge(merge.input, isOver);
+      MergedSegments merged = taken != null ? taken : compactor.merge(merge.input, isOver);
+      if (merged != null) {
+        merge.entry.chunk.upkeep().completeIndexes(merged);
+      }
+      return merged;
     } catch (OrreryException e) {
       if (isGone(merge.entry)) {
         return null;

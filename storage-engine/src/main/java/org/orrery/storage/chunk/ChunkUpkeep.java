@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
@@ -300,6 +301,22 @@ public final class ChunkUpkeep {
     Translation[] names = Sealing.live(chunk.version().translations(), timestamp);
     return new MergeInput(
         chunk.info().chunkId(), container, indexes.of(schema), sources, List.of(names), timestamp);
+  }
+
+  /**
+   * Gives a merged segment the indexes that were created during the merge, which its sources have.
+   * Any thread; after an error the segment is let go.
+   */
+  public void completeIndexes(MergedSegments merged) {
+    SealedRows rows = merged.rows();
+    if (rows != null) {
+      try {
+        indexes.complete(rows, merged.input().schema());
+      } catch (OrreryException e) {
+        rows.discard();
+        throw e;
+      }
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
+import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 
 /**
@@ -44,6 +45,21 @@ final class IndexNeeds {
     if (schema != null) {
       missed = null;
       build(version, schema);
+    }
+  }
+
+  /**
+   * Gives a new segment the indexes that were created while it was written.
+   *
+   * @param written the schema that it was written with
+   */
+  void complete(SealedRows rows, TableSchema written) {
+    TableSchema built = written;
+    for (TableSchema next = of(written);
+        !next.indexes().equals(built.indexes());
+        next = of(written)) {
+      SegmentIndexes.build(rows, next);
+      built = next;
     }
   }
 

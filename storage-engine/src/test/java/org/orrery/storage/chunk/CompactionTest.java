@@ -23,6 +23,7 @@ import org.orrery.base.seam.sim.FaultyFileStore;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Tables.Named;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.container.SegmentView;
@@ -30,6 +31,7 @@ import org.orrery.storage.chunk.key.KeyMatches;
 import org.orrery.storage.chunk.key.KeyProbe;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.seal.CompactionLimits;
+import org.orrery.storage.chunk.seal.CompactionPolicy;
 import org.orrery.storage.chunk.seal.Compactor;
 import org.orrery.storage.chunk.seal.MergeInput;
 import org.orrery.storage.chunk.seal.MergedSegments;
@@ -164,6 +166,44 @@ class CompactionTest {
     assertThat(shard.chunk.upkeep().planMerge(LIMITS, false)).isNull();
     addSegment(70, 10);
     assertThat(shard.chunk.upkeep().planMerge(LIMITS, false)).isNotNull();
+  }
+
+  @Test
+  void aPlainTableDoesNotWaitForSegmentsThatWouldNotFit() {
+    TableSchema cpu = Tables.CPU;
+    var plain =
+        new TableSchema(
+            cpu.tableOid(),
+            cpu.storageId(),
+            2,
+            cpu.schemaName(),
+            cpu.name(),
+            cpu.columns(),
+            cpu.uniqueKeys(),
+            null,
+            cpu.sortColumnIds(),
+            cpu.indexes());
+    var policy = new CompactionPolicy(new CompactionLimits(8, 16, 35, 1 << 30, 0), false);
+    addSegment(0, 10);
+    addSegment(10, 10);
+    assertThat(policy.choose(shard.chunk.version().withSchema(plain), csn)).isEmpty();
+
+    addSegment(20, 10);
+
+    assertThat(policy.choose(shard.chunk.version().withSchema(plain), csn)).hasSize(3);
+    assertThat(policy.choose(shard.chunk.version(), csn)).isEmpty();
+  }
+
+  @Test
+  void anIndexThatIsCreatedDuringAMergeIsOnItsResult() {
+    addSegment(0, 3000);
+    addSegment(3000, 3000);
+    MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
+    shard.chunk.buildIndexes(Tables.CPU.indexedBy(List.of(List.of(3))));
+
+    shard.publish(shard.merge(input), 50);
+
+    assertThat(shard.chunk.version().segments()[0].rows().indexes().by(List.of(3))).isNotNull();
   }
 
   @Test

@@ -166,6 +166,7 @@ public final class ShardDouble {
     if (merged == null) {
       throw new IllegalStateException("stopped");
     }
+    chunk.upkeep().completeIndexes(merged);
     return merged;
   }
 

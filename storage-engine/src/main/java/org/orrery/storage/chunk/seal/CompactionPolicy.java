@@ -95,12 +95,20 @@ public final class CompactionPolicy {
     List<Candidate> open = withOpenBlocks(candidates);
     for (int first = 0; first < open.size(); first++) {
       int end = endOfLike(open, first);
-      if (end - first >= segmentsMin) {
-        return inOrder(version, open.subList(first, end));
+      List<Candidate> like = open.subList(first, end);
+      // A plain table may grow without ever becoming quiet.
+      if (like.size() >= segmentsMin || (version.schema().partitioning() == null && isFull(like))) {
+        return inOrder(version, like);
       }
     }
     return alone(
         candidates, each -> each.isWorn(goneShare) || (isQuiet && each.isKnownOutOfOrder(version)));
+  }
+
+  /** Whether it is no use to wait for more segments like these, since not one more would fit. */
+  private boolean isFull(List<Candidate> like) {
+    long rows = like.stream().mapToLong(Candidate::rows).sum();
+    return like.size() > 1 && rows + like.getLast().rows() > limits.rowsMax();
   }
 
   /** Most chunks are one whole segment; of the many there may be, each is looked at again. */
