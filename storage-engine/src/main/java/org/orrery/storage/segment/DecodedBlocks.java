@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Vector;
 
 /**
@@ -15,7 +16,10 @@ import org.orrery.data.Vector;
  * its block's 1,024. Scans do not come here. The oldest blocks go first. Any thread; finding a
  * block takes no lock.
  */
-final class DecodedBlocks {
+public final class DecodedBlocks {
+
+  private static final int HEAP_DIVISOR = 16;
+  private static final long BYTES_MAX = 384L << 20;
 
   /** Larger blocks, of long strings, would push many others out. */
   private static final int BLOCK_BYTES_MAX = 256 << 10;
@@ -37,6 +41,11 @@ final class DecodedBlocks {
 
   @GuardedBy("lock")
   private int refused;
+
+  /** The blocks of a node: all shards share the room, since a plain table lies in one of them. */
+  public DecodedBlocks() {
+    this(Math.min(BYTES_MAX, HeapGuard.divisibleBytes() / HEAP_DIVISOR));
+  }
 
   DecodedBlocks(long bytesMax) {
     this.bytesMax = bytesMax;

@@ -2,7 +2,6 @@ package org.orrery.storage.segment;
 
 import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.limit.HeapGuard;
 
 /**
  * Decoders that nobody uses at the moment, and blocks that lookups have decoded. A decoder is some
@@ -13,14 +12,13 @@ public final class DecoderPool {
   /** Enough for a few sessions that look rows up at the same time. */
   private static final int DECODERS_MAX = 8;
 
-  /** The share of the heap for a shard's decoded blocks. */
-  private static final int HEAP_DIVISOR = 48;
-
-  private static final long DECODED_BYTES_MAX = 128L << 20;
-
-  private final DecodedBlocks decoded =
-      new DecodedBlocks(Math.min(DECODED_BYTES_MAX, HeapGuard.divisibleBytes() / HEAP_DIVISOR));
+  private final DecodedBlocks decoded;
   private final ArrayBlockingQueue<BlockDecoder> idle = new ArrayBlockingQueue<>(DECODERS_MAX);
+
+  /** A pool whose look-ups keep their blocks in {@code decoded}. */
+  public DecoderPool(DecodedBlocks decoded) {
+    this.decoded = decoded;
+  }
 
   /** A decoder for one thread, which fails with {@code 53200} where the heap has no room. */
   public BlockDecoder take() {

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.orrery.storage.segment.DecodedBlocks;
 
 /**
  * The open segments of all shards of a node. When there are too many, idle segments are closed by
@@ -19,6 +20,7 @@ public final class OpenSegments {
   private final int max;
   private final long heapBytesMax;
 
+  private final DecodedBlocks decoded = new DecodedBlocks();
   private final ReentrantLock lock = new ReentrantLock();
 
   /** What sums of runs and pages have taken since all were forgotten. */
@@ -40,6 +42,11 @@ public final class OpenSegments {
   public OpenSegments(int max, long heapBytesMax) {
     this.max = max;
     this.heapBytesMax = heapBytesMax;
+  }
+
+  /** The blocks of these segments that look-ups have decoded. */
+  DecodedBlocks decoded() {
+    return decoded;
   }
 
   /** A segment was opened; the caller holds no lock. */

@@ -46,7 +46,7 @@ public final class SegmentFiles implements SegmentOpener {
   private final OpenSegments openSegments;
   private final Quarantine quarantine;
   private final SharedSync sync;
-  private final DecoderPool decoders = new DecoderPool();
+  private final DecoderPool decoders;
 
   /** Held while a file is repaired: the readers of one query meet its damage side by side. */
   private final ReentrantLock repairing = new ReentrantLock();
@@ -66,6 +66,7 @@ public final class SegmentFiles implements SegmentOpener {
     this.directory = directory;
     this.openSegments = openSegments;
     this.quarantine = quarantine;
+    this.decoders = new DecoderPool(openSegments.decoded());
     this.sync = new SharedSync(files, directory);
   }
 
