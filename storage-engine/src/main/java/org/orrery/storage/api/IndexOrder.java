@@ -11,14 +11,14 @@ import java.util.List;
  *     without a range is NULL
  * @param isDescending whether the greatest values come first, and NULLs before them
  * @param areNullsMoved whether NULLs of the first column that is not fixed come at the other end
- * @param isOneExpected whether the reader will probably stop after the first row
+ * @param rowsExpected after how many rows the reader will probably stop
  */
 public record IndexOrder(
     List<Integer> columnIds,
     int fixedCount,
     boolean isDescending,
     boolean areNullsMoved,
-    boolean isOneExpected) {
+    long rowsExpected) {
 
   public IndexOrder {
     columnIds = List.copyOf(columnIds);

@@ -34,7 +34,7 @@ final class IndexOrders {
   /** Positions in the schema of the columns that are NULL in all wanted rows. */
   private final List<Integer> nulls;
 
-  private final boolean isOneExpected;
+  private final long rowsNeeded;
 
   /**
    * An order.
@@ -49,7 +49,7 @@ final class IndexOrders {
 
   private IndexOrders(
       PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, ScanRequest request, long rowsNeeded) {
-    this.isOneExpected = rowsNeeded == 1;
+    this.rowsNeeded = rowsNeeded;
     this.sort = sort;
     this.types = sort.types();
     this.scan = scan;
@@ -133,11 +133,12 @@ final class IndexOrders {
       next++;
       keys = afterFixed(keys + 1);
     }
+    // Where the index lacks keys, one more row shows that no other has the last one's.
+    long rowsExpected = keys == sort.keys().size() && padded < 0 ? rowsNeeded : rowsNeeded + 1;
     return first == null
         ? null
         : new Match(
-            new IndexOrder(
-                index, fixed, first.isDescending(), isAgainstNulls(first), isOneExpected),
+            new IndexOrder(index, fixed, first.isDescending(), isAgainstNulls(first), rowsExpected),
             keys,
             values,
             padded);

@@ -15,6 +15,7 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.index.IndexPlace;
+import org.orrery.storage.chunk.index.WantedRows;
 
 /**
  * Rows of a {@link ChunkVersion} in the order of an index: sorted runs of all its containers,
@@ -44,8 +45,7 @@ public final class OrderedCursor implements ScanCursor {
     this.request = request;
     this.runs = runs;
     this.isDescending = order.isDescending();
-    // The second row shows that no other has the first one's keys.
-    this.rowsWanted = order.isOneExpected() ? 2 : BLOCK_ROWS_MIN;
+    this.rowsWanted = Math.clamp(order.rowsExpected(), 1, WantedRows.FEW);
     this.whole = new @Nullable Vector[request.columns().length];
     this.windows = IndexPlace.windows(request, order).iterator();
     this.heads =

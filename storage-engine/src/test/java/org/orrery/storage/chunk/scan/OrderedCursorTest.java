@@ -124,7 +124,7 @@ class OrderedCursorTest {
       Comparator<Row> ascending,
       ColumnRange... ranges) {
     ScanRequest request = Tables.request(snapshot, ranges);
-    var order = new IndexOrder(columnIds, fixed, isDescending, areNullsMoved, fixed % 2 == 0);
+    var order = new IndexOrder(columnIds, fixed, isDescending, areNullsMoved, 1 + 20 * fixed);
     List<Row> found = new ArrayList<>();
     try (ScanCursor cursor = Objects.requireNonNull(shard.chunk.cursor(request, order))) {
       Tables.drain(cursor).forEach(each -> found.add(each.row()));
