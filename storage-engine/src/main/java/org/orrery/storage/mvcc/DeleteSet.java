@@ -23,7 +23,7 @@ public final class DeleteSet {
 
   /**
    * Deltas of one row that a question about a row looks through before it asks {@link #merged}.
-   * Merging copies a bitmap of all deleted rows.
+   * Merging copies the parts of the bitmap that they touch.
    */
   private static final int UNMERGED_MAX = 256;
 
@@ -176,7 +176,7 @@ public final class DeleteSet {
       return all();
     }
     if (mergedCount > 1 && deltas[mergedCount - 1].newest <= readTimestamp) {
-      return new DeletedRows(merge(merged.clone(), mergedCount, readTimestamp));
+      return DeletedRows.union(merged, merge(mergedCount, readTimestamp));
     }
     DeletedRows only = null;
     int seen = 0;
@@ -186,13 +186,13 @@ public final class DeleteSet {
         seen++;
       }
     }
-    return seen < 2 ? only : new DeletedRows(merge(new RoaringBitmap(), 0, readTimestamp));
+    return seen < 2 ? only : new DeletedRows(merge(0, readTimestamp));
   }
 
   private DeletedRows all() {
     DeletedRows all = union;
     if (all == null) {
-      all = new DeletedRows(merge(merged.clone(), mergedCount, Long.MAX_VALUE));
+      all = DeletedRows.union(merged, merge(mergedCount, Long.MAX_VALUE));
       union = all;
     }
     return all;
@@ -209,8 +209,9 @@ public final class DeleteSet {
             || deltas[find(row, 0, mergedCount)].csn <= readTimestamp);
   }
 
-  /** Adds what a reader sees of the deltas from {@code first} on. */
-  private RoaringBitmap merge(RoaringBitmap target, int first, long readTimestamp) {
+  /** What a reader sees of the deltas from {@code first} on. */
+  private RoaringBitmap merge(int first, long readTimestamp) {
+    var target = new RoaringBitmap();
     for (int i = first; i < count; i++) {
       if (deltas[i].csn <= readTimestamp) {
         addTo(target, i);

@@ -2,6 +2,7 @@ package org.orrery.storage.mvcc;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.roaringbitmap.ContainerPointer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -21,6 +22,33 @@ public final class DeletedRows {
   /** {@code rows} is kept and must not change any more. */
   public DeletedRows(RoaringBitmap rows) {
     this.rows = rows;
+  }
+
+  /**
+   * The rows of two bitmaps, which must not change any more. The result shares the parts that only
+   * one has rows in, so adding a few rows to a large segment's costs next to nothing.
+   */
+  public static DeletedRows union(RoaringBitmap a, RoaringBitmap b) {
+    var all = new RoaringBitmap();
+    ContainerPointer left = a.getContainerPointer();
+    ContainerPointer right = b.getContainerPointer();
+    while (left.getContainer() != null || right.getContainer() != null) {
+      int order = keyOf(left) - keyOf(right);
+      if (order == 0) {
+        all.append(left.key(), left.getContainer().or(right.getContainer()));
+        left.advance();
+        right.advance();
+      } else {
+        ContainerPointer least = order < 0 ? left : right;
+        all.append(least.key(), least.getContainer());
+        least.advance();
+      }
+    }
+    return new DeletedRows(all);
+  }
+
+  private static int keyOf(ContainerPointer part) {
+    return part.getContainer() == null ? Integer.MAX_VALUE : part.key();
   }
 
   /** Their numbers. Not to be modified. */

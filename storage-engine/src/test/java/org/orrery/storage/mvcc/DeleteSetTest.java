@@ -34,6 +34,18 @@ class DeleteSetTest {
   }
 
   @Test
+  void laterDeletesLeaveWhatEarlierReadersSeeOfALargeSegment() {
+    DeleteSet earlier = DeleteSet.EMPTY.with(10, rows(1, 70_000)).with(20, rows(7_000_000));
+    RoaringBitmap seen = visible(earlier, 20);
+
+    DeleteSet later = earlier.with(30, rows(70_001, 200_000, 7_900_000));
+
+    assertThat(visible(later, 30))
+        .isEqualTo(rows(1, 70_000, 70_001, 200_000, 7_000_000, 7_900_000));
+    assertThat(visible(later, 20)).isEqualTo(seen).isEqualTo(rows(1, 70_000, 7_000_000));
+  }
+
+  @Test
   void singleRowsAreKnownThroughMergesAndFolds() {
     var random = new Random(1);
     var deletedAt = new long[6_000];

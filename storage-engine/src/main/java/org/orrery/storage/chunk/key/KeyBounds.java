@@ -120,10 +120,28 @@ abstract class KeyBounds {
     private final Vector minima;
     private final Vector maxima;
 
+    /** The blocks with the least and the greatest value; -1 when a bound is not known. */
+    private final int leastBlock;
+
+    private final int greatestBlock;
+
     private Others(Vector minima, Vector maxima, int blockCount, boolean isAscending) {
       super(blockCount, isAscending);
       this.minima = minima;
       this.maxima = maxima;
+      this.leastBlock = extreme(minima, blockCount, -1);
+      this.greatestBlock = extreme(maxima, blockCount, 1);
+    }
+
+    private static int extreme(Vector bounds, int blockCount, int sign) {
+      int best = 0;
+      for (int block = 0; block < blockCount; block++) {
+        if (bounds.isNull(block)) {
+          return -1;
+        }
+        best = sign * PlainOrder.compare(bounds, block, bounds, best) > 0 ? block : best;
+      }
+      return best;
     }
 
     static Others of(SealedRows rows, int columnId, PhysicalKind kind, int blockCount) {
@@ -147,7 +165,8 @@ abstract class KeyBounds {
 
     @Override
     boolean mayHold(Vector keys, int row) {
-      return true;
+      return (leastBlock < 0 || compareMin(leastBlock, keys, row) <= 0)
+          && (greatestBlock < 0 || compareMax(greatestBlock, keys, row) >= 0);
     }
 
     @Override

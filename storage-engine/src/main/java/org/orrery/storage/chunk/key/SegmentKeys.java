@@ -38,6 +38,9 @@ final class SegmentKeys implements AutoCloseable {
   /** Searching so many blocks costs about as much as asking an index. */
   private static final int VISITS_A_LOOKUP = 2;
 
+  /** Testing the bounds of so many blocks costs about as much too. */
+  private static final int BOUNDS_A_LOOKUP = 256;
+
   /** For so many keys a block's rows are hashed, unless they are sorted by the whole key. */
   private static final int VISITS_TO_HASH = 32;
 
@@ -150,9 +153,13 @@ final class SegmentKeys implements AutoCloseable {
    */
   void find(Vector[] keys, int[] positions, int count, Visitor visitor) {
     visitCount = 0;
+    boolean isIndexQuicker =
+        sortedColumn < 0 && blockCount > BOUNDS_A_LOOKUP && rows.indexes().by(columnIds) != null;
     for (int i = 0; i < count; i++) {
       int before = visitCount;
-      if (visitor.isWanted(i) && !addVisits(keys, positions[i], i, VISITS_A_LOOKUP)) {
+      if (visitor.isWanted(i)
+          && mayHold(keys, positions[i])
+          && (isIndexQuicker || !addVisits(keys, positions[i], i, VISITS_A_LOOKUP))) {
         visitCount = before;
         if (!lookUp(keys, positions[i], i, visitor)) {
           boolean _ = addVisits(keys, positions[i], i, blockCount);
@@ -229,9 +236,6 @@ final class SegmentKeys implements AutoCloseable {
 
   /** Notes the blocks that may hold a key; false when they are more than {@code most}. */
   private boolean addVisits(Vector[] keys, int row, int index, int most) {
-    if (!mayHold(keys, row)) {
-      return true;
-    }
     int end = visitCount + most;
     boolean isSorted = sortedColumn >= 0 && !keys[sortedColumn].isNull(row);
     KeyBounds sorted = isSorted ? bounds[sortedColumn] : null;

@@ -92,6 +92,10 @@ final class ChunkCursor implements ScanCursor {
     while (true) {
       if (source != null) {
         block = source.nextCandidate(block + 1);
+        if (block >= end + Stripes.BLOCKS) {
+          // Nobody need look at the stripes before the candidate.
+          int _ = stripes.takeUpTo(stripesBefore + block / Stripes.BLOCKS);
+        }
       }
       if (source == null || block >= end) {
         if (!nextStripe()) {

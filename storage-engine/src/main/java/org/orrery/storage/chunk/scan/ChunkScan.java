@@ -360,10 +360,7 @@ public final class ChunkScan {
     if (staged.isEmpty()) {
       return visible;
     }
-    if (visible != null) {
-      staged.or(visible.rows());
-    }
-    return new DeletedRows(staged);
+    return visible == null ? new DeletedRows(staged) : DeletedRows.union(visible.rows(), staged);
   }
 
   /** The rows among a few that are not deleted. No bitmaps are merged for them. */
