@@ -251,8 +251,8 @@ class DumpIT {
           ALTER TABLE wide ALTER at TYPE bigint;
           CREATE TABLE joined (id bigint);
           CREATE MATERIALIZED VIEW tens WITH (tsdb.continuous) AS
-            SELECT time_bucket(10, at), count(*) FROM wide JOIN joined ON id = at GROUP BY 1
-            WITH NO DATA;
+            SELECT time_bucket(10::int, at), count(*) FROM wide JOIN joined ON id = at
+            GROUP BY time_bucket(10, at) WITH NO DATA;
           SELECT create_hypertable('joined', 'id');
           CREATE TABLE needed (at int NOT NULL);
           SELECT create_hypertable('needed', 'at');

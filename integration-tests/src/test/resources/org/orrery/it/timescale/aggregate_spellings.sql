@@ -65,3 +65,26 @@ SELECT abs, count FROM spelled_bare;
 SELECT count(*) FROM pg_indexes WHERE indexname LIKE '%\_abs\_time\_bucket\_idx';
 --> (count int8)
 --> 2
+-- A cast to the type that the bucket has is none.
+CREATE MATERIALIZED VIEW spelled_idle WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t)::timestamptz AS day, count(*) FROM spelled GROUP BY 1;
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_idle" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+CREATE MATERIALIZED VIEW spelled_above WITH (timescaledb.continuous) AS SELECT time_bucket('1 week', day), sum(count) FROM spelled_idle GROUP BY time_bucket('1 week', day)::timestamptz;
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_above" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+SELECT sum FROM spelled_above;
+--> (sum numeric)
+--> 2
+CREATE MATERIALIZED VIEW spelled_date WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t)::date, count(*) FROM spelled GROUP BY 1;
+--> ERROR | 0A000 | continuous aggregate view must include a valid time bucket function
+-- A time that the function has to convert is not the hypertable's time.
+CREATE TABLE spelled_local (t timestamp NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 't');
+CREATE MATERIALIZED VIEW spelled_zone WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t, timezone => 'Asia/Tokyo'), count(*) FROM spelled_local GROUP BY 1;
+--> ERROR | 0A000 | time bucket function must reference the primary hypertable dimension column
+-- The rows are kept in a table, which has system columns.
+CREATE MATERIALIZED VIEW spelled_system WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t), min(k) AS xmin FROM spelled GROUP BY 1;
+--> ERROR | 42701 | column name "xmin" conflicts with a system column name
+ALTER MATERIALIZED VIEW spelled_idle RENAME count TO cmax;
+--> ERROR | 42701 | column name "cmax" conflicts with a system column name
+ALTER MATERIALIZED VIEW spelled_idle ADD xmax int GENERATED ALWAYS AS (max(k)) STORED;
+--> ERROR | 42701 | column name "xmax" conflicts with a system column name
+CREATE UNLOGGED MATERIALIZED VIEW spelled_unlogged WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t) FROM spelled GROUP BY 1;
+--> ERROR | 0A000 | materialized views cannot be unlogged

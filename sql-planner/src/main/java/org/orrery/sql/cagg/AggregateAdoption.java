@@ -56,9 +56,7 @@ public final class AggregateAdoption {
                     stored.apply(
                         AggregateSql.view(
                             query, table, id, names, bucket.name(), isMaterializedOnly))))
-            .put(
-                partial.with(
-                    partial.columns(), stored.apply(AggregateSql.partial(query, bucket.name()))))
+            .put(partial.with(partial.columns(), stored.apply(AggregateSql.partial(query, table))))
             .put(
                 new ContinuousAggregateEntry(
                     view.oid(),

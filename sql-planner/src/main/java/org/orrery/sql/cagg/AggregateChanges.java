@@ -24,6 +24,7 @@ import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.sql.timeseries.hypertable.TimeDimension;
@@ -242,6 +243,7 @@ public final class AggregateChanges {
     if (column == null || view.columns().stream().noneMatch(each -> each.name().equals(name))) {
       throw ColumnErrors.undefined(name);
     }
+    NewColumns.checkName(newName);
     if (table.column(newName) != null) {
       throw ColumnErrors.exists(newName, view.name());
     }

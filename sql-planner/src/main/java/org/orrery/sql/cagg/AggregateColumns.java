@@ -53,6 +53,7 @@ public final class AggregateColumns {
     }
     session.lock(ContinuousAggregate.of(session, view.oid()).table(), LockMode.ACCESS_EXCLUSIVE);
     ContinuousAggregate before = ContinuousAggregate.of(session, view.oid());
+    NewColumns.checkName(definition.name());
     if (before.table().column(definition.name()) != null) {
       throw ColumnErrors.exists(definition.name(), before.table().name());
     }
@@ -116,8 +117,8 @@ public final class AggregateColumns {
             .put(
                 with(
                     entry.partialViewOid(),
-                    AggregateSql.kept(query, table, bucket),
-                    AggregateSql.partial(query, bucket)))
+                    AggregateSql.kept(query, table),
+                    AggregateSql.partial(query, table)))
             .put(with(entry.directViewOid(), shown, Deparser.query(query.direct()))));
   }
 

@@ -192,6 +192,7 @@ public final class AggregateCreation {
     session.authorize(plan);
     TemporaryTables.refuse(session, plan);
     List<ColumnEntry> columns = NewColumns.of(create, plan);
+    columns.forEach(column -> NewColumns.checkName(column.name()));
     int bucket = query.bucketTarget();
     if (bucket >= 0) {
       columns.set(bucket, columns.get(bucket).withNotNull(true));
@@ -243,7 +244,7 @@ public final class AggregateCreation {
                     internal.oid(),
                     "_partial_view_" + id,
                     table.columns(),
-                    stored.apply(AggregateSql.partial(query, bucket.name()))))
+                    stored.apply(AggregateSql.partial(query, table))))
             .put(
                 view(
                     entry.directViewOid(),

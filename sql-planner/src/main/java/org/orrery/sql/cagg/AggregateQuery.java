@@ -3,10 +3,12 @@ package org.orrery.sql.cagg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
@@ -48,7 +50,7 @@ final class AggregateQuery {
    */
   AggregateQuery(SessionAccess session, SelectStatement query, int sourceOid) {
     this.session = session;
-    this.body = withDefaults(checked(query));
+    this.body = mapped(checked(query), AggregateQuery::withDefaults);
     this.sources = new AggregateSources(session, body.from(), sourceOid);
     this.query = qualified(query, body);
     List<Expression> groups = groups();
@@ -75,12 +77,16 @@ final class AggregateQuery {
    * for each column and constant, so that equal expressions have equal texts.
    */
   static AggregateQuery ofWritten(SessionAccess session, SelectStatement query) {
-    QueryBody.Select written = checked(query);
+    QueryBody.Select cast = checked(query);
+    UnaryOperator<Expression> uncast = each -> withoutIdleCast(session, each, cast);
+    QueryBody.Select written = mapped(cast, uncast);
+    List<SortItem> order =
+        query.orderBy().stream().map(each -> each.by(uncast.apply(each.expression()))).toList();
     var resolved =
         ofStored(
             session,
             session.searchPath(),
-            session.planner().storedQuery(query, session.planning()),
+            session.planner().storedQuery(select(written).orderedBy(order), session.planning()),
             0);
     Stream<Expression> keys =
         Objects.requireNonNull(written.groupBy()).elements().stream()
@@ -90,6 +96,31 @@ final class AggregateQuery {
       throw notOfTime();
     }
     return resolved;
+  }
+
+  /** A bucket without a cast to the type that it has already. */
+  private static Expression withoutIdleCast(
+      SessionAccess session, Expression expression, QueryBody.Select select) {
+    if (!(expression instanceof Expression.TypeCast(var bucket, var name, int position))
+        || !isBucket(bucket)
+        || !isOfColumn((Expression.FunctionCall) bucket)) {
+      return expression;
+    }
+    var alone =
+        new QueryBody.Select(
+            select.distinct(),
+            List.of(new TargetItem(bucket, null, position)),
+            null,
+            select.from(),
+            null,
+            null,
+            null,
+            select.windows(),
+            position);
+    SqlType type =
+        Objects.requireNonNull(session.plan(select(alone), List.of()).columns()).getFirst().type();
+    var target = session.planner().type(name, session.planning());
+    return target.type() == type && target.typmod() == Typmods.NONE ? bucket : expression;
   }
 
   /** Whether an expression is a bucket of a column that is cast to another type than the time's. */
@@ -105,7 +136,8 @@ final class AggregateQuery {
     return false;
   }
 
-  private static OrreryException notOfTime() {
+  /** {@code 0A000}: the buckets are of something else than the source's time. */
+  static OrreryException notOfTime() {
     return OrreryException.notSupported(
         "time bucket function must reference the primary hypertable dimension column");
   }
@@ -170,15 +202,14 @@ final class AggregateQuery {
     return body;
   }
 
-  /** The query with buckets that leave out what is given as NULL. */
-  private static QueryBody.Select withDefaults(QueryBody.Select select) {
+  /** The query with other expressions for its targets and groups. */
+  private static QueryBody.Select mapped(QueryBody.Select select, UnaryOperator<Expression> map) {
     QueryBody.GroupBy groupBy = Objects.requireNonNull(select.groupBy());
     return new QueryBody.Select(
         select.distinct(),
         select.targets().stream()
             .map(
-                each ->
-                    new TargetItem(withDefaults(each.expression()), each.alias(), each.position()))
+                each -> new TargetItem(map.apply(each.expression()), each.alias(), each.position()))
             .toList(),
         select.into(),
         select.from(),
@@ -189,7 +220,7 @@ final class AggregateQuery {
                 .map(
                     each ->
                         each instanceof GroupingElement.GroupingExpression(var group, int position)
-                            ? new GroupingElement.GroupingExpression(withDefaults(group), position)
+                            ? new GroupingElement.GroupingExpression(map.apply(group), position)
                             : each)
                 .toList(),
             groupBy.position()),
@@ -329,6 +360,11 @@ final class AggregateQuery {
         && call.name().getLast().equals(BUCKET);
   }
 
+  private static boolean isOfColumn(Expression.FunctionCall bucket) {
+    return timeArgument(bucket) < bucket.arguments().size()
+        && bucket.arguments().get(timeArgument(bucket)).value() instanceof Expression.ColumnRef;
+  }
+
   /** Which argument of the bucket function is the time. */
   private static int timeArgument(Expression.FunctionCall call) {
     for (int i = 0; i < call.arguments().size(); i++) {
@@ -378,6 +414,11 @@ final class AggregateQuery {
   /** The buckets that it groups by. */
   Buckets buckets() {
     return Buckets.of(session, bucketCall, timeArgument, timeColumn().type());
+  }
+
+  /** How many columns it shows. */
+  int width() {
+    return body.targets().size();
   }
 
   /** The target that gives the bucket; -1 when none does. */
@@ -465,14 +506,18 @@ final class AggregateQuery {
             select.having(),
             select.windows(),
             select.position());
+    return select(widened);
+  }
+
+  private static SelectStatement select(QueryBody.Select body) {
     return new SelectStatement(
-        null, widened, List.of(), null, false, null, List.of(), query.position());
+        null, body, List.of(), null, false, null, List.of(), body.position());
   }
 
   /**
    * The query over rows of some times.
    *
-   * @param bucketName name for the bucket when no target is it; null to leave it out
+   * @param bucketName name for the bucket as one more target; null for none
    * @param conditions on the time column, such as {@code >= $1}
    */
   SelectStatement over(@Nullable String bucketName, List<Condition> conditions) {
@@ -495,7 +540,7 @@ final class AggregateQuery {
             ? null
             : operands.size() == 1 ? operands.getFirst() : new Expression.And(operands, position);
     var targets = new ArrayList<>(body.targets());
-    if (bucketName != null && bucketTarget() < 0) {
+    if (bucketName != null) {
       targets.add(new TargetItem(bucketCall, bucketName, position));
     }
     return select(with(body, sources.qualified(false), where), targets);

@@ -322,8 +322,7 @@ public final class AggregateRefresh {
         statements.plan(
             AggregateSql.delete(session.catalog(), aggregate.table(), bucket, range), time, time),
         statements.plan(
-            AggregateSql.insert(
-                aggregate.qualifiedQuery(session), aggregate.table(), bucket, range),
+            AggregateSql.insert(aggregate.qualifiedQuery(session), aggregate.table(), range),
             time,
             time));
   }

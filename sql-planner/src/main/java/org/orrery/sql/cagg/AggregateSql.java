@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.BuiltinTypes;
@@ -137,17 +138,25 @@ final class AggregateSql {
   }
 
   /** The rows to keep, with the bucket even if the query does not show it. */
-  static String partial(AggregateQuery query, String bucket) {
-    return Deparser.query(query.over(bucket, List.of())).strip();
+  static String partial(AggregateQuery query, TableEntry table) {
+    return Deparser.query(query.over(hiddenBucket(query, table), List.of())).strip();
+  }
+
+  /**
+   * The name of the bucket's column if the view does not show it, else null. The table tells, not
+   * the query: a dump may spell a target like the bucket although its author did not.
+   */
+  private static @Nullable String hiddenBucket(AggregateQuery query, TableEntry table) {
+    return table.columns().size() > query.width() ? Tracking.timeColumn(table).name() : null;
   }
 
   /**
    * The table's columns in the order of {@link #partial}, where a bucket that is not shown is last.
    */
-  static List<ColumnEntry> kept(AggregateQuery query, TableEntry table, String bucket) {
-    boolean isHidden = query.bucketTarget() < 0;
+  static List<ColumnEntry> kept(AggregateQuery query, TableEntry table) {
+    String hidden = hiddenBucket(query, table);
     return table.columns().stream()
-        .sorted(Comparator.comparing(column -> isHidden && column.name().equals(bucket)))
+        .sorted(Comparator.comparing(column -> column.name().equals(hidden)))
         .toList();
   }
 
@@ -168,7 +177,7 @@ final class AggregateSql {
   }
 
   /** Computes the rows of a range and keeps them. */
-  static String insert(AggregateQuery query, TableEntry table, String bucket, Window range) {
+  static String insert(AggregateQuery query, TableEntry table, Window range) {
     var conditions = new ArrayList<AggregateQuery.Condition>();
     if (range.hasStart()) {
       conditions.add(new AggregateQuery.Condition(">=", expression("$1")));
@@ -177,7 +186,7 @@ final class AggregateSql {
       conditions.add(new AggregateQuery.Condition("<", expression("$2")));
     }
     String columns =
-        kept(query, table, bucket).stream()
+        kept(query, table).stream()
             .map(ColumnEntry::name)
             .map(Deparser::identifier)
             .collect(Collectors.joining(", "));
@@ -186,7 +195,7 @@ final class AggregateSql {
         + " ("
         + columns
         + ") "
-        + Deparser.query(query.over(bucket, conditions));
+        + Deparser.query(query.over(hiddenBucket(query, table), conditions));
   }
 
   /** The last bucket that has rows. */

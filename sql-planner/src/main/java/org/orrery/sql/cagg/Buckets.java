@@ -190,8 +190,12 @@ final class Buckets {
     return function.name().equals("time_bucket") && function.schema().equals("public");
   }
 
-  /** Throws what {@code time_bucket} would of any time: that there are no buckets of its width. */
+  /** Refuses buckets of converted times, and widths that no bucket can have. */
   void check() {
+    if (call.type() != time && !time.isInteger()) {
+      // Limits of buckets would not be limits of the source's times.
+      throw AggregateQuery.notOfTime();
+    }
     if (width.months() != 0 && (width.days() != 0 || width.micros() != 0)) {
       throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "invalid interval specified")
           .withHint("Use either months or days and hours, but not months, days and hours together");

@@ -57,14 +57,14 @@ public final class MaterializedViewCommands {
 
   /** Runs the statement with another's way to put the query's rows into the new view. */
   public String create(CreateTableAs create, ToLongBiFunction<TableEntry, PhysicalPlan> filling) {
+    if (create.persistence() == Persistence.UNLOGGED) {
+      throw OrreryException.notSupported("materialized views cannot be unlogged");
+    }
     if (AggregateCreation.isAskedFor(create.options())) {
       return new AggregateCreation(session).create(create);
     }
     if (!(create.query() instanceof SelectStatement query)) {
       throw create.unsupported(CREATE_TAG + " of this query");
-    }
-    if (create.persistence() == Persistence.UNLOGGED) {
-      throw OrreryException.notSupported("materialized views cannot be unlogged");
     }
     SchemaEntry schema = TemporaryTables.lastingSchema(session, create.name());
     if (Names.isThere(session, schema.oid(), create.name().name(), create.ifNotExists())) {
