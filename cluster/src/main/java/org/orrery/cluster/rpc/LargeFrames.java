@@ -4,20 +4,24 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 
 /**
- * Asks the node that answers for larger frames than HTTP/2's 16 KiB; gRPC has no option for that. A
- * new node would otherwise spend much of a copy on compiling the code for frames. Event loop.
+ * Asks the other end of a connection for larger frames than HTTP/2's 16 KiB; gRPC has no option for
+ * that. The journal, rows and copies of files would else cost more by their frames than by their
+ * bytes. Event loop.
  */
 final class LargeFrames extends ChannelInboundHandlerAdapter {
+
   private static final int FRAME_BYTES = 256 << 10;
 
-  /** For the answering end: a frame is no larger than the room below the high mark. */
-  static final WriteBufferWaterMark WRITE_BUFFER =
+  /** A frame is no larger than the room below the high mark. */
+  private static final WriteBufferWaterMark WRITE_BUFFER =
       new WriteBufferWaterMark(FRAME_BYTES, 2 * FRAME_BYTES);
 
   private LargeFrames() {}
@@ -25,11 +29,31 @@ final class LargeFrames extends ChannelInboundHandlerAdapter {
   /** A socket for calls to another node. */
   static Channel newChannel() {
     var channel = new NioSocketChannel();
+    prepare(channel);
+    return channel;
+  }
+
+  /** A port for calls from other nodes. */
+  static ServerChannel newPort() {
+    var port = new NioServerSocketChannel();
+    port.pipeline()
+        .addLast(
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void channelRead(ChannelHandlerContext context, Object accepted) {
+                prepare((Channel) accepted);
+                context.fireChannelRead(accepted);
+              }
+            });
+    return port;
+  }
+
+  private static void prepare(Channel channel) {
     channel
         .config()
-        .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2 << 10, 4 * FRAME_BYTES));
+        .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2 << 10, 4 * FRAME_BYTES))
+        .setWriteBufferWaterMark(WRITE_BUFFER);
     channel.pipeline().addLast(new LargeFrames());
-    return channel;
   }
 
   /** gRPC adds its handler, which sends the first settings, once TLS has begun. */

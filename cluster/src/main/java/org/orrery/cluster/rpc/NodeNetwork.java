@@ -16,7 +16,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -100,9 +99,8 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
                   address, tls == null ? InsecureServerCredentials.create() : tls.forServer())
               .bossEventLoopGroup(loops)
               .workerEventLoopGroup(loops)
-              .channelType(NioServerSocketChannel.class)
+              .channelFactory(LargeFrames::newPort)
               .withOption(ChannelOption.SO_REUSEADDR, true)
-              .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, LargeFrames.WRITE_BUFFER)
               .directExecutor()
               .maxInboundMessageSize(NodeChannels.MESSAGE_BYTES_MAX)
               .flowControlWindow(NodeChannels.WINDOW_BYTES)

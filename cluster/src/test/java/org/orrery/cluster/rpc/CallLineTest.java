@@ -87,6 +87,17 @@ class CallLineTest implements NodeNetwork.Host {
   }
 
   @Test
+  void requestsOfManyLargeFramesArrive() throws IOException {
+    try (NodeCalls.Line line = network.line(self, Service.READ_FILE)) {
+      for (byte each = 0; each < 3; each++) {
+        var request = new byte[3 * ANSWER_BYTES];
+        request[0] = each;
+        assertThat(NodeCalls.await(line.call(request))).startsWith(each);
+      }
+    }
+  }
+
+  @Test
   void aRefusalFailsAllLaterRequests() throws IOException {
     try (NodeCalls.Line line = network.line(self, Service.READ_FILE)) {
       CompletableFuture<byte[]> before = line.call(new byte[] {1});

@@ -22,6 +22,7 @@ import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.RaftNode;
 import org.orrery.cluster.raft.RaftView;
 import org.orrery.cluster.replica.ClusterMember;
+import org.orrery.cluster.replica.KeptLines;
 import org.orrery.cluster.replica.NodeCalls;
 import org.orrery.cluster.replica.NodeDescription;
 import org.orrery.cluster.replica.NodeDescription.Standing;
@@ -90,7 +91,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     network.serve(NodeCalls.Service.WRITE_SEGMENT, workshop);
     this.followers =
         new NodeWorkshops(
-            (peer, request) -> network.call(peer, NodeCalls.Service.WRITE_SEGMENT, request),
+            new KeptLines(network, NodeCalls.Service.WRITE_SEGMENT)::call,
             this::statuses,
             chunkId -> Objects.requireNonNull(member).keeping().keepers(chunkId),
             this::isShortOfProcessors,
