@@ -55,6 +55,7 @@ final class BulkWrites {
 
   private final Deque<Running> running = new ArrayDeque<>();
   private long writeCount;
+  private boolean isLarge;
 
   BulkWrites(BulkContext context, Owner owner) {
     this.context = context;
@@ -69,6 +70,11 @@ final class BulkWrites {
   /** Whether rows of a chunk are held. */
   boolean holds(long chunkId) {
     return loads.containsKey(chunkId);
+  }
+
+  /** Whether the statement has had enough rows for a segment, so that its next rows will too. */
+  boolean isLarge() {
+    return isLarge;
   }
 
   /** A chunk whose rows are held although no more seem to come; null for none. */
@@ -92,6 +98,7 @@ final class BulkWrites {
     loads.put(chunkId, load);
     load.rows.add(write);
     load.lastWrite = ++writeCount;
+    isLarge |= context.isWorthASegment(load.rows.decodedBytes(), load.rows.bytes());
     context.memory().add(write.rows().length);
     // Segments in the making free their memory first. If the few rows that are held went to the log
     // instead, all later rows of their chunks would have to follow them there.
@@ -176,6 +183,7 @@ final class BulkWrites {
 
   /** Hands all rows over to their chunks. */
   void finish() {
+    isLarge = false;
     List.copyOf(loads.keySet()).forEach(this::release);
     while (!running.isEmpty()) {
       publishOldest();
@@ -184,6 +192,7 @@ final class BulkWrites {
 
   /** Drops the rows that no chunk has yet. */
   void clear() {
+    isLarge = false;
     loads.values().forEach(load -> free(load.rows));
     loads.clear();
     for (Running each : running) {

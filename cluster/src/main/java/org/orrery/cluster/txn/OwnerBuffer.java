@@ -77,6 +77,11 @@ final class OwnerBuffer {
     return decodedBytes;
   }
 
+  /** The rows of this entry are likely to skip the log. */
+  void beQuick() {
+    writer.beQuick();
+  }
+
   /** Adds rows; {@code full} gets what has to go first. */
   void add(Batch rows, Consumer<OwnerWrite> full) {
     long decoded = BatchEntryCodec.sizeMax(rows);

@@ -71,6 +71,9 @@ final class WriteBuffers {
       buffer = new OwnerBuffer(place, schema, areSuccessors, context.writers());
       buffers.put(chunkId, buffer);
     }
+    if (bulk != null && bulk.isLarge() && bulk.holds(chunkId)) {
+      buffer.beQuick();
+    }
     bytes -= buffer.size();
     try {
       buffer.add(rows, write -> bulk().add(write));

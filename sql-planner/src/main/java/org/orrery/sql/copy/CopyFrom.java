@@ -105,7 +105,8 @@ final class CopyFrom {
             || !plan.traits().volatileRoutines().isEmpty()
             || !target.checks().isEmpty()
             || !columns.stream().map(CopyColumn::name).toList().containsAll(required);
-    return new PackingRecipe(options, settings, columns, required, showsRows);
+    boolean isLogged = keepsValues() && !target.schema().uniqueKeys().isEmpty();
+    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged);
   }
 
   /** Whether no trigger has a say in the rows. */

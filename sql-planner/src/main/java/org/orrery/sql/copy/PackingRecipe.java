@@ -17,23 +17,26 @@ import org.orrery.sql.packing.Packing;
  * All that another node needs to parse the data of a COPY as its session would.
  *
  * <pre>
- * recipe   u8 format (1), options, settings of {@link Packing}, u8 shows rows, i32 n, n × column
+ * recipe   u8 format (2), options, settings of {@link Packing}, u8 shows rows, u8 is logged,
+ *          i32 n, n × column
  * options  text format, u8 delimiter, text null, text header, u8 quote, u8 escape
  * column   text name, i32 type, i32 typmod, u8 required, u8 force not null, u8 force null
  * </pre>
  *
  * @param required the names of the columns that take no NULL
  * @param showsRows whether the session may refuse a row for another reason, and then shows its text
+ * @param isLogged whether the log takes the packed columns as they are, however many rows come
  */
 record PackingRecipe(
     CopyOptions options,
     FormatSettings settings,
     List<CopyColumn> columns,
     Set<String> required,
-    boolean showsRows) {
+    boolean showsRows,
+    boolean isLogged) {
 
   /** The format's version, for recipes and {@link PackedRows}. */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   /** The recipe's bytes; null when only the session can read the data. */
   byte @Nullable [] encode() {
@@ -51,6 +54,7 @@ record PackingRecipe(
     sink.writeByte(options.escape());
     Packing.write(settings, sink);
     Wire.writeFlag(showsRows, sink);
+    Wire.writeFlag(isLogged, sink);
     sink.writeInt(columns.size());
     for (CopyColumn column : columns) {
       Wire.writeText(column.name(), sink);
@@ -86,6 +90,7 @@ record PackingRecipe(
       return null;
     }
     boolean showsRows = source.get() != 0;
+    boolean isLogged = source.get() != 0;
     var columns = new ArrayList<CopyColumn>();
     var required = new HashSet<String>();
     for (int left = source.getInt(); left > 0; left--) {
@@ -98,7 +103,7 @@ record PackingRecipe(
         }
       }
     }
-    return new PackingRecipe(options, settings, columns, required, showsRows);
+    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged);
   }
 
   /** Whether the session may refuse any row of the batch that the columns hold. */

@@ -25,6 +25,9 @@ public final class RowPacker implements CopyPacker {
   /** A batch is in the heap so many times on its way: as text, as columns, and packed. */
   private static final int COPIES = 6;
 
+  /** After so much text a COPY is large enough for its rows to skip the log. */
+  private static final long QUICK_BYTES_MIN = 8L << 20;
+
   private final LongConsumer counter;
 
   /**
@@ -45,12 +48,17 @@ public final class RowPacker implements CopyPacker {
     var input = new BoundedInput(data);
     CopyReader reader = CopyReader.of("", known.columns(), input, known.options());
     var blocks = new ColumnBlocks.Writer();
+    long packedBytes = 0;
     for (byte[] batch = next(reader, known, blocks);
         batch != null;
         batch = next(reader, known, blocks)) {
       batches.accept(batch);
       counter.accept(reader.rowCount);
+      packedBytes += input.bytes;
       input.bytes = 0;
+      if (packedBytes >= QUICK_BYTES_MIN && !known.isLogged()) {
+        blocks.beQuick();
+      }
     }
     return reader.buffer.kept();
   }

@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
@@ -134,6 +136,23 @@ class CopyPackingTest {
     for (int length = 0; length <= data.length; length++) {
       copy("t", "(HEADER)", Arrays.copyOf(data, length), Integer.MAX_VALUE);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLongCopyIsPackedQuicklyUnlessAKeySendsItThroughTheLog(boolean hasKey) {
+    both("CREATE TABLE w (name text" + (hasKey ? " UNIQUE" : "") + ", filler char(1))");
+    var sizes = new ArrayList<Integer>();
+    network =
+        batch -> {
+          sizes.add(batch.length);
+          return batch;
+        };
+
+    copy("w", "", rows(4 * 1024, "host_1%04d\t" + " ".repeat(2800) + "\n"));
+
+    assertThat(sizes).hasSize(4);
+    assertThat(sizes.getLast() > 2 * sizes.getFirst()).isEqualTo(!hasKey);
   }
 
   @Test

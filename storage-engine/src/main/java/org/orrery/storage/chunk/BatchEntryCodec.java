@@ -104,6 +104,7 @@ public final class BatchEntryCodec {
     public void begin(TableSchema schema) {
       Invariant.check(schema.columns().size() <= COLUMNS_MAX, "too many columns for the log");
       body.reset();
+      encoder.setQuick(false);
       rowCount = 0;
       columns = schema.columns();
       gathered = new @Nullable Vector[schema.columns().size()];
@@ -114,6 +115,11 @@ public final class BatchEntryCodec {
         body.putVarint(column.columnId());
         body.putByte(column.kind().code());
       }
+    }
+
+    /** The rest of this body will not reach the log, so its size matters little. */
+    public void beQuick() {
+      encoder.setQuick(true);
     }
 
     /** Adds the selected rows of a batch whose columns are the schema's. */

@@ -39,6 +39,9 @@ final class BytesEncoder {
   /** Frames of fewer bytes are not worth their header. */
   private static final int ZSTD_BYTES_MIN = 64;
 
+  /** Values of this length on average are compressed even in a quick block. */
+  private static final int QUICK_ZSTD_VALUE_BYTES_MIN = 16;
+
   /** A dictionary this many times smaller than the values wins without trying zstd. */
   private static final int DICT_GAIN = 4;
 
@@ -68,9 +71,18 @@ final class BytesEncoder {
     this.integers = integers;
   }
 
-  /** Appends rows [from, from + rows) of {@code vector}, at least one of which is not NULL. */
+  /**
+   * Appends rows [from, from + rows) of {@code vector}, at least one of which is not NULL.
+   *
+   * @param isQuick see {@link ColumnEncoder#setQuick}
+   */
   BlockCodec encode(
-      BytesVector vector, int from, int rows, long @Nullable [] nulls, EncodeBuffer target) {
+      BytesVector vector,
+      int from,
+      int rows,
+      long @Nullable [] nulls,
+      boolean isQuick,
+      EncodeBuffer target) {
     long total = takeLengths(vector, from, rows, nulls);
     if (total > BlockLimits.BLOCK_BYTES_MAX) {
       throw OrreryException.of(
@@ -97,7 +109,9 @@ final class BytesEncoder {
       }
     }
     int plainStart = target.size();
-    BlockCodec codec = writePlain(vector, from, rows, nulls, (int) total, target);
+    boolean triesZstd =
+        total >= ZSTD_BYTES_MIN && !(isQuick && total < (long) QUICK_ZSTD_VALUE_BYTES_MIN * rows);
+    BlockCodec codec = writePlain(vector, from, rows, nulls, (int) total, triesZstd, target);
     int plainBytes = target.size() - plainStart;
     if (dictionaryBytes <= plainBytes) {
       target.truncate(plainStart);
@@ -262,6 +276,7 @@ final class BytesEncoder {
       int rows,
       long @Nullable [] nulls,
       int total,
+      boolean triesZstd,
       EncodeBuffer target) {
     if (total >= 2 * FRAME_BYTES || (total >= StringFrame.BYTES_MIN && hasLongValue(rows))) {
       writeFrames(vector, from, rows, nulls, target);
@@ -269,7 +284,7 @@ final class BytesEncoder {
     }
     gather(vector, from, 0, rows, nulls, total);
     int start = target.size();
-    if (total >= ZSTD_BYTES_MIN) {
+    if (triesZstd) {
       target.putByte(ZSTD);
       integers.encode(lengths, rows, target);
       target.putVarint(total);

@@ -125,6 +125,14 @@ final class CodecChooser {
     }
   }
 
+  /** Chooses CONST or FOR, and looks for no narrower window unless a sample suggests one. */
+  void chooseQuickly(long[] values, int count) {
+    Extent extent = Extent.of(values, 0, count);
+    min = extent.min();
+    codec = min == extent.max() ? IntegerCodec.CONST : IntegerCodec.FOR;
+    plain.choose(values, 0, count, extent, -1);
+  }
+
   private void chooseDifferences(long[] values, int count, int bytesMax) {
     subtractNeighbours(values, count, deltas);
     differences.choose(deltas, 1, count, Extent.of(deltas, 1, count), bytesMax);

@@ -70,6 +70,16 @@ public final class ColumnEncoder {
   private final double[] doubles = new double[BlockLimits.BLOCK_ROWS_MAX];
   private int decimalExponent = Decimalizer.NOT_DECIMAL;
   private boolean hasMantissas;
+  private boolean isQuick;
+
+  /**
+   * Says whether the next blocks only travel to another node, and are not stored. Such blocks do
+   * without the steps that cost more than the bytes they save: compressing short strings, and
+   * looking for a trend in decimals.
+   */
+  public void setQuick(boolean isWanted) {
+    isQuick = isWanted;
+  }
 
   /**
    * Appends rows {@code [from, from + rows)} of a vector to {@code target}.
@@ -100,7 +110,7 @@ public final class ColumnEncoder {
     return switch (vector) {
       case LongVector v -> encodeLongs(v.values(), from, rows, present, target);
       case DoubleVector v -> encodeDoubles(v.values(), from, rows, present, target);
-      case BytesVector v -> bytes.encode(v, from, rows, present, target);
+      case BytesVector v -> bytes.encode(v, from, rows, present, isQuick, target);
       case NumericVector v -> encodeNumerics(v, from, rows, present, target);
       case IntervalVector v -> encodeIntervals(v, from, rows, present, target);
     };
@@ -215,7 +225,11 @@ public final class ColumnEncoder {
   private BlockCodec encodeDecimals(int exponent, int rows, EncodeBuffer target) {
     target.putByte(DOUBLE_DECIMAL);
     target.putByte(exponent);
-    BlockCodec codec = BlockCodec.of(integers.encode(longs, rows, target));
+    BlockCodec codec =
+        BlockCodec.of(
+            isQuick
+                ? integers.encodeQuickly(longs, rows, target)
+                : integers.encode(longs, rows, target));
     int exceptions = decimalizer.exceptionCount();
     int[] positions = decimalizer.exceptionPositions();
     target.putVarint(exceptions);

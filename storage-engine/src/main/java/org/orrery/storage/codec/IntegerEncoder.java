@@ -35,6 +35,16 @@ final class IntegerEncoder {
   /** Appends {@code values[0..count)} in the smallest codec and returns it. */
   IntegerCodec encode(long[] values, int count, EncodeBuffer target) {
     chooser.choose(values, count);
+    return writeChosen(values, count, target);
+  }
+
+  /** As {@link #encode}, in the codec that is quickest to find. */
+  IntegerCodec encodeQuickly(long[] values, int count, EncodeBuffer target) {
+    chooser.chooseQuickly(values, count);
+    return writeChosen(values, count, target);
+  }
+
+  private IntegerCodec writeChosen(long[] values, int count, EncodeBuffer target) {
     IntegerCodec codec = chooser.codec();
     target.putByte(codec.code());
     switch (codec) {

@@ -18,6 +18,11 @@ public final class ColumnBlocks {
     private final ColumnEncoder encoder = new ColumnEncoder();
     private final EncodeBuffer block = new EncodeBuffer(1 << 12);
 
+    /** The next columns will not reach the log, so their size matters little. */
+    public void beQuick() {
+      encoder.setQuick(true);
+    }
+
     /** Appends a vector's first rows, 1 to 1,024. */
     public void write(Vector column, int rowCount, ByteSink target) {
       block.reset();

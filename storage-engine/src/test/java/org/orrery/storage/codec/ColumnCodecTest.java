@@ -35,8 +35,15 @@ class ColumnCodecTest {
   private final ColumnDecoder decoder = new ColumnDecoder();
   private final EncodeBuffer buffer = new EncodeBuffer(64);
 
-  /** Encodes rows [from, from + rows) behind some other bytes, decodes and compares every bit. */
+  /** Checks a quick block, and then one that is to be stored. */
   private BlockCodec roundTrip(Vector vector, int from, int rows) {
+    var _ = roundTrip(vector, from, rows, true);
+    return roundTrip(vector, from, rows, false);
+  }
+
+  /** Encodes rows [from, from + rows) behind some other bytes, decodes and compares every bit. */
+  private BlockCodec roundTrip(Vector vector, int from, int rows, boolean isQuick) {
+    encoder.setQuick(isQuick);
     buffer.reset();
     buffer.putLong(-1);
     BlockCodec codec = encoder.encode(vector, from, rows, buffer);
@@ -349,6 +356,16 @@ class ColumnCodecTest {
     assertThat(roundTrip(strings(1024, i -> utf8("/path/of/request/" + i)), 0, 1024))
         .isEqualTo(BlockCodec.ZSTD);
     assertThat(roundTrip(strings(1024, _ -> randomBytes(16)), 0, 1024)).isEqualTo(BlockCodec.RAW);
+  }
+
+  @Test
+  void aQuickBlockCompressesOnlyLongStrings() {
+    Vector names = strings(1024, i -> utf8("host_" + i));
+    Vector paths = strings(1024, i -> utf8("/path/of/request/" + i));
+
+    assertThat(roundTrip(names, 0, 1024, false)).isEqualTo(BlockCodec.ZSTD);
+    assertThat(roundTrip(names, 0, 1024, true)).isEqualTo(BlockCodec.RAW);
+    assertThat(roundTrip(paths, 0, 1024, true)).isEqualTo(BlockCodec.ZSTD);
   }
 
   @Test
