@@ -63,3 +63,52 @@ SELECT md5(string_agg(v::text, ' ')) FROM (SELECT (ARRAY[g % 3 - 1, nullif(g % 5
   UNION ALL VALUES ('{{1,2}}'::int[]), ('{{1},{2}}'), ('{1,2}'), ('[0:1]={1,2}'), ('[-1:0]={1,2}'), (NULL) ORDER BY 1) arrays (v);
 --> (md5 text)
 --> ceea95b59dfdbe9d4655865b814029a2
+
+-- Many branches: a list of texts, and ranges that overlap.
+CREATE TABLE things (id int PRIMARY KEY, kind varchar(9), name text, owner bigint);
+INSERT INTO things SELECT g, 'k' || g % 40, CASE WHEN g % 1000 > 0 THEN (ARRAY['a', 'B'])[1 + g % 2] || g % 3000 END, g * 7 % 3100 FROM generate_series(1, 6100) g;
+--> 6100 rows
+SELECT count(*), sum(id) FROM things WHERE (kind = 'k1' AND id < 50) OR (kind = 'k2' AND id < 90) OR (kind = 'k3' AND id > 6000) OR (kind = NULL AND id > 0) OR (kind = 'k5' AND id < 9)
+  OR (kind = 'k6' AND id < 9) OR (kind = 'k7' AND id < 9) OR (kind = 'k8' AND id < 9) OR (kind = 'k1' AND id < 200);
+--> (count int8, sum int8)
+--> 15 | 18686
+SELECT count(*), sum(id) FROM things WHERE id BETWEEN 1 AND 5 OR id BETWEEN 4 AND 9 OR id = 5 OR id BETWEEN 100 AND 101 OR id BETWEEN 200 AND NULL OR id BETWEEN 300 AND 301
+  OR id BETWEEN 400 AND 401 OR id BETWEEN 500 AND 501 OR id BETWEEN 6099 AND 7000;
+--> (count int8, sum int8)
+--> 19 | 14848
+
+-- The first rows of a join in the order of an index on an expression.
+CREATE INDEX ON things (lower(name));
+CREATE INDEX ON things ((-id)) WHERE owner > 100;
+SELECT t.id, p.b FROM things t JOIN pairs p ON p.a = t.owner ORDER BY lower(t.name), 1, 2 LIMIT 5;
+--> (id int4, b int2)
+--> 10 | 0
+--> 10 | 1
+--> 3010 | 0
+--> 3010 | 1
+--> 6010 | 0
+SELECT t.id, p.b FROM things t LEFT JOIN pairs p ON p.a = t.owner ORDER BY lower(t.name) DESC, 1, 2 LIMIT 3;
+--> (id int4, b int2)
+--> 1000 | 0
+--> 1000 | 1
+--> 2000 | 0
+SELECT t.id, p.b FROM things t JOIN pairs p ON p.a = t.owner AND p.b = 1 ORDER BY lower(t.name) DESC NULLS LAST, 1 LIMIT 3;
+--> (id int4, b int2)
+--> 999 | 1
+--> 3999 | 1
+--> 997 | 1
+SELECT t.id, p.a FROM pairs p LEFT JOIN things t ON p.a = t.id AND t.id > 9 ORDER BY lower(t.name) NULLS FIRST, 2, 1 LIMIT 3;
+--> (id int4, a int8)
+--> NULL | 0
+--> NULL | 0
+--> NULL | 1
+SELECT t.id, u.id FROM things t JOIN things u ON u.id = t.owner WHERE t.owner > 100 ORDER BY -t.id, lower(u.name) LIMIT 3;
+--> (id int4, id int4)
+--> 6100 | 2400
+--> 6099 | 2393
+--> 6098 | 2386
+SELECT t.id, u.id FROM things t JOIN things u ON u.id = t.owner ORDER BY lower(u.name), 1 LIMIT 3;
+--> (id int4, id int4)
+--> 430 | 3010
+--> 1330 | 10
+--> 3530 | 3010

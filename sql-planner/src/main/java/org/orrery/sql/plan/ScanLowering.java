@@ -52,6 +52,9 @@ final class ScanLowering {
   /** A smaller table is read once rather than looked up for each branch of an OR. */
   private static final int BRANCHED_ROWS_MIN = 4_000;
 
+  /** Each branch also tests the branches before it, which costs as much as reading so many rows. */
+  private static final int ROWS_A_PAIR_OF_BRANCHES = 60;
+
   private final PlanContext context;
 
   ScanLowering(PlanContext context) {
@@ -175,7 +178,9 @@ final class ScanLowering {
           : new PhysicalPlan.Filter(bounded, condition);
     }
     PhysicalPlan byBranches = byBranches(scan, condition);
-    return byBranches == null ? bounded : byBranches;
+    return byBranches == null
+        ? bounded.withFilter(withLists(scan, Objects.requireNonNull(bounded.filter())))
+        : byBranches;
   }
 
   /** A condition with subqueries gives bounds, and stays out of the filter. */
@@ -276,8 +281,9 @@ final class ScanLowering {
     List<Expr> conjuncts = Exprs.conjuncts(condition);
     for (Expr conjunct : conjuncts) {
       if (!(conjunct instanceof Expr.Or(List<Expr> branches))
-          || branches.size() > BranchBounds.BRANCHES_MAX
-          || context.rowsOf(scan.table().tableOid()) < BRANCHED_ROWS_MIN
+          || context.rowsOf(scan.table().tableOid())
+              < Math.max(BRANCHED_ROWS_MIN, ROWS_A_PAIR_OF_BRANCHES * Math.pow(branches.size(), 2))
+          || (branches.size() > BranchBounds.BRANCHES_MAX && isListed(scan, conjunct))
           || !Plans.isRepeatable(new PhysicalPlan.Filter(scan, condition))) {
         continue;
       }
@@ -296,6 +302,45 @@ final class ScanLowering {
       }
     }
     return null;
+  }
+
+  /** Whether all branches of an OR give a value to a column that leads an index. */
+  private boolean isListed(PhysicalPlan.TableScan scan, Expr or) {
+    PhysicalPlan.TableScan bounded = bounded(scan, or);
+    return bounded.bounds().subList(scan.bounds().size(), bounded.bounds().size()).stream()
+        .anyMatch(
+            each ->
+                each.comparison() == Comparison.ANY
+                    && bounded.indexes().byFirstColumn().containsKey(each.column()));
+  }
+
+  /** A condition that first tests the lists which its long ORs imply, at one step for each row. */
+  private Expr withLists(PhysicalPlan.TableScan scan, Expr condition) {
+    var conjuncts = new ArrayList<Expr>();
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      var bounds = new ArrayList<Bound>();
+      if (conjunct instanceof Expr.Or(List<Expr> branches)
+          && branches.size() > BranchBounds.BRANCHES_MAX) {
+        new ConditionBounds(context, scan.columns(), ScanIndexes.NONE).addBounds(conjunct, bounds);
+      }
+      for (Bound list : bounds) {
+        int column = scan.columns().indexOf(list.column());
+        SqlType type = scan.columnTypes().get(column);
+        SqlType element = Objects.requireNonNull(list.value().type().element());
+        if (!type.isDefined() && ScanOrder.isKept(type) && ScanOrder.isSame(type, element)) {
+          conjuncts.add(
+              new Expr.Quantified(
+                  new Expr.Input(column, type),
+                  list.value(),
+                  context.comparison("=", type, element),
+                  false));
+        }
+      }
+      conjuncts.add(conjunct);
+    }
+    return conjuncts.size() == Exprs.conjuncts(condition).size()
+        ? condition
+        : new Expr.And(conjuncts);
   }
 
   private boolean isLookup(PhysicalPlan.TableScan scan) {

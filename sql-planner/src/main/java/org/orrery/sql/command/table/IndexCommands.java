@@ -4,18 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.data.PhysicalKind;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
-import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
@@ -29,9 +24,6 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.object.StorageParameters;
-import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.sql.function.collation.SortKeys;
-import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.Constraint;
 import org.orrery.sql.parser.ast.DdlStatement.CreateIndex;
@@ -41,7 +33,6 @@ import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.ChunkLayout;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
@@ -118,14 +109,11 @@ public final class IndexCommands {
       throw session.notAlone("CREATE INDEX CONCURRENTLY");
     }
     checkOptions(create, isBlock);
-    // Keys that are computed are put beside the rows.
-    boolean mayRewrite =
-        (create.unique() && create.where() != null)
-            || create.elements().stream().anyMatch(each -> each.expression() != null);
-    LockMode mode = mayRewrite ? LockMode.ACCESS_EXCLUSIVE : LockMode.SHARE;
     Relation indexed = Names.relation(session, create.table());
     session.permissions().requireOwner(indexed);
     requireRows(indexed);
+    boolean mayRewrite = new KeptKeys(session).mayRewrite(create, indexed);
+    LockMode mode = mayRewrite ? LockMode.ACCESS_EXCLUSIVE : LockMode.SHARE;
     ChunkRelation chunk =
         indexed instanceof ChunkRelation
             ? new ChunkCommands(session).locked(create.table(), LockMode.SHARE)
@@ -170,7 +158,7 @@ public final class IndexCommands {
     if (create.concurrently() && chunk == null) {
       buildOrLeaveInvalid(table, index, mode);
     } else {
-      build(table, index);
+      build(table, index, mayRewrite);
     }
     placement.move(oid, tablespace);
     if (!create.only()) {
@@ -209,7 +197,7 @@ public final class IndexCommands {
   private void buildOrLeaveInvalid(TableEntry table, IndexEntry index, LockMode mode) {
     CatalogValue before = session.catalog();
     try {
-      build(table, index);
+      build(table, index, mode == LockMode.ACCESS_EXCLUSIVE);
     } catch (OrreryException e) {
       boolean isOfRows =
           e.state() == SqlState.UNIQUE_VIOLATION || e.state().code().startsWith("22");
@@ -235,26 +223,31 @@ public final class IndexCommands {
       if (index.isUnique()) {
         HypertableKeys.check(locked, index.keys());
       }
-      build(locked, index.asInvalid(false));
+      build(locked, index.asInvalid(false), true);
     }
   }
 
-  /** Makes an index of a table with rows, in the name of the table's owner. */
-  void build(TableEntry table, IndexEntry written) {
-    session.maintain(table, () -> buildAsOwner(table, written));
+  /**
+   * Makes an index of a table with rows, in the name of the table's owner.
+   *
+   * @param mayRewrite whether readers are locked out, so that the table may be rewritten for
+   *     look-ups
+   */
+  void build(TableEntry table, IndexEntry written, boolean mayRewrite) {
+    session.maintain(table, () -> buildAsOwner(table, written, mayRewrite));
     if (session.catalog().chunkOf(table.oid()) == null) {
       new TableCounts(session).record(table.oid());
     }
   }
 
-  private void buildAsOwner(TableEntry table, IndexEntry written) {
+  private void buildAsOwner(TableEntry table, IndexEntry written, boolean mayRewrite) {
     ChunkRelation chunk = session.catalog().chunkOf(table.oid());
     if (chunk != null) {
       new ChunkEdits(session).add(chunk, written);
       return;
     }
     InheritedKeys.check(session.catalog(), table, written);
-    IndexEntry index = stored(table, written);
+    IndexEntry index = new KeptKeys(session).stored(table, written, mayRewrite);
     String trial = index.trialSql();
     if (trial != null) {
       boolean _ = new RowChecks(session).breaks(table, trial);
@@ -279,129 +272,6 @@ public final class IndexCommands {
     if (index.isUnique()) {
       new RowChecks(session).unique(table, index);
     }
-  }
-
-  /**
-   * The same with columns for the keys that storage keeps: to enforce them, or to look rows up by
-   * them. No chunk is rewritten for look-ups alone.
-   */
-  private IndexEntry stored(TableEntry table, IndexEntry index) {
-    return stored(
-        table, index, lacksValues(table, index) && ChunkLayout.of(session, table).isEmpty());
-  }
-
-  /** The same for a table whose rows are rewritten anyway. */
-  IndexEntry storedAnew(TableEntry table, IndexEntry index) {
-    return stored(table, index, true);
-  }
-
-  /** Whether an index would find rows by an expression if storage kept its values. */
-  static boolean lacksValues(TableEntry table, IndexEntry index) {
-    return !index.isOfExclude()
-        && index.keys().stream()
-            .anyMatch(
-                key -> key.column() == 0 && key.storedAs() == 0 && isForLookups(table, index, key));
-  }
-
-  private IndexEntry stored(TableEntry table, IndexEntry index, boolean mayRewrite) {
-    if (index.isInvalid()) {
-      return index;
-    }
-    var keys = new ArrayList<IndexEntry.Key>(index.keys());
-    boolean isPartial = index.predicateSql() != null;
-    int conditional = index.isUnique() && isPartial ? conditional(table, keys) : -1;
-    for (int i = 0; i < keys.size(); i++) {
-      IndexEntry.Key key =
-          keys.get(i)
-              .bySortKey(
-                  index.isEnforced()
-                      && (needsSortKey(table, keys.get(i)) || hasSeveralForms(table, keys.get(i))));
-      keys.set(i, key);
-      boolean isKept =
-          key.isBySortKey()
-              || i == conditional
-              || (index.hasRowKeys() && !isTime(table, key))
-              || (index.isEnforced() && isFolded(table, key))
-              || (key.column() == 0 && index.isUnique())
-              || (key.column() == 0
-                  && (mayRewrite || key.storedAs() != 0)
-                  && isForLookups(table, index, key));
-      if (isKept != (key.storedAs() != 0)) {
-        keys.set(
-            i, key.withStoredAs(isKept ? (int) session.tables().catalog().allocateOids(1) : 0));
-      }
-    }
-    return index.withKeys(keys, index.predicateSql());
-  }
-
-  /** Whether a key may be under a nondeterministic collation. */
-  private boolean needsSortKey(TableEntry table, IndexEntry.Key key) {
-    Catalog catalog = session.catalog();
-    IntPredicate isLoose = oid -> !ColumnCollations.of(catalog, oid).isDeterministic();
-    SqlType type = key.type();
-    if (key.column() == 0 && key.collation() == null) {
-      // The key of an expression is under whatever collation the expression has.
-      return type != null
-          && SortKeys.isCollatable(type)
-          && type != BuiltinTypes.CITEXT
-          && (String.valueOf(key.expressionSql()).contains(" COLLATE ")
-              || table.columns().stream().mapToInt(ColumnEntry::collationOid).anyMatch(isLoose));
-    }
-    boolean isNeeded = isLoose.test(key.collationOid(catalog, table));
-    if (isNeeded && isDimension(table, key)) {
-      throw OrreryException.notSupported(
-          "a unique index is not supported on a dimension of a nondeterministic collation");
-    }
-    return isNeeded;
-  }
-
-  private static boolean isTime(TableEntry table, IndexEntry.Key key) {
-    return table.hypertable() != null && table.hypertable().timeColumn() == key.column();
-  }
-
-  private static boolean isDimension(TableEntry table, IndexEntry.Key key) {
-    return table.hypertable() != null
-        && table.hypertable().dimensions().stream().anyMatch(each -> each.column() == key.column());
-  }
-
-  private static boolean hasSeveralForms(TableEntry table, IndexEntry.Key key) {
-    if (key.column() == 0) {
-      // Messages show the stored key of an expression, and only a key of jsonb is readable.
-      return key.type() == BuiltinTypes.JSONB;
-    }
-    ColumnEntry column = table.column(key.column());
-    SqlType type = column.type();
-    if (type == BuiltinTypes.CITEXT || isDimension(table, key)) {
-      return false;
-    }
-    return type == BuiltinTypes.BPCHAR
-        ? column.typmod() < 0
-        : type.kind() == PhysicalKind.BYTES && CanonicalValue.isNeeded(type);
-  }
-
-  /** Whether keys are equal whose bytes are not, so that storage has to be given others. */
-  private static boolean isFolded(TableEntry table, IndexEntry.Key key) {
-    SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
-    return type == BuiltinTypes.CITEXT;
-  }
-
-  /** Whether rows are to be found by an expression. */
-  private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
-    SqlType type = key.type();
-    return type != null
-        && (index.method().equals(IndexEntry.BTREE)
-            ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
-            : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
-  }
-
-  /** The key that is NULL outside of a partial index: not the time, by which chunks are found. */
-  private static int conditional(TableEntry table, List<IndexEntry.Key> keys) {
-    for (int i = 0; i < keys.size(); i++) {
-      if (!isTime(table, keys.get(i))) {
-        return i;
-      }
-    }
-    return 0;
   }
 
   private boolean isTaken(TableEntry table, String name) {
@@ -477,23 +347,27 @@ public final class IndexCommands {
     } else if (isTaken(table, name) || takenNames.contains(name)) {
       throw Names.duplicate(name);
     }
-    return stored(
-        table,
-        key.timed(
-            new IndexEntry(
-                    oids.next(),
-                    table.schemaOid(),
-                    name,
-                    table.oid(),
-                    keys,
-                    true,
-                    key.isPrimary(),
-                    oids.next())
-                .withIncluded(included)
-                .withParameters(
-                    StorageParameters.set(
-                        List.of(), key.parameters(), StorageParameters.ofIndex(IndexEntry.BTREE)))
-                .withNullsNotDistinct(key.nullsNotDistinct())));
+    return new KeptKeys(session)
+        .stored(
+            table,
+            key.timed(
+                new IndexEntry(
+                        oids.next(),
+                        table.schemaOid(),
+                        name,
+                        table.oid(),
+                        keys,
+                        true,
+                        key.isPrimary(),
+                        oids.next())
+                    .withIncluded(included)
+                    .withParameters(
+                        StorageParameters.set(
+                            List.of(),
+                            key.parameters(),
+                            StorageParameters.ofIndex(IndexEntry.BTREE)))
+                    .withNullsNotDistinct(key.nullsNotDistinct())),
+            false);
   }
 
   private static ColumnEntry keyColumn(TableEntry table, TableDefinition.Key key, String name) {

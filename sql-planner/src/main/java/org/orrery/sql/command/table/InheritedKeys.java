@@ -201,7 +201,9 @@ final class InheritedKeys {
         && session.catalog().indexes(partition.oid()).stream().anyMatch(IndexEntry::isPrimary)) {
       throw KeyConstraints.secondPrimaryKey(partition.name());
     }
-    new IndexCommands(session).build(table(partition.oid()), wanted);
+    new IndexCommands(session)
+        .build(
+            table(partition.oid()), wanted, index.hasStoredKeys() || index.columns().contains(0));
     new Placement(session).follow(wanted.oid(), index.oid());
     attach(wanted, index);
   }
@@ -255,7 +257,7 @@ final class InheritedKeys {
   }
 
   private static List<IndexEntry.Key> plain(IndexEntry index) {
-    return index.keys().stream().map(key -> key.withStoredAs(0)).toList();
+    return index.keys().stream().map(key -> key.withStoredAs(0).bySortKey(false)).toList();
   }
 
   private void attach(IndexEntry index, IndexEntry parent) {

@@ -52,7 +52,7 @@ final class KeyConstraints {
       session.apply(new CatalogChange(session.catalog()).put(index).put(table.nextVersion()));
       ReferentialIntegrity.of(session).validate(index);
     } else {
-      new IndexCommands(session).build(table, index);
+      new IndexCommands(session).build(table, index, false);
     }
     new Placement(session).created(index.oid(), table.schemaOid(), key.tablespace());
     if (!alteration.isOnly()) {

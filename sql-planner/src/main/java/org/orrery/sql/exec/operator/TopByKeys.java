@@ -22,6 +22,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.sql.exec.top.IndexedKey;
 import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
@@ -51,6 +52,10 @@ final class TopByKeys implements Operator {
   private final int rowsWanted;
   private final OperatorFactory factory;
   private final List<KeySources.Source> sources;
+
+  /** The first key if an index has it as an expression; else null. */
+  private final @Nullable IndexedKey computed;
+
   private final long keysMax;
   private final QueryMemory.Share memory;
   private @Nullable Supplier<@Nullable Batch> result;
@@ -61,7 +66,9 @@ final class TopByKeys implements Operator {
       int rowsWanted,
       OperatorFactory factory,
       List<KeySources.Source> sources,
+      @Nullable IndexedKey computed,
       long keysMax) {
+    this.computed = computed;
     this.sort = sort;
     this.key = sort.keys().getFirst();
     this.rowsWanted = rowsWanted;
@@ -81,19 +88,25 @@ final class TopByKeys implements Operator {
   static @Nullable TopByKeys ifLikely(PhysicalPlan.Sort sort, int rows, OperatorFactory factory) {
     PhysicalPlan input = sort.input();
     int column = sort.keys().getFirst().column();
+    if (rows == 0 || !isMade(input)) {
+      return null;
+    }
+    IndexedKey computed = IndexedKey.of(input, column);
     List<KeySources.Source> sources =
-        !isMade(input)
-            ? List.of()
+        computed != null
+            ? List.of(new KeySources.Source(computed.values(), 0))
             // A subquery would keep the sorts of all its runs.
             : factory.context().isParallelSafe()
                 ? KeySources.ofWholeTables(input, column)
                 : KeySources.of(input, column);
     var few =
         new FewRows(
-            factory.context().access(), sources.stream().map(KeySources.Source::scan).toList());
-    if (rows == 0
-        || sources.isEmpty()
-        || !sources.stream().allMatch(each -> isOrdered(each, sort, few))
+            factory.context().access(),
+            computed != null
+                ? List.of(computed.scan())
+                : sources.stream().map(KeySources.Source::scan).toList());
+    if (sources.isEmpty()
+        || (computed == null && !sources.stream().allMatch(each -> isOrdered(each, sort, few)))
         || few.of(input, List.of())
         || !Plans.isRepeatable(input)) {
       return null;
@@ -114,7 +127,7 @@ final class TopByKeys implements Operator {
       return null;
     }
     long keysMax = Math.min(KeyFilter.LISTED_MAX, (long) tableRows[0] / TABLE_ROWS_A_KEY);
-    return new TopByKeys(sort, rows, factory, sources, keysMax);
+    return new TopByKeys(sort, rows, factory, sources, computed, keysMax);
   }
 
   /** Whether a plan does more than read the rows of tables. */
@@ -358,7 +371,11 @@ final class TopByKeys implements Operator {
   }
 
   private RowStore top(List<KeyFilter> filters) {
-    Operator input = SharedInput.alone(sort.input(), factory, filters);
+    PhysicalPlan plan =
+        computed == null
+            ? sort.input()
+            : computed.narrowed(sort.input(), Objects.requireNonNull(filters.getFirst().listed()));
+    Operator input = SharedInput.alone(plan, factory, filters);
     var passing =
         new Operator() {
           private final int[] selection = new int[Batch.ROWS_MAX];

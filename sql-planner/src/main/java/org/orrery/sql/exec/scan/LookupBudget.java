@@ -58,8 +58,10 @@ public final class LookupBudget implements ScanBound {
 
   @Override
   public boolean excludes(ScanCursor block) {
+    // The filter has not yet seen the rows of this block.
+    double tested = found == 0 ? lookedUp + block.visibleCount() : lookedUp;
     lookedUp += block.visibleCount();
-    double expected = (double) lookedUp * Math.max(1, rowsNeeded - found) / (found + 1);
+    double expected = tested * Math.max(1, rowsNeeded - found) / (found + 1);
     boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && LOOKUP_COST * expected > rowCount;
     if ((isFutile || lookedUp > lookupsMax) && splits != null) {
       isSpent = true;

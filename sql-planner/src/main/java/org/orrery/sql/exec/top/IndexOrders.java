@@ -3,14 +3,12 @@ package org.orrery.sql.exec.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -170,31 +168,9 @@ final class IndexOrders {
   /** A key's position in the schema; -1 when storage has no such values. */
   private int column(SortKey key) {
     int column = Pipelines.scanColumn(sort.input(), key.column());
-    return column < 0 ? keptColumn(sort.input(), key.column()) : scan.columns().get(column);
-  }
-
-  /** The hidden column that has the values of a computed column; -1 for none. */
-  private int keptColumn(PhysicalPlan plan, int column) {
-    if (plan instanceof PhysicalPlan.Filter filter) {
-      return keptColumn(filter.input(), column);
-    }
-    if (!(plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs))) {
-      return -1;
-    }
-    if (outputs.get(column) instanceof Expr.Input(int index, var _)) {
-      return keptColumn(input, index);
-    }
-    IntUnaryOperator inSchema =
-        index -> {
-          int scanned = Pipelines.scanColumn(input, index);
-          return scanned < 0 ? -1 : scan.columns().get(scanned);
-        };
-    for (KeptExpression kept : scan.indexes().kept()) {
-      if (kept.is(outputs.get(column), inSchema)) {
-        return kept.column();
-      }
-    }
-    return -1;
+    return column < 0
+        ? Pipelines.keptColumn(sort.input(), key.column())
+        : scan.columns().get(column);
   }
 
   private boolean isFixed(int column) {

@@ -1,0 +1,223 @@
+package org.orrery.sql.command.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.CollationEntry;
+import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.IndexLookups;
+import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.StoredKey;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.collation.SortKeys;
+import org.orrery.sql.function.kernel.CanonicalValue;
+import org.orrery.sql.parser.ast.DdlStatement.CreateIndex;
+import org.orrery.sql.parser.ast.IndexElement;
+import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.ChunkLayout;
+
+/** Decides which keys of an index storage keeps beside the rows; see {@link StoredKey}. */
+final class KeptKeys {
+
+  private final SessionAccess session;
+
+  KeptKeys(SessionAccess session) {
+    this.session = session;
+  }
+
+  /** Whether an index may have computed keys, which are put beside the rows. */
+  boolean mayRewrite(CreateIndex create, Relation indexed) {
+    if ((create.unique() && create.where() != null)
+        || create.elements().stream().anyMatch(each -> each.expression() != null)) {
+      return true;
+    }
+    if (create.unique()
+        || create.concurrently()
+        || create.where() != null
+        || !(indexed instanceof TableEntry table)) {
+      return false;
+    }
+    for (IndexElement element : create.elements()) {
+      ColumnEntry column = table.column(Objects.requireNonNull(element.column()));
+      if (column != null && hasOwnOrder(column, collationOf(element, column))) {
+        return ChunkLayout.of(session, table).isEmpty();
+      }
+    }
+    return false;
+  }
+
+  private int collationOf(IndexElement element, ColumnEntry column) {
+    QualifiedName name = element.collation();
+    CollationEntry named =
+        name == null
+            ? null
+            : TextObjects.COLLATIONS.find(session.catalog(), session.searchPath(), name.parts());
+    return named == null ? column.collationOid() : named.oid();
+  }
+
+  /** Whether the texts of a column are in another order than their bytes. */
+  private boolean hasOwnOrder(ColumnEntry column, int collationOid) {
+    return column.type() == BuiltinTypes.CITEXT
+        || !ColumnCollations.of(session.catalog(), collationOid).isBytewise();
+  }
+
+  /**
+   * The same with columns for the keys that storage keeps: to enforce them, or to look rows up by
+   * them. No chunk is rewritten for look-ups alone.
+   *
+   * @param mayRewrite whether a table without chunks may be rewritten for look-ups
+   */
+  IndexEntry stored(TableEntry table, IndexEntry index, boolean mayRewrite) {
+    return withColumns(
+        table,
+        index,
+        mayRewrite && lacksValues(table, index) && ChunkLayout.of(session, table).isEmpty());
+  }
+
+  /** The same for a table whose rows are rewritten anyway. */
+  IndexEntry storedAnew(TableEntry table, IndexEntry index) {
+    return withColumns(table, index, true);
+  }
+
+  /**
+   * Whether an index would find rows by an expression, or give texts in order, if storage kept its
+   * keys.
+   */
+  boolean lacksValues(TableEntry table, IndexEntry index) {
+    return !index.isOfExclude()
+        && index.keys().stream()
+            .anyMatch(
+                key ->
+                    key.storedAs() == 0
+                        && (key.column() == 0
+                            ? isForLookups(table, index, key)
+                            : isForOrder(table, index, key)));
+  }
+
+  private IndexEntry withColumns(TableEntry table, IndexEntry index, boolean mayRewrite) {
+    if (index.isInvalid()) {
+      return index;
+    }
+    var keys = new ArrayList<IndexEntry.Key>(index.keys());
+    boolean isPartial = index.predicateSql() != null;
+    int conditional = index.isUnique() && isPartial ? conditional(table, keys) : -1;
+    for (int i = 0; i < keys.size(); i++) {
+      IndexEntry.Key written = keys.get(i);
+      boolean isForOrder =
+          (mayRewrite || written.storedAs() != 0) && isForOrder(table, index, written);
+      IndexEntry.Key key =
+          written.bySortKey(
+              index.isEnforced()
+                  ? needsSortKey(table, written) || hasSeveralForms(table, written)
+                  : isForOrder && !isFolded(table, written));
+      keys.set(i, key);
+      boolean isKept =
+          key.isBySortKey()
+              || isForOrder
+              || i == conditional
+              || (index.hasRowKeys() && !isTime(table, key))
+              || (index.isEnforced() && isFolded(table, key))
+              || (key.column() == 0 && index.isUnique())
+              || (key.column() == 0
+                  && (mayRewrite || key.storedAs() != 0)
+                  && isForLookups(table, index, key));
+      if (isKept != (key.storedAs() != 0)) {
+        keys.set(
+            i, key.withStoredAs(isKept ? (int) session.tables().catalog().allocateOids(1) : 0));
+      }
+    }
+    return index.withKeys(keys, index.predicateSql());
+  }
+
+  /** Whether a key may be under a nondeterministic collation. */
+  private boolean needsSortKey(TableEntry table, IndexEntry.Key key) {
+    Catalog catalog = session.catalog();
+    IntPredicate isLoose = oid -> !ColumnCollations.of(catalog, oid).isDeterministic();
+    SqlType type = key.type();
+    if (key.column() == 0 && key.collation() == null) {
+      // The key of an expression is under whatever collation the expression has.
+      return type != null
+          && SortKeys.isCollatable(type)
+          && type != BuiltinTypes.CITEXT
+          && (String.valueOf(key.expressionSql()).contains(" COLLATE ")
+              || table.columns().stream().mapToInt(ColumnEntry::collationOid).anyMatch(isLoose));
+    }
+    boolean isNeeded = isLoose.test(key.collationOid(catalog, table));
+    if (isNeeded && isDimension(table, key)) {
+      throw OrreryException.notSupported(
+          "a unique index is not supported on a dimension of a nondeterministic collation");
+    }
+    return isNeeded;
+  }
+
+  private static boolean isTime(TableEntry table, IndexEntry.Key key) {
+    return table.hypertable() != null && table.hypertable().timeColumn() == key.column();
+  }
+
+  private static boolean isDimension(TableEntry table, IndexEntry.Key key) {
+    return table.hypertable() != null
+        && table.hypertable().dimensions().stream().anyMatch(each -> each.column() == key.column());
+  }
+
+  private static boolean hasSeveralForms(TableEntry table, IndexEntry.Key key) {
+    if (key.column() == 0) {
+      // Messages show the stored key of an expression, and only a key of jsonb is readable.
+      return key.type() == BuiltinTypes.JSONB;
+    }
+    ColumnEntry column = table.column(key.column());
+    SqlType type = column.type();
+    if (type == BuiltinTypes.CITEXT || isDimension(table, key)) {
+      return false;
+    }
+    return type == BuiltinTypes.BPCHAR
+        ? column.typmod() < 0
+        : type.kind() == PhysicalKind.BYTES && CanonicalValue.isNeeded(type);
+  }
+
+  /** Whether keys are equal whose bytes are not, so that storage has to be given others. */
+  private static boolean isFolded(TableEntry table, IndexEntry.Key key) {
+    SqlType type = key.column() == 0 ? key.type() : table.column(key.column()).type();
+    return type == BuiltinTypes.CITEXT;
+  }
+
+  /** Whether rows are to be found by an expression. */
+  private static boolean isForLookups(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    SqlType type = key.type();
+    return type != null
+        && (index.method().equals(IndexEntry.BTREE)
+            ? ScanOrder.isKept(type) || type == BuiltinTypes.JSONB
+            : index.predicateSql() == null && IndexLookups.termsOf(table, index, key) != null);
+  }
+
+  /** Whether an index needs keys to give a column's texts in order. */
+  private boolean isForOrder(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    return index.method().equals(IndexEntry.BTREE)
+        && !index.isUnique()
+        && !index.isOfExclude()
+        && index.predicateSql() == null
+        && key.column() != 0
+        && !String.valueOf(key.operatorClass()).endsWith("_pattern_ops")
+        && hasOwnOrder(table.column(key.column()), key.collationOid(session.catalog(), table));
+  }
+
+  /** The key that is NULL outside of a partial index: not the time, by which chunks are found. */
+  private static int conditional(TableEntry table, List<IndexEntry.Key> keys) {
+    for (int i = 0; i < keys.size(); i++) {
+      if (!isTime(table, keys.get(i))) {
+        return i;
+      }
+    }
+    return 0;
+  }
+}
