@@ -33,7 +33,6 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.dump.DumpLoading;
 import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.inheritance.TableTree;
@@ -52,6 +51,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
+import org.orrery.sql.session.RerunOperator;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -335,7 +335,7 @@ public final class CopyCommand {
     long count = 0;
     if (!isHypertable(copy)) {
       var execution = session.execution();
-      try (Operator rows = new OperatorFactory(execution).start(plan.plan())) {
+      try (Operator rows = new RerunOperator(plan, execution, false)) {
         for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
           execution.checkCancelled();
           writer.write(batch);

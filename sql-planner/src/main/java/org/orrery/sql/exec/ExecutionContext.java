@@ -52,6 +52,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final List<Runnable> closings = new ArrayList<>();
   private @Nullable Map<Object, Object> kept;
   private @Nullable PlanMeasures measures;
+  private boolean isUndone;
 
   /**
    * A new execution.
@@ -91,6 +92,17 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
       again.measures = measures;
     }
     return again;
+  }
+
+  /** Undoes what the statement has written since its savepoint, so that it can run again. */
+  public void undo(int savepoint) {
+    transaction().rollbackTo(savepoint);
+    isUndone = true;
+  }
+
+  /** Whether {@link #undo} was called. */
+  public boolean isUndone() {
+    return isUndone;
   }
 
   /** Measures the operators that start from now on. */

@@ -54,6 +54,7 @@ import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
 import org.orrery.sql.routine.trigger.TriggerConditions;
+import org.orrery.sql.session.Attempt;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.PlannedStatement;
@@ -622,6 +623,11 @@ final class RunningSession implements SessionAccess {
   @Override
   public PlanningContext planning() {
     return new PlanningContext(catalog(), searchPath(), reader(), statement());
+  }
+
+  @Override
+  public Attempt attempt() {
+    return transaction.attempt();
   }
 
   TransactionCounters counters() {

@@ -20,7 +20,6 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.ConcurrentChange;
 import org.orrery.storage.api.Snapshot;
 
 /** Finds and changes the rows that reference keys, by one statement for all keys. */
@@ -207,19 +206,14 @@ final class ReferencingRows {
       Consumer<Batch> output) {
     PlannedStatement plan = session.planOwn(sql, types);
     ExecutionContext context = session.execution(new ArrayList<>(values), snapshot);
-    while (true) {
-      try {
-        Executor.run(plan.plan(), context, output);
-        return;
-      } catch (OrreryException e) {
-        // Rows are locked before anything is written, so there is nothing to undo.
-        boolean mayRestart = e.getCause() instanceof ConcurrentChange;
-        Snapshot next = mayRestart ? session.transaction().restart(0) : null;
-        if (next == null) {
-          throw e;
-        }
-        context = context.restarted(next);
-      }
-    }
+    var _ =
+        session
+            .attempt()
+            .<Boolean>repeat(
+                context,
+                each -> {
+                  Executor.run(plan.plan(), each, output);
+                  return true;
+                });
   }
 }

@@ -87,6 +87,16 @@ public record PlannedStatement(
     return callers;
   }
 
+  /** Whether a query has FOR UPDATE or one of its relatives. */
+  public boolean locksRows() {
+    for (int i = 0; i < dependencies.size(); i++) {
+      if (dependencies.get(i).mode() == LockMode.ROW_SHARE) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether it reads or writes a relation. */
   public boolean uses(int relationOid) {
     return dependencies.stream().anyMatch(each -> each.relation().oid() == relationOid);

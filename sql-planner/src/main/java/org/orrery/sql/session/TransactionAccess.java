@@ -72,6 +72,9 @@ public interface TransactionAccess extends SessionInfo {
   /** Runs {@code action} when the transaction has committed; not at all if it does not. */
   void afterCommit(Runnable action);
 
+  /** The present point, for a statement that begins. */
+  Attempt attempt();
+
   /** Makes a catalog change part of the transaction. */
   void apply(CatalogChange change);
 

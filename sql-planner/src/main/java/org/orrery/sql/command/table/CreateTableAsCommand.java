@@ -7,6 +7,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.parser.ast.DdlStatement.CreateTableAs;
 import org.orrery.sql.parser.ast.DdlStatement.OnCommit;
 import org.orrery.sql.parser.ast.Persistence;
@@ -117,6 +118,9 @@ public final class CreateTableAsCommand {
   }
 
   private long fill(TableEntry table, PhysicalPlan rows) {
-    return TableRows.insert(session, TableRows.target(session, table), rows);
+    TableTarget target = TableRows.target(session, table);
+    return session
+        .attempt()
+        .repeat(session.execution(), each -> TableRows.insert(each, target, rows));
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
 
@@ -323,6 +324,16 @@ public final class Plans {
   public static boolean mayWrite(PhysicalPlan plan) {
     return has(plan, node -> node instanceof PhysicalPlan.Modify)
         || hasExpression(plan, node -> node instanceof Expr.Call && Exprs.mayWrite(node));
+  }
+
+  /** Whether a plan calls a user's function that may write, be it one of many rows. */
+  public static boolean callsWriter(PhysicalPlan plan) {
+    return hasExpression(
+        plan,
+        node ->
+            node instanceof Expr.Call call
+                && call.function().isVolatile()
+                && (call.function().runsStatements() || !Oids.isBuiltIn(call.function().oid())));
   }
 
   /** The one expression that a plan without input computes for its one row, or null. */

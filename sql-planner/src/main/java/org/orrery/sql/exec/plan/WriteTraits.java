@@ -12,7 +12,7 @@ import org.orrery.sql.function.FunctionDef;
  *
  * @param readsTarget whether the input scans a table that is written
  * @param givesRowsOnce whether no stored row can come twice in the input
- * @param readsLate whether a subquery or a function may read tables after rows have been written
+ * @param readsLate whether tables may be read or rows locked after rows have been written
  * @param volatileRoutines OIDs of the volatile functions of users that are called, which see the
  *     rows written so far
  * @param listsOneRow whether the input is a single row of VALUES
@@ -64,7 +64,9 @@ public record WriteTraits(
         readsTarget,
         Plans.givesRowsOnce(input),
         called.stream().anyMatch(each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
-            || Plans.expressions(write).stream().anyMatch(Exprs::hasSubquery),
+            || Plans.expressions(write).stream().anyMatch(Exprs::hasSubquery)
+            || Plans.callsWriter(input)
+            || (kind == PhysicalPlan.Modify.Kind.INSERT && Plans.rowLock(input) != null),
         called.stream()
             .filter(each -> each.volatility() == FunctionDef.Volatility.VOLATILE)
             .map(FunctionDef::oid)

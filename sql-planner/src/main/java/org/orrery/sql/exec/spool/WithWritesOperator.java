@@ -79,7 +79,7 @@ public final class WithWritesOperator implements Operator {
   /** After a concurrent change the statement may run again, but only if nothing was written. */
   private OrreryException undone(OrreryException error) {
     if (error.getCause() instanceof ConcurrentChange) {
-      factory.context().transaction().rollbackTo(savepoint);
+      factory.context().undo(savepoint);
     }
     return error;
   }

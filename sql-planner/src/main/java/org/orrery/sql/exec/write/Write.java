@@ -171,8 +171,7 @@ public final class Write implements AutoCloseable {
       return changes;
     } catch (OrreryException e) {
       if (savepoint != NONE && e.getCause() instanceof ConcurrentChange) {
-        // The statement may be run again, which it can only if nothing was written.
-        context.transaction().rollbackTo(savepoint);
+        context.undo(savepoint);
       }
       throw e;
     } finally {

@@ -3,31 +3,26 @@ package org.orrery.sql.node.portal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
 import org.orrery.sql.exec.ExecutionContext;
-import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.session.PlannedStatement;
-import org.orrery.storage.api.ConcurrentChange;
-import org.orrery.storage.api.Snapshot;
+import org.orrery.sql.session.RerunOperator;
 
 /** Runs a planned statement. */
 public final class QueryExecution implements Execution {
 
   private final PlannedStatement planned;
   private final List<PlannedStatement> running;
-  private ExecutionContext context;
+  private final ExecutionContext context;
 
   private boolean isCursor;
   private @Nullable ResultSink ruleClient;
-  private boolean hasGiven;
-  private @Nullable Operator operator;
+  private @Nullable RerunOperator operator;
   private @Nullable Batch first;
   private boolean isDone;
   private long rowsWritten;
@@ -76,33 +71,10 @@ public final class QueryExecution implements Execution {
     }
     running.add(planned);
     try {
-      while (true) {
-        try {
-          return nextBatch();
-        } catch (OrreryException e) {
-          restart(e);
-        }
-      }
+      return nextBatch();
     } finally {
       running.removeLast();
     }
-  }
-
-  /**
-   * Runs a statement again that has met a row which is newer than its snapshot, if nothing of it
-   * was given away; throws the error otherwise. Rows are locked before anything is written, so
-   * there is nothing to undo.
-   */
-  private void restart(OrreryException error) {
-    boolean mayRestart = !hasGiven && error.getCause() instanceof ConcurrentChange;
-    Snapshot snapshot = mayRestart ? context.transaction().restart(0) : null;
-    if (snapshot == null) {
-      throw error;
-    }
-    close();
-    isDone = false;
-    rowsWritten = 0;
-    context = context.restarted(snapshot);
   }
 
   private @Nullable Batch nextBatch() {
@@ -111,14 +83,13 @@ public final class QueryExecution implements Execution {
     }
     context.checkCancelled();
     if (operator == null) {
-      var factory = new OperatorFactory(context);
-      operator = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());
+      operator = new RerunOperator(planned, context, isCursor);
     }
     if (planned.columns() == null) {
       for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
         rowsWritten += ((LongVector) batch.column(0)).getLong(batch.position(0));
       }
-      sendRuleRows();
+      sendRuleRows(operator.context());
       close();
       return null;
     }
@@ -126,15 +97,14 @@ public final class QueryExecution implements Execution {
     if (batch == null) {
       close();
     }
-    hasGiven = true;
     return batch;
   }
 
-  private void sendRuleRows() {
+  private void sendRuleRows(ExecutionContext last) {
     PlannedStatement.RuleQuery query = planned.ruleQuery();
     if (query != null && ruleClient != null) {
       ruleClient.beginRows(query.columns());
-      RowStore.Reader rows = Objects.requireNonNull(context.stored(query.number())).reader();
+      RowStore.Reader rows = Objects.requireNonNull(last.stored(query.number())).reader();
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         ruleClient.rows(batch, context.format());
       }

@@ -16,6 +16,7 @@ import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.reference.DeferredChecks;
+import org.orrery.sql.session.Attempt;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.TransactionCounters;
@@ -640,12 +641,26 @@ public final class SessionTransaction {
   /** Undoes what came after a savepoint and lets its locks go. */
   private void undoTo(Savepoint savepoint) {
     storage().rollbackTo(savepoint.storage());
-    changes.subList(savepoint.changeCount(), changes.size()).clear();
-    ownCatalog = null;
-    deferred.restore(savepoint.deferred());
-    channels.rollbackTo(savepoint.channels());
+    forget(savepoint.changeCount(), savepoint.deferred(), savepoint.channels());
     locks.releaseTo(savepoint.lockMark());
     setReadOnly(savepoint.wasReadOnly());
+  }
+
+  /** The present point, for a statement that begins. */
+  public Attempt attempt() {
+    int changeCount = changes.size();
+    DeferredChecks.State checks = deferred.state();
+    SessionChannels.Mark sent = channels.mark();
+    return isUndone -> forget(isUndone ? changeCount : changes.size(), checks, sent);
+  }
+
+  private void forget(int changeCount, DeferredChecks.State checks, SessionChannels.Mark sent) {
+    if (changeCount < changes.size()) {
+      changes.subList(changeCount, changes.size()).clear();
+      ownCatalog = null;
+    }
+    deferred.restore(checks);
+    channels.rollbackTo(sent);
   }
 
   /** Begins a sub-transaction of a routine; {@link #savepoint} says what the mark is. */

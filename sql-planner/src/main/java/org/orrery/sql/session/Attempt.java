@@ -1,0 +1,45 @@
+package org.orrery.sql.session;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.storage.api.ConcurrentChange;
+import org.orrery.storage.api.Snapshot;
+
+/**
+ * The point at which a statement began. At READ COMMITTED the statement runs again from there when
+ * it meets a row that is newer than its snapshot.
+ */
+@FunctionalInterface
+public interface Attempt {
+
+  /**
+   * Forgets the notifications and deferred checks that came since.
+   *
+   * @param isUndone whether storage has undone all writes since; then definitions go too
+   */
+  void forget(boolean isUndone);
+
+  /**
+   * Runs a statement until it meets no newer row. A run that meets one must have written nothing,
+   * or have {@linkplain ExecutionContext#undo undone} it.
+   */
+  default <T extends @Nullable Object> T repeat(
+      ExecutionContext first, Function<ExecutionContext, T> statement) {
+    ExecutionContext context = first;
+    while (true) {
+      try {
+        return statement.apply(context);
+      } catch (OrreryException e) {
+        Snapshot snapshot =
+            e.getCause() instanceof ConcurrentChange ? context.transaction().restart(0) : null;
+        if (snapshot == null) {
+          throw e;
+        }
+        forget(context.isUndone());
+        context = context.restarted(snapshot);
+      }
+    }
+  }
+}

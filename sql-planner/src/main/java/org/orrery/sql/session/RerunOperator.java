@@ -1,0 +1,117 @@
+package org.orrery.sql.session;
+
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.operator.OperatorFactory;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.storage.api.ConcurrentChange;
+
+/** The rows of a user's statement, which {@linkplain Attempt runs again} until it has given one. */
+public final class RerunOperator implements Operator {
+
+  private final PlannedStatement planned;
+  private final boolean isCursor;
+  private ExecutionContext context;
+  private @Nullable Operator rows;
+  private RowStore.@Nullable Reader kept;
+
+  /** Undoes what a query's functions write; 0 for none. A write takes its own savepoint. */
+  private int savepoint;
+
+  /** A statement that starts when its first rows are asked for. */
+  public RerunOperator(PlannedStatement planned, ExecutionContext context, boolean isCursor) {
+    this.planned = planned;
+    this.context = context;
+    this.isCursor = isCursor;
+  }
+
+  /** The execution of the last run. */
+  public ExecutionContext context() {
+    return context;
+  }
+
+  @Override
+  public @Nullable Batch next() {
+    if (rows == null) {
+      return first();
+    }
+    try {
+      return kept == null ? rows.next() : kept.next();
+    } catch (OrreryException e) {
+      throw e.getCause() instanceof ConcurrentChange ? forGood(e) : e;
+    }
+  }
+
+  private @Nullable Batch first() {
+    if (!planned.isWriting() && planned.locksRows() && Plans.callsWriter(planned.plan())) {
+      savepoint = context.transaction().savepoint();
+    }
+    try {
+      return SessionAccess.of(context).attempt().repeat(context, this::run);
+    } finally {
+      if (savepoint > 0) {
+        context.transaction().release(savepoint);
+      }
+    }
+  }
+
+  private @Nullable Batch run(ExecutionContext execution) {
+    context = execution;
+    try {
+      var factory = new OperatorFactory(execution);
+      rows = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());
+      if (!isCursor && planned.locksRows() && !planned.isWriting() && !locksFirst(planned.plan())) {
+        keepAll(rows);
+      }
+      return kept == null ? rows.next() : kept.next();
+    } catch (OrreryException e) {
+      if (e.getCause() instanceof ConcurrentChange) {
+        close();
+        if (savepoint > 0) {
+          execution.undo(savepoint);
+        } else if (!planned.isWriting() && Plans.callsWriter(planned.plan())) {
+          throw forGood(e);
+        }
+      }
+      throw e;
+    }
+  }
+
+  /** Whether a plan locks its rows at its top, and so before it gives the first. */
+  private static boolean locksFirst(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> locksFirst(project.input());
+      case PhysicalPlan.Limit limit -> locksFirst(limit.input());
+      default -> plan instanceof PhysicalPlan.LockRows;
+    };
+  }
+
+  /** Reads to the end, so that no row is given before a later one turns out to be changed. */
+  private void keepAll(Operator all) {
+    QueryMemory.Share memory = context.shareOfExecution("FOR UPDATE");
+    RowStore stored = SpoolOperator.readAll(context, all, planned.plan().types(), memory);
+    context.whenClosed(stored::close);
+    kept = stored.reader();
+  }
+
+  /** An error after which no statement around this one runs again: it might repeat writes. */
+  private static OrreryException forGood(OrreryException error) {
+    return error.causedBy(new IllegalStateException("the statement cannot run again", error));
+  }
+
+  @Override
+  public void close() {
+    if (rows != null) {
+      rows.close();
+      rows = null;
+      kept = null;
+    }
+  }
+}
