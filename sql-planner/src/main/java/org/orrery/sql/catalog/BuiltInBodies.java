@@ -74,9 +74,7 @@ public final class BuiltInBodies {
     if (type == builtIn || type.isShell()) {
       return true;
     }
-    boolean isUsersBase =
-        type.isDefined() && type.variety() == SqlType.Variety.BASE && !type.isArray();
-    return (isUsersBase && type.stored() == builtIn)
+    return (type.isUsersBase() && type.stored() == builtIn)
         || (type.category() == 'S' && builtIn.category() == 'S')
         || (type.length() > 0
             && type.length() == builtIn.length()

@@ -371,4 +371,11 @@ public interface Catalog {
         table.sortColumnIds(),
         table.indexes());
   }
+
+  /**
+   * The indexes that system relations list: also those of the system catalogs among the relations.
+   */
+  default Collection<IndexEntry> listedIndexes() {
+    return indexes();
+  }
 }

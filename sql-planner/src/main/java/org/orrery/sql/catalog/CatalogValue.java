@@ -385,7 +385,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   @Override
   public @Nullable CatalogEntry constraintHolder(int oid) {
-    return constraints.holder(oid);
+    CatalogEntry holder = constraints.holder(oid);
+    return holder == null ? SystemIndexes.ofConstraint(oid) : holder;
   }
 
   /** Whether a table of a schema has a check, a key or a foreign key of this name. */
@@ -471,7 +472,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   @Override
   public @Nullable IndexEntry index(int schemaOid, String name) {
-    IndexEntry index = find(IndexEntry.class, schemaOid, name);
+    IndexEntry system = SystemIndexes.find(schemaOid, name);
+    IndexEntry index = system != null ? system : find(IndexEntry.class, schemaOid, name);
     ChunkRelation chunk = index == null ? chunks().ofIndex(name) : null;
     if (chunk != null && chunk.schemaOid() == schemaOid) {
       for (IndexEntry each : indexes(chunk.oid())) {
@@ -485,7 +487,12 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   public @Nullable IndexEntry index(int oid) {
     return ChunkIndexes.isOid(oid)
         ? ChunkIndexes.find(indexes(ChunkNames.oid(ChunkIndexes.chunkId(oid))), oid)
-        : find(IndexEntry.class, oid);
+        : SystemIndexes.find(oid) != null ? SystemIndexes.find(oid) : find(IndexEntry.class, oid);
+  }
+
+  @Override
+  public Collection<IndexEntry> listedIndexes() {
+    return Stream.concat(SystemIndexes.ALL.stream(), indexes().stream()).toList();
   }
 
   @Override

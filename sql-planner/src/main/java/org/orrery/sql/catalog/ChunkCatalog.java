@@ -266,7 +266,8 @@ public final class ChunkCatalog implements Catalog {
         alone.analyses() + (analyzed == 0 ? 0 : 1),
         Math.max(alone.analyzedMicros(), analyzed),
         alone.columns(),
-        alone.treeColumns());
+        alone.treeColumns(),
+        List.of());
   }
 
   @Override

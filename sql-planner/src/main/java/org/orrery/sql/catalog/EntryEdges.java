@@ -16,8 +16,6 @@ import org.orrery.sql.privilege.Acl;
 /** The edges that follow from each sort of entry, as PostgreSQL records them. */
 final class EntryEdges {
 
-  private static final int PLPGSQL_LANGUAGE = 13_563;
-
   private final Catalog catalog;
   private final Edges edges;
 
@@ -304,7 +302,9 @@ final class EntryEdges {
   private void routine(RoutineEntry routine) {
     edges.inSchema(routine.schemaOid()).ownedBy(routine.ownerOid());
     if (routine.language().equals(RoutineEntry.PLPGSQL)) {
-      edges.on(ObjectAddress.of(SystemClasses.PG_LANGUAGE, PLPGSQL_LANGUAGE), Kind.NORMAL);
+      int language =
+          routine.languageOid() == 0 ? LanguageEntry.PLPGSQL.oid() : routine.languageOid();
+      edges.on(ObjectAddress.of(SystemClasses.PG_LANGUAGE, language), Kind.NORMAL);
     }
     if (routine.isRangeConstructor()) {
       edges.on(ObjectAddress.type(routine.returnType().oid()), Kind.INTERNAL);
@@ -342,7 +342,10 @@ final class EntryEdges {
       type.parts().forEach(edges::onType);
     }
     if (type.definition() instanceof TypeEntry.Range range) {
-      edges.onFunction(range.differenceOid());
+      edges
+          .onFunction(range.differenceOid())
+          .on(ObjectAddress.of(SystemClasses.PG_OPCLASS, range.operatorClassOid()), Kind.NORMAL)
+          .on(TextObjects.COLLATIONS.address(range.collationOid()), Kind.NORMAL);
     }
     if (type.definition() instanceof TypeEntry.Base base) {
       edges.onFunction(base.inputOid()).onFunction(base.outputOid());
@@ -373,7 +376,7 @@ final class EntryEdges {
     AvailableExtension available = AvailableExtension.find(extension.name());
     var members = new ArrayList<ObjectAddress>();
     if (available == AvailableExtension.PLPGSQL) {
-      members.add(ObjectAddress.of(SystemClasses.PG_LANGUAGE, PLPGSQL_LANGUAGE));
+      members.add(ObjectAddress.of(LanguageEntry.PLPGSQL));
     }
     if (available == AvailableExtension.UNACCENT) {
       members.add(TextObjects.TEMPLATES.address(SearchDictionaryEntry.Template.UNACCENT.oid()));

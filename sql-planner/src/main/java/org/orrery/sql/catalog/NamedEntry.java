@@ -9,6 +9,7 @@ public sealed interface NamedEntry extends ObjectEntry
         ServerEntry,
         TablespaceEntry,
         AccessMethodEntry,
+        LanguageEntry,
         OperatorGroupEntry,
         TextObjectEntry {
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.QualifiedName;
 
 /** Index access methods and the operator classes by which they index types. */
@@ -19,6 +20,9 @@ public final class OperatorClasses {
   public static final OperatorClasses BUILT_IN = new OperatorClasses();
 
   private static final int ANYARRAY = 2277;
+
+  /** The number of the operator "less" in a B-tree class. */
+  private static final int LESS = 1;
 
   /** The number of the support function that hashes with a seed. */
   private static final int SEEDED_HASH = 2;
@@ -240,6 +244,29 @@ public final class OperatorClasses {
         .filter(place::hasPlaceOf)
         .findAny()
         .orElse(null);
+  }
+
+  /**
+   * Whether a user's B-tree class orders values as their type does. Its operator "less" tells: all
+   * its other members must agree with that one.
+   */
+  public static boolean hasOrderOfType(Catalog catalog, OperatorGroupEntry.OperatorClass made) {
+    var place = new OperatorGroupEntry.Member(0, true, LESS, made.typeOid(), made.typeOid(), 0, 0);
+    OperatorDef less =
+        made.members().stream()
+            .filter(place::hasPlaceOf)
+            .findAny()
+            .map(each -> catalog.functions().operator(each.objectOid()))
+            .orElse(null);
+
+    return made.method().equals(IndexEntry.BTREE)
+        && less != null
+        && catalog.functions().operators("<").stream()
+            .anyMatch(
+                each ->
+                    !each.isUsers()
+                        && each.right().oid() == made.typeOid()
+                        && each.function().oid() == less.function().oid());
   }
 
   /** A built-in class or family in words; null when there is none. */

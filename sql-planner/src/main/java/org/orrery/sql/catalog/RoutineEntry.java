@@ -19,6 +19,8 @@ import org.orrery.sql.function.FunctionDef.Volatility;
  *
  * @param isProcedure whether it is called by CALL
  * @param language {@code sql}, {@code plpgsql}, or {@code internal} for aggregates
+ * @param languageOid a user's language that it was declared in, which {@code language} runs; 0 for
+ *     none
  * @param parameters in the order in which they were declared, output columns too
  * @param returnType {@code pg_proc.prorettype}: {@code record} for several output columns
  * @param parallel {@code pg_proc.proparallel}
@@ -35,6 +37,7 @@ public record RoutineEntry(
     int ownerOid,
     boolean isProcedure,
     String language,
+    int languageOid,
     List<Parameter> parameters,
     SqlType returnType,
     boolean returnsSet,
@@ -101,6 +104,7 @@ public record RoutineEntry(
         0,
         isProcedure,
         PLPGSQL,
+        0,
         List.of(),
         returnType,
         false,
@@ -283,6 +287,7 @@ public record RoutineEntry(
           ownerOid,
           isProcedure,
           language,
+          languageOid,
           parameters,
           returnType,
           returnsSet,

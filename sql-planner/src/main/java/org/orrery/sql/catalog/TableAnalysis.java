@@ -1,5 +1,6 @@
 package org.orrery.sql.catalog;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param analyses how often ANALYZE ran, the last time at {@code analyzedMicros} (0 for never)
  * @param treeColumns statistics of its rows together with the rows of the tables that inherit from
  *     it
+ * @param joints statistics for the objects of CREATE STATISTICS
  */
 public record TableAnalysis(
     long rows,
@@ -23,15 +25,17 @@ public record TableAnalysis(
     long analyses,
     long analyzedMicros,
     List<Column> columns,
-    List<Column> treeColumns) {
+    List<Column> treeColumns,
+    List<Joint> joints) {
 
   /** The analysis of a table that was never vacuumed or analyzed. */
   public static final TableAnalysis NONE =
-      new TableAnalysis(-1, 0, 0, 0, 0, 0, List.of(), List.of());
+      new TableAnalysis(-1, 0, 0, 0, 0, 0, List.of(), List.of(), List.of());
 
   public TableAnalysis {
     columns = List.copyOf(columns);
     treeColumns = List.copyOf(treeColumns);
+    joints = List.copyOf(joints);
   }
 
   /** This analysis after the table has lost all rows. The statistics of its columns stay. */
@@ -42,7 +46,15 @@ public record TableAnalysis(
   /** This analysis with another count of rows and pages. */
   public TableAnalysis withSize(long newRows, int newPages) {
     return new TableAnalysis(
-        newRows, newPages, vacuums, vacuumedMicros, analyses, analyzedMicros, columns, treeColumns);
+        newRows,
+        newPages,
+        vacuums,
+        vacuumedMicros,
+        analyses,
+        analyzedMicros,
+        columns,
+        treeColumns,
+        joints);
   }
 
   /** This analysis without the columns of some numbers, whose type has changed. */
@@ -56,7 +68,8 @@ public record TableAnalysis(
         analyses,
         analyzedMicros,
         columns.stream().filter(stays).toList(),
-        treeColumns.stream().filter(stays).toList());
+        treeColumns.stream().filter(stays).toList(),
+        joints.stream().filter(each -> Collections.disjoint(each.read(), numbers)).toList());
   }
 
   /**
@@ -70,6 +83,34 @@ public record TableAnalysis(
    */
   public record Column(
       int number, float nulls, int width, float distinct, @Nullable Spread spread) {}
+
+  /**
+   * What an object of CREATE STATISTICS asks for, as {@code pg_stats_ext} shows it.
+   *
+   * @param oid the object's
+   * @param read the numbers of the columns that it needs
+   * @param isInherited whether it is about the rows of the table's children too
+   * @param distinct null unless it is asked for, as is {@code dependencies}
+   * @param expressions numbered from 0
+   */
+  public record Joint(
+      int oid,
+      List<Integer> read,
+      boolean isInherited,
+      @Nullable String distinct,
+      @Nullable String dependencies,
+      List<Combination> common,
+      List<Column> expressions) {}
+
+  /**
+   * Values that often occur together.
+   *
+   * @param values their texts; empty for NULL
+   * @param share the share of the rows that has them
+   * @param independentShare that share if the columns told nothing about each other
+   */
+  public record Combination(
+      List<String> values, List<Boolean> nulls, double share, double independentShare) {}
 
   /**
    * How the values of a column are spread. Values are kept as their texts.

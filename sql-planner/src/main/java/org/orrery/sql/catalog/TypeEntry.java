@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.EnumLabels;
 
@@ -105,6 +106,9 @@ public record TypeEntry(
    * @param likeOid that built-in type
    * @param receiveOid its function for binary input; 0 for none, as for {@code sendOid}
    * @param defaultText what columns hold when nothing is written; null for NULL
+   * @param functions the OIDs of its further functions, by the options that name them, such as
+   *     {@code typmod_in}
+   * @param storage {@code pg_type.typstorage}; null for that of the built-in type
    */
   public record Base(
       int likeOid,
@@ -114,8 +118,19 @@ public record TypeEntry(
       int sendOid,
       char category,
       boolean isPreferred,
-      @Nullable String defaultText)
-      implements Definition {}
+      @Nullable String defaultText,
+      Map<String, Integer> functions,
+      @Nullable String storage)
+      implements Definition {
+    public Base {
+      functions = Map.copyOf(functions);
+    }
+
+    /** Whether it takes the modifiers of the built-in type. */
+    public boolean hasModifiers() {
+      return functions.containsKey("typmod_in");
+    }
+  }
 
   /**
    * A field of a composite type; {@code typmod} is -1 for none, {@code collationOid} as a column's.

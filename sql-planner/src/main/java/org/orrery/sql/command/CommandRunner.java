@@ -7,6 +7,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.command.database.DatabaseCommands;
@@ -14,7 +15,6 @@ import org.orrery.sql.command.drop.MissingParts;
 import org.orrery.sql.command.maintenance.LockCommand;
 import org.orrery.sql.command.maintenance.TruncateCommand;
 import org.orrery.sql.command.maintenance.VacuumCommand;
-import org.orrery.sql.command.object.NothingToChange;
 import org.orrery.sql.command.object.ObjectCommands;
 import org.orrery.sql.command.role.LargeObjectCommands;
 import org.orrery.sql.command.role.Ownership;
@@ -53,8 +53,6 @@ import org.orrery.sql.parser.ast.RoleStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
-import org.orrery.sql.privilege.Privilege;
-import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -226,6 +224,7 @@ public final class CommandRunner {
       case AlterStatement.ChangeOwner change -> changeOwner(change);
       case AlterStatement.AlterSequence alter -> new SequenceCommands(session).alter(alter);
       case AlterStatement.AddEnumValue add -> new EnumCommands(session).add(add);
+      case AlterStatement.SetTypeOptions set -> new BaseTypeCommands(session).alter(set);
       case AlterStatement.RenameEnumValue rename -> new EnumCommands(session).rename(rename);
       case AlterStatement.AlterDatabaseSet set ->
           new RoleSettingCommands(session).alterDatabase(set);
@@ -263,7 +262,7 @@ public final class CommandRunner {
       case SCHEMA -> new Ownership(session).alterSchema(change);
       case DATABASE -> new DatabaseCommands(session).changeOwner(change);
       case LARGE_OBJECT -> new LargeObjectCommands(session).changeOwner(change);
-      case LANGUAGE -> new NothingToChange(session).changeOwner(change);
+
       default -> throw change.unsupported("ALTER " + change.kind().sql() + " OWNER TO");
     };
   }
@@ -301,22 +300,13 @@ public final class CommandRunner {
           new SetConstraintsCommand(session).run(set, isBlock);
       case UtilityStatement.Lock lock -> new LockCommand(session).run(lock, isBlock);
       case UtilityStatement.Do block -> {
-        String language = block.language();
-        if (language != null && !language.equalsIgnoreCase(RoutineEntry.PLPGSQL)) {
-          throw OrreryException.of(
-              language.equalsIgnoreCase(RoutineEntry.SQL)
-                  ? SqlState.FEATURE_NOT_SUPPORTED
-                  : SqlState.UNDEFINED_OBJECT,
-              language.equalsIgnoreCase(RoutineEntry.SQL)
-                  ? "language \"%s\" does not support inline code execution"
-                  : "language \"%s\" does not exist",
-              language);
+        String name = Objects.requireNonNullElse(block.language(), RoutineEntry.PLPGSQL);
+        LanguageEntry language = LanguageEntry.written(session.catalog(), name);
+        session.permissions().requireUse(language);
+        if (language.inlineOid() == 0) {
+          throw OrreryException.notSupported(
+              "language \"%s\" does not support inline code execution", name);
         }
-        session
-            .permissions()
-            .require(
-                Objects.requireNonNull(SecuredObject.ofLanguage(RoutineEntry.PLPGSQL)),
-                Privilege.USAGE.bit());
         PlpgsqlBody.runAnonymous(session, block, isBlock);
         yield "DO";
       }

@@ -138,20 +138,9 @@ final class DropCommands {
         yield ObjectAddress.of(extension);
       }
       case TYPE, DOMAIN -> findType(drop, reference);
-      case LANGUAGE -> findLanguage(drop, name);
+
       default -> throw drop.unsupported("DROP " + drop.kind().sql());
     };
-  }
-
-  /** A language is missing, or the system needs it. */
-  private @Nullable ObjectAddress findLanguage(Drop drop, QualifiedName name) {
-    SecuredObject language = SecuredObject.ofLanguage(name.name());
-    if (language != null) {
-      session.permissions().requireOwner(language);
-      throw Cascade.builtIn("language " + name.name());
-    }
-    skipOrFail(drop, SqlState.UNDEFINED_OBJECT, "language", name);
-    return null;
   }
 
   private @Nullable ObjectAddress findType(Drop drop, ObjectReference reference) {

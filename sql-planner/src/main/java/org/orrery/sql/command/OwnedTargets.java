@@ -66,7 +66,7 @@ final class OwnedTargets {
 
   /** Sorts whose owners are checked as the objects are looked up. */
   private static final Set<ObjectKind> CHECKED_WHEN_FOUND =
-      Set.of(ObjectKind.LARGE_OBJECT, ObjectKind.STATISTICS, ObjectKind.CAST, ObjectKind.LANGUAGE);
+      Set.of(ObjectKind.LARGE_OBJECT, ObjectKind.STATISTICS, ObjectKind.CAST);
 
   private final SessionAccess session;
 
@@ -194,7 +194,7 @@ final class OwnedTargets {
               "trigger",
               name);
       case CAST -> cast(Objects.requireNonNull(wanted.object().argumentTypes()));
-      case LANGUAGE -> language(name);
+
       case LARGE_OBJECT ->
           new Target(
               SystemClasses.PG_LARGEOBJECT,
@@ -413,16 +413,6 @@ final class OwnedTargets {
     }
     return new Target(
         SystemClasses.PG_CAST, cast.oid(), 0, session.catalog().find(CastEntry.class, cast.oid()));
-  }
-
-  private Target language(QualifiedName name) {
-    SecuredObject language = SecuredObject.ofLanguage(name.name());
-    if (language == null) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT, "language \"%s\" does not exist", name.name());
-    }
-    session.permissions().requireOwner(language);
-    return new Target(language.classOid(), language.oid(), 0, null);
   }
 
   private Target object(Wanted wanted) {

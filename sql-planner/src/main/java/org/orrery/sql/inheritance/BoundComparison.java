@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -11,18 +12,40 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.PartitionBound;
+import org.orrery.sql.catalog.PartitionKey;
+import org.orrery.sql.catalog.TableEntry;
 
 /** Compares bounds of partitions, as SQL conditions without columns. */
 public final class BoundComparison {
 
-  private BoundComparison() {}
+  private final List<SqlType> types;
+
+  /** COLLATE for each part of the key, or nothing. */
+  private final List<String> collations;
+
+  BoundComparison(List<SqlType> types, List<String> collations) {
+    this.types = types;
+    this.collations = collations;
+  }
+
+  /** For the bounds of a partitioned table's partitions. */
+  public static BoundComparison of(Catalog catalog, TableEntry parent) {
+    List<PartitionKey.Part> parts =
+        Objects.requireNonNull(catalog.partitionKey(parent.oid())).parts(parent);
+    return new BoundComparison(
+        parts.stream().map(PartitionKey.Part::type).toList(),
+        parts.stream()
+            .map(part -> Partitions.collate(catalog, part.collationOid(parent)))
+            .toList());
+  }
 
   /**
    * Whether two bounds surely have no row in common, seen without SQL: by the first column, of a
    * type whose values are ordered as numbers. False when this does not tell.
    */
-  public static boolean areApart(List<SqlType> types, PartitionBound a, PartitionBound b) {
+  public boolean areApart(PartitionBound a, PartitionBound b) {
     SqlType type = types.getFirst();
     if (type.variety() != SqlType.Variety.BASE || !TypeOrder.isOfLongs(type)) {
       return false;
@@ -36,10 +59,10 @@ public final class BoundComparison {
     }
     return a instanceof PartitionBound.Range(List<String> from, List<String> to)
         && b instanceof PartitionBound.Range(List<String> otherFrom, List<String> otherTo)
-        && (endsBefore(types, to, otherFrom) || endsBefore(types, otherTo, from));
+        && (endsBefore(to, otherFrom) || endsBefore(otherTo, from));
   }
 
-  private static boolean endsBefore(List<SqlType> types, List<String> end, List<String> start) {
+  private boolean endsBefore(List<String> end, List<String> start) {
     if (isOpen(end.getFirst()) || isOpen(start.getFirst())) {
       return false;
     }
@@ -58,7 +81,7 @@ public final class BoundComparison {
   }
 
   /** Whether a row could be within both bounds. */
-  public static String overlap(List<SqlType> types, PartitionBound a, PartitionBound b) {
+  public String overlap(PartitionBound a, PartitionBound b) {
     return switch (a) {
       case PartitionBound.Default _ -> b instanceof PartitionBound.Default ? "true" : "false";
       case PartitionBound.In(List<String> values)
@@ -66,7 +89,7 @@ public final class BoundComparison {
           common(types.getFirst(), values, others);
       case PartitionBound.Range(List<String> from, List<String> to)
           when b instanceof PartitionBound.Range(List<String> otherFrom, List<String> otherTo) ->
-          isLess(types, from, otherTo) + " AND " + isLess(types, otherFrom, to);
+          isLess(from, otherTo) + " AND " + isLess(otherFrom, to);
       case PartitionBound.Hash(int modulus, int remainder)
           when b instanceof PartitionBound.Hash(int otherModulus, int otherRemainder) -> {
         int common = greatestCommonDivisor(modulus, otherModulus);
@@ -98,7 +121,7 @@ public final class BoundComparison {
   }
 
   /** Whether an edge comes before another. */
-  public static String isLess(List<SqlType> types, List<String> a, List<String> b) {
+  public String isLess(List<String> a, List<String> b) {
     String condition = "false";
     for (int i = a.size() - 1; i >= 0; i--) {
       String low = a.get(i);
@@ -109,7 +132,7 @@ public final class BoundComparison {
         condition = isBefore ? "true" : "false";
       } else {
         String left = Partitions.typed(types.get(i), low);
-        String right = Partitions.typed(types.get(i), high);
+        String right = Partitions.typed(types.get(i), high) + collations.get(i);
         condition =
             "((%s < %s) OR ((%s = %s) AND %s))".formatted(left, right, left, right, condition);
       }

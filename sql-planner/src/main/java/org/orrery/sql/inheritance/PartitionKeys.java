@@ -3,6 +3,7 @@ package org.orrery.sql.inheritance;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
@@ -10,6 +11,7 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
@@ -85,6 +87,12 @@ public final class PartitionKeys {
       SqlType type,
       boolean isWhole,
       int column) {
+    PartitionKey key = Objects.requireNonNull(catalog.partitionKey(parent.oid()));
+    if (key.strategy() == PartitionKey.Strategy.RANGE
+        && !ColumnCollations.of(catalog, key.parts(parent).getFirst().collationOid(parent))
+            .isBytewise()) {
+      return null; // Ranges of values are in the order of bytes.
+    }
     return switch (bound) {
       case PartitionBound.In(List<String> literals) ->
           new KeyRange(column, false, values(type, literals), null, literals.contains("NULL"));

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.collation.Collation;
+import org.orrery.sql.function.collation.SortKeys;
 
 /** The order in which PostgreSQL reads partitions: by their bounds, the default one last. */
 public final class PartitionOrder {
@@ -76,27 +79,44 @@ public final class PartitionOrder {
                     each,
                     List.of(
                         start(
+                            catalog,
+                            root,
                             columns,
                             Objects.requireNonNull(catalog.inheritance(each.oid())).bound()))))
         .sorted(
             (a, b) -> Arrays.compare(a.start.toArray(Place[]::new), b.start.toArray(Place[]::new)));
   }
 
-  private static Place[] start(List<PartitionKey.Part> columns, @Nullable PartitionBound bound) {
+  private static Place[] start(
+      Catalog catalog,
+      TableEntry root,
+      List<PartitionKey.Part> columns,
+      @Nullable PartitionBound bound) {
     return switch (bound) {
       case PartitionBound.Hash(int modulus, int remainder) ->
           new Place[] {new Place(VALUE, (long) modulus), new Place(VALUE, (long) remainder)};
       case PartitionBound.In(List<String> values) ->
           new Place[] {
             Collections.min(
-                values.stream().map(each -> place(columns.getFirst().type(), each)).toList())
+                values.stream()
+                    .map(each -> place(catalog, root, columns.getFirst(), each))
+                    .toList())
           };
       case PartitionBound.Range range ->
           IntStream.range(0, columns.size())
-              .mapToObj(i -> place(columns.get(i).type(), range.from().get(i)))
+              .mapToObj(i -> place(catalog, root, columns.get(i), range.from().get(i)))
               .toArray(Place[]::new);
       case null, default -> new Place[] {new Place(LAST, null)};
     };
+  }
+
+  private static Place place(
+      Catalog catalog, TableEntry root, PartitionKey.Part part, String literal) {
+    Place plain = place(part.type(), literal);
+    Collation collation = ColumnCollations.of(catalog, part.collationOid(root));
+    return plain.value instanceof byte[] text && !collation.isBytewise()
+        ? new Place(VALUE, SortKeys.of(collation, part.type(), text))
+        : plain;
   }
 
   /** Values of a type whose order is not known here all have one place. */

@@ -10,11 +10,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.PartitionKey;
 import org.orrery.sql.catalog.PartitionKey.Part;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.parser.deparse.Deparser;
 
 /**
  * What the rows of partitions meet, as SQL over their columns, which have the names that they have
@@ -53,11 +56,14 @@ public final class Partitions {
   private static List<String> terms(Catalog catalog, TableEntry parent, PartitionBound bound) {
     PartitionKey key = catalog.partitionKey(parent.oid());
     List<Part> columns = key == null ? List.of() : key.parts(parent);
+    List<String> collations =
+        columns.stream().map(part -> collate(catalog, part.collationOid(parent))).toList();
     return switch (bound) {
-      case PartitionBound.Default _ -> rest(columns, PartitionOrder.bounds(catalog, parent));
+      case PartitionBound.Default _ ->
+          rest(columns, collations, PartitionOrder.bounds(catalog, parent));
       case PartitionBound.In(List<String> values) -> in(columns.getFirst(), values);
       case PartitionBound.Range range ->
-          Stream.concat(notNull(columns), range(columns, range).stream()).toList();
+          Stream.concat(notNull(columns), range(columns, collations, range).stream()).toList();
       case PartitionBound.Hash(int modulus, int remainder) ->
           List.of(
               "satisfies_hash_partition('%s'::oid, %d, %d, %s)"
@@ -70,14 +76,15 @@ public final class Partitions {
   }
 
   /** What no partition but the default one has. */
-  private static List<String> rest(List<Part> columns, List<PartitionBound> bounds) {
+  private static List<String> rest(
+      List<Part> columns, List<String> collations, List<PartitionBound> bounds) {
     var values = new ArrayList<String>();
     var ranges = new ArrayList<String>();
     for (PartitionBound bound : bounds) {
       if (bound instanceof PartitionBound.In(List<String> listed)) {
         values.addAll(listed);
       } else if (bound instanceof PartitionBound.Range range) {
-        List<String> terms = range(columns, range);
+        List<String> terms = range(columns, collations, range);
         ranges.add(all(terms.isEmpty() ? notNull(columns).toList() : terms));
       }
     }
@@ -100,7 +107,7 @@ public final class Partitions {
     }
     String isKnown =
         known.size() == 1 || column.type().isArray() || column.type().array() == null
-            ? any(known.stream().map(value -> compared(column, "=", value)).toList())
+            ? any(known.stream().map(value -> compared(column, "=", value, "")).toList())
             : known.stream()
                 .map(value -> typed(column, value))
                 .collect(Collectors.joining(", ", "(" + operand(column) + " = ANY (ARRAY[", "]))"));
@@ -121,18 +128,20 @@ public final class Partitions {
   }
 
   /** The conditions of a range for a key without NULLs. */
-  private static List<String> range(List<Part> columns, PartitionBound.Range range) {
+  private static List<String> range(
+      List<Part> columns, List<String> collations, PartitionBound.Range range) {
     var terms = new ArrayList<String>();
     int first = 0;
     while (first < columns.size() - 1
         && !PartitionBound.isOpen(range.from().get(first))
         && range.from().get(first).equals(range.to().get(first))) {
-      terms.add(compared(columns.get(first), "=", range.from().get(first)));
+      terms.add(compared(columns.get(first), "=", range.from().get(first), collations.get(first)));
       first++;
     }
     for (List<String> ways :
         List.of(
-            ways(columns, range.from(), first, true), ways(columns, range.to(), first, false))) {
+            ways(columns, collations, range.from(), first, true),
+            ways(columns, collations, range.to(), first, false))) {
       if (!ways.isEmpty()) {
         terms.add(any(ways));
       }
@@ -142,7 +151,7 @@ public final class Partitions {
 
   /** The ways to be on the inner side of an edge: one for each column that can differ first. */
   private static List<String> ways(
-      List<Part> columns, List<String> edge, int first, boolean isLower) {
+      List<Part> columns, List<String> collations, List<String> edge, int first, boolean isLower) {
     var ways = new ArrayList<String>();
     var equal = new ArrayList<String>();
     for (int i = first; i < edge.size() && !PartitionBound.isOpen(edge.get(i)); i++) {
@@ -152,15 +161,28 @@ public final class Partitions {
               : edge.get(i + 1).equals(isLower ? PartitionBound.MIN : PartitionBound.MAX);
       var terms = new ArrayList<>(equal);
       terms.add(
-          compared(columns.get(i), (isLower ? ">" : "<") + (isIncluded ? "=" : ""), edge.get(i)));
+          compared(
+              columns.get(i),
+              (isLower ? ">" : "<") + (isIncluded ? "=" : ""),
+              edge.get(i),
+              collations.get(i)));
       ways.add(all(terms));
-      equal.add(compared(columns.get(i), "=", edge.get(i)));
+      equal.add(compared(columns.get(i), "=", edge.get(i), collations.get(i)));
     }
     return ways;
   }
 
-  private static String compared(Part column, String operator, String literal) {
-    return "(%s %s %s)".formatted(operand(column), operator, typed(column, literal));
+  private static String compared(Part column, String operator, String literal, String collate) {
+    return "(%s %s %s%s)".formatted(operand(column), operator, typed(column, literal), collate);
+  }
+
+  /** The clause COLLATE; nothing for 0. */
+  static String collate(Catalog catalog, int collationOid) {
+    return collationOid == 0
+        ? ""
+        : TextObjects.COLLATIONS.storedName(ColumnCollations.entry(catalog, collationOid)).stream()
+            .map(Deparser::identifier)
+            .collect(Collectors.joining(".", " COLLATE ", ""));
   }
 
   private static String operand(Part column) {

@@ -43,6 +43,7 @@ final class AlterParser {
           ObjectKind.SUBSCRIPTION,
           ObjectKind.FOREIGN_DATA_WRAPPER,
           ObjectKind.SERVER,
+          ObjectKind.LANGUAGE,
           ObjectKind.TABLESPACE);
 
   private final PgParser parser;
@@ -167,8 +168,8 @@ final class AlterParser {
     if (common != null) {
       return common;
     }
-    if (cursor.is(SET)) {
-      return parser.objects.unsupported("ALTER TYPE SET", position);
+    if (cursor.accept(SET)) {
+      return new AlterStatement.SetTypeOptions(name, parser.aggregates.definition(), position);
     }
     var commands = new ArrayList<AlterTableCommand>();
     do {
@@ -323,7 +324,13 @@ final class AlterParser {
         cursor.expect(PgKeyword.SET);
         return new AlterStatement.AlterOperator(object, parser.aggregates.definition(), position);
       }
-      case AGGREGATE, RULE, OPERATOR_CLASS, CONVERSION, TEXT_SEARCH_PARSER, TEXT_SEARCH_TEMPLATE ->
+      case AGGREGATE,
+          LANGUAGE,
+          RULE,
+          OPERATOR_CLASS,
+          CONVERSION,
+          TEXT_SEARCH_PARSER,
+          TEXT_SEARCH_TEMPLATE ->
           throw cursor.syntaxError();
       default -> {
         // The others have no clauses that we know.

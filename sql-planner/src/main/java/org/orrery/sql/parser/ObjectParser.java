@@ -200,13 +200,21 @@ final class ObjectParser {
 
   /** CREATE LANGUAGE, from behind OR REPLACE. Without a handler it means CREATE EXTENSION. */
   Statement createLanguage(boolean orReplace, int position) {
-    cursor.accept(TRUSTED);
+    boolean isTrusted = cursor.accept(TRUSTED);
     cursor.accept(PROCEDURAL);
     cursor.expect(LANGUAGE);
     String name = cursor.colId();
-    return cursor.is(HANDLER)
-        ? unsupported("CREATE LANGUAGE", position)
-        : new DdlStatement.CreateExtension(name, orReplace, List.of(), position);
+    if (!cursor.accept(HANDLER)) {
+      return new DdlStatement.CreateExtension(name, orReplace, List.of(), position);
+    }
+    QualifiedName handler = cursor.anyName();
+    QualifiedName inline = cursor.accept(PgKeyword.INLINE) ? cursor.anyName() : null;
+    QualifiedName validator = cursor.accept(PgKeyword.VALIDATOR) ? cursor.anyName() : null;
+    if (validator == null) {
+      cursor.accept(PgKeyword.NO, PgKeyword.VALIDATOR);
+    }
+    return new ObjectStatement.CreateLanguage(
+        name, orReplace, isTrusted, handler, inline, validator, position);
   }
 
   /** CREATE CAST. */

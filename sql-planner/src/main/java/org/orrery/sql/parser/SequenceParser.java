@@ -66,7 +66,19 @@ final class SequenceParser {
       return false;
     }
     return switch (cursor.keyword()) {
-      case AS, CACHE, CYCLE, INCREMENT, MAXVALUE, MINVALUE, NO, OWNED, SEQUENCE, START, RESTART ->
+      case AS,
+          CACHE,
+          CYCLE,
+          INCREMENT,
+          MAXVALUE,
+          MINVALUE,
+          NO,
+          OWNED,
+          SEQUENCE,
+          START,
+          RESTART,
+          LOGGED,
+          UNLOGGED ->
           true;
       default -> false;
     };
@@ -93,6 +105,7 @@ final class SequenceParser {
     private @Nullable String restartWith;
     private @Nullable QualifiedName ownedBy;
     private @Nullable QualifiedName sequenceName;
+    private @Nullable Boolean isLogged;
 
     boolean clause() {
       int position = cursor.position();
@@ -120,6 +133,8 @@ final class SequenceParser {
           cursor.expect(NAME);
           sequenceName = once(sequenceName == null, cursor.anyName(), position);
         }
+        case LOGGED, UNLOGGED ->
+            isLogged = once(isLogged == null, word == PgKeyword.LOGGED, position);
         case START -> {
           cursor.accept(WITH);
           start = once(start == null, number(), position);
@@ -171,7 +186,8 @@ final class SequenceParser {
           restart,
           restartWith,
           ownedBy,
-          sequenceName);
+          sequenceName,
+          isLogged);
     }
   }
 }

@@ -22,6 +22,7 @@ import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
+import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.rows.RowStore;
@@ -111,7 +112,7 @@ public final class RowWriter {
   public Collection<IndexEntry> indexes(Catalog catalog, String column) {
     List<Integer> oids = wantedOids(column);
     if (oids == null) {
-      return catalog.indexes();
+      return catalog.listedIndexes();
     }
     List<IndexEntry> found = found(oids, catalog::index);
     found.removeIf(each -> ChunkNames.isChunk(each.tableOid()));
@@ -122,10 +123,10 @@ public final class RowWriter {
   public Collection<IndexEntry> indexesOfTables(Catalog catalog, String column) {
     List<Integer> oids = wantedOids(column);
     if (oids == null) {
-      return catalog.indexes();
+      return catalog.listedIndexes();
     }
     var indexes = new ArrayList<IndexEntry>();
-    found(oids, catalog::allIndexes).forEach(indexes::addAll);
+    found(oids, oid -> SystemIndexes.listed(catalog, oid)).forEach(indexes::addAll);
     return indexes;
   }
 

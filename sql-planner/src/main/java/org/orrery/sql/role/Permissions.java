@@ -11,6 +11,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.catalog.Relation;
@@ -198,6 +199,14 @@ public final class Permissions {
         || (privileges(object) & ANY_LOCK) != 0
         || (schema != null && owns(SecuredObject.of(schema)))
         || owns(SecuredObject.of(catalog.database()));
+  }
+
+  /** Refuses a language that the role may not write in. */
+  public void requireUse(LanguageEntry language) {
+    if (!language.isTrusted() && !role.isSuperuser()) {
+      throw denied(SecuredObject.of(language));
+    }
+    require(SecuredObject.of(language), Privilege.USAGE.bit());
   }
 
   /** Refuses with {@code 42501} what it has not all these privileges for. */

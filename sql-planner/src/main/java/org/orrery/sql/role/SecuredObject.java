@@ -15,6 +15,7 @@ import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.OperatorEntry;
 import org.orrery.sql.catalog.ParameterEntry;
@@ -48,9 +49,6 @@ import org.orrery.sql.privilege.Privilege;
  */
 public record SecuredObject(
     Grantable kind, int classOid, int oid, int owner, String noun, String name) {
-
-  private static final Map<String, Integer> LANGUAGES =
-      Map.of("internal", 12, "c", 13, "sql", 14, "plpgsql", 13_563);
 
   /** Built-in relations that show what is not for everybody. */
   private static final Set<String> PRIVATE =
@@ -190,6 +188,7 @@ public record SecuredObject(
         switch (entry) {
           case ServerEntry _ -> Grantable.FOREIGN_SERVER;
           case TablespaceEntry _ -> Grantable.TABLESPACE;
+          case LanguageEntry _ -> Grantable.LANGUAGE;
           default -> Grantable.FOREIGN_DATA_WRAPPER;
         };
     String noun = entry instanceof ServerEntry ? kind.noun() : entry.noun();
@@ -247,29 +246,13 @@ public record SecuredObject(
         database.name());
   }
 
-  /** A language that functions are written in; null when there is none of that name. */
-  public static @Nullable SecuredObject ofLanguage(String name) {
-    Integer oid = LANGUAGES.get(name);
-    return oid == null ? null : builtIn(Grantable.LANGUAGE, SystemClasses.PG_LANGUAGE, oid, name);
-  }
-
   /** A setting; {@code entry} is null for one that GRANT has never named. */
   public static SecuredObject ofParameter(String name, @Nullable ParameterEntry entry) {
     return builtIn(
         Grantable.PARAMETER, SystemClasses.PG_PARAMETER_ACL, entry == null ? 0 : entry.oid(), name);
   }
 
-  /** The language with an OID; null when there is none. */
-  public static @Nullable SecuredObject ofLanguage(int oid) {
-    for (Map.Entry<String, Integer> each : LANGUAGES.entrySet()) {
-      if (each.getValue() == oid) {
-        return ofLanguage(each.getKey());
-      }
-    }
-    return null;
-  }
-
-  /** An object of the system's own of a kind that has no entry: a function, type, language. */
+  /** An object of the system's own of a kind that has no entry: a function or type. */
   public static SecuredObject builtIn(Grantable kind, int classOid, int oid, String name) {
     return new SecuredObject(kind, classOid, oid, SystemSchemas.POSTGRES_ROLE, kind.noun(), name);
   }

@@ -190,10 +190,13 @@ public final class Names {
 
   /** {@code 42501 permission denied: "pg_class" is a system catalog}, for superusers too. */
   public static OrreryException ofSystem(SystemRelation relation) {
+    return ofSystem(relation.name());
+  }
+
+  /** The same for a system catalog or an index of one, by its name. */
+  public static OrreryException ofSystem(String name) {
     return OrreryException.of(
-        SqlState.INSUFFICIENT_PRIVILEGE,
-        "permission denied: \"%s\" is a system catalog",
-        relation.name());
+        SqlState.INSUFFICIENT_PRIVILEGE, "permission denied: \"%s\" is a system catalog", name);
   }
 
   /**

@@ -44,6 +44,11 @@ class BoundComparisonTest {
     }
   }
 
+  private static BoundComparison ofIntegers(int columns) {
+    return new BoundComparison(
+        Collections.nCopies(columns, BuiltinTypes.INT4), Collections.nCopies(columns, ""));
+  }
+
   @Test
   void rangesAreApartOnlyWithoutACommonRow() {
     Draws.repeat(
@@ -56,9 +61,7 @@ class BoundComparisonTest {
             return;
           }
           boolean overlap = a.has(b.from()) || b.has(a.from());
-          boolean areApart =
-              BoundComparison.areApart(
-                  Collections.nCopies(columns, BuiltinTypes.INT4), a.bound(), b.bound());
+          boolean areApart = ofIntegers(columns).areApart(a.bound(), b.bound());
           // With a second column it may leave the answer to SQL.
           if (columns == 1 || overlap) {
             assertThat(areApart).as("%s and %s", a, b).isEqualTo(!overlap);
@@ -78,8 +81,7 @@ class BoundComparisonTest {
           boolean overlap =
               IntStream.range(0, m * n)
                   .anyMatch(hash -> hash % m == a.remainder() && hash % n == b.remainder());
-          assertThat(BoundComparison.overlap(List.of(BuiltinTypes.INT4), a, b))
-              .isEqualTo(String.valueOf(overlap));
+          assertThat(ofIntegers(1).overlap(a, b)).isEqualTo(String.valueOf(overlap));
         });
   }
 }

@@ -331,4 +331,9 @@ public final class SqlType implements NamedType {
     }
     return this == BuiltinTypes.INT4 ? Integer.MAX_VALUE : Long.MAX_VALUE;
   }
+
+  /** Whether a user has made it by CREATE TYPE with input and output functions. */
+  public boolean isUsersBase() {
+    return isDefined() && variety == Variety.BASE && !isArray();
+  }
 }

@@ -65,9 +65,18 @@ public final class TypeNames {
     return format(type, typmod.intValue());
   }
 
+  /**
+   * The modifier of a user's base type, which is written as that of the built-in type; else
+   * nothing.
+   */
+  public static String modifierOfUsers(SqlType type, int typmod) {
+    String like = type.isUsersBase() ? scalar(type.stored(), typmod) : "";
+    return like.contains("(") ? like.substring(like.indexOf('('), like.indexOf(')') + 1) : "";
+  }
+
   private static String scalar(SqlType type, int typmod) {
     if (type.isDefined()) {
-      return QuotedNames.of(type.name());
+      return QuotedNames.of(type.name()) + modifierOfUsers(type, typmod);
     }
     String spelling = SPELLINGS.getOrDefault(type.name(), type.name());
     if (typmod < 0) {

@@ -347,7 +347,7 @@ public final class Coercion {
     // An interval's modifier says how to read the text; others apply to the value read.
     int readTypmod = type == BuiltinTypes.INTERVAL ? typmod : -1;
     RexNode rex = analysis.parse(text, type, readTypmod, literal.position());
-    if (typmod >= 0 && context != Context.EXPLICIT) {
+    if (typmod >= 0 && context != Context.EXPLICIT && !type.isUsersBase()) {
       rex = analysis.parse(text, type, typmod, OrreryException.NO_POSITION);
       return new Bound.Value(rex, type, typmod, literal.position());
     }
@@ -438,6 +438,10 @@ public final class Coercion {
     }
     CastDef length = analysis.functions.cast(value.type(), value.type());
     FunctionDef function = length == null ? null : length.function();
+    if (function == null && value.type().isUsersBase()) {
+      // Only a cast of the type to itself applies its modifier.
+      return new Bound.Value(value.rex(), value.type(), typmod, value.position());
+    }
     RexNode rex =
         function == null
             ? analysis.form(new PgForm.TextCast(typmod), value.type(), List.of(value.rex()))

@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.TypeName;
 
@@ -132,7 +133,7 @@ public final class TypeResolver {
     return searchPath.type(catalog, last);
   }
 
-  private static int typmod(SqlType type, TypeName name) {
+  private int typmod(SqlType type, TypeName name) {
     if (type == BuiltinTypes.INTERVAL) {
       return interval(name);
     }
@@ -140,10 +141,14 @@ public final class TypeResolver {
       return Typmods.NONE;
     }
     List<Integer> modifiers = integers(name);
-    return switch (type.name()) {
+    TypeEntry users = catalog.definedType(type.oid());
+    boolean isAlias =
+        users != null && users.definition() instanceof TypeEntry.Base base && base.hasModifiers();
+    String builtIn = isAlias ? type.stored().name() : type.isDefined() ? "" : type.name();
+    return switch (builtIn) {
       case "varchar" -> length(modifiers, "varchar", name.position());
       case "bpchar" -> length(modifiers, "char", name.position());
-      case "bit", "varbit" -> bits(modifiers, type.name(), name.position());
+      case "bit", "varbit" -> bits(modifiers, builtIn, name.position());
       case "numeric" -> numeric(modifiers, name.position());
       case "time", "timetz" -> precision(modifiers, "TIME", name);
       case "timestamp", "timestamptz" -> precision(modifiers, "TIMESTAMP", name);

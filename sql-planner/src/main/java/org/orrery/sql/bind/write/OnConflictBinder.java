@@ -329,8 +329,15 @@ final class OnConflictBinder {
                     TextObjects.COLLATIONS.require(
                         analysis.catalog, analysis.searchPath(), collation.parts())))
         && (operators == null
-            || CLASSES.find(BTREE, operators.name(), type)
-                == CLASSES.find(BTREE, key.operatorClass(), type));
+            || classOid(operators, type)
+                == (key.classOid() != 0
+                    ? key.classOid()
+                    : CLASSES.find(BTREE, key.operatorClass(), type)));
+  }
+
+  private int classOid(QualifiedName name, SqlType type) {
+    var made = OperatorClasses.made(analysis.catalog, analysis.searchPath(), BTREE, name);
+    return made == null ? CLASSES.find(BTREE, name.name(), type) : made.oid();
   }
 
   /** Whether an index has all rows that a condition leaves; null for all of the table. */
@@ -350,7 +357,7 @@ final class OnConflictBinder {
     return analysis.coercion.value(bound).rex();
   }
 
-  private static void checkPlain(IndexElement element, int position) {
+  private void checkPlain(IndexElement element, int position) {
     if (element.direction() != SortItem.Direction.DEFAULT) {
       throw invalid("ASC/DESC is not allowed in ON CONFLICT clause", position);
     }
@@ -358,7 +365,10 @@ final class OnConflictBinder {
       throw invalid("NULLS FIRST/LAST is not allowed in ON CONFLICT clause", position);
     }
     QualifiedName operators = element.operatorClass();
-    if (operators != null && !CLASSES.exists(BTREE, operators.name())) {
+    if (operators != null
+        && !CLASSES.exists(BTREE, operators.name())
+        && OperatorClasses.made(analysis.catalog, analysis.searchPath(), BTREE, operators)
+            == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT,
           "operator class \"%s\" does not exist for access method \"btree\"",

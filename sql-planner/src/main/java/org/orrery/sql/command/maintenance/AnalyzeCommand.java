@@ -2,13 +2,18 @@ package org.orrery.sql.command.maintenance;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Notice;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ExtendedStatistics;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.TableAnalysis;
@@ -17,6 +22,7 @@ import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
@@ -85,7 +91,8 @@ final class AnalyzeCommand {
                         before.treeColumns()),
                     storage,
                     "n_distinct_inherited=")
-                : before.treeColumns());
+                : before.treeColumns(),
+            isAnalyze ? joints(table, settings, wanted) : before.joints());
     session.apply(
         new CatalogChange(session.catalog()).dependOn(table).put(settings.withAnalysis(after)));
     RowCounters written =
@@ -123,12 +130,9 @@ final class AnalyzeCommand {
     var columns = new ArrayList<>(former);
     columns.removeIf(each -> wanted.stream().anyMatch(column -> column.number() == each.number()));
     if (rows > 0) {
-      String sample =
-          rows <= SAMPLE_ROWS
-              ? ""
-              : " TABLESAMPLE SYSTEM (" + Math.max(100.0 * SAMPLE_ROWS / rows, 1e-6) + ")";
+
       for (ColumnEntry column : wanted) {
-        TableAnalysis.Column found = column(source, column, sample, rows);
+        TableAnalysis.Column found = column(source + sample(rows), column, rows);
         if (found != null) {
           columns.add(found);
         }
@@ -137,9 +141,104 @@ final class AnalyzeCommand {
     return columns;
   }
 
-  private TableAnalysis.@Nullable Column column(
-      String source, ColumnEntry column, String sample, long rows) {
-    String from = " FROM " + source + sample;
+  private static String sample(long rows) {
+    return rows <= SAMPLE_ROWS
+        ? ""
+        : " TABLESAMPLE SYSTEM (" + Math.max(100.0 * SAMPLE_ROWS / rows, 1e-6) + ")";
+  }
+
+  /**
+   * New figures for a table's statistics objects, and the former ones of those that need other
+   * columns.
+   */
+  private List<TableAnalysis.Joint> joints(
+      TableEntry table, StorageSettingsEntry settings, List<ColumnEntry> wanted) {
+    var joints = new ArrayList<TableAnalysis.Joint>();
+    List<Integer> numbers = wanted.stream().map(ColumnEntry::number).toList();
+    for (ExtendedStatistics object : settings.statistics()) {
+      boolean isCovered = numbers.containsAll(object.columns());
+      if (isCovered && object.target() != 0) {
+        if (!TableTree.isPartitioned(session.catalog(), table) && table.hypertable() == null) {
+          session.maintain(table, () -> addJoint(table, object, false, joints));
+        }
+        if (TableTree.isRoot(session.catalog(), table) || table.hypertable() != null) {
+          session.maintain(table, () -> addJoint(table, object, true, joints));
+        }
+        continue;
+      }
+      settings.analysis().joints().stream()
+          .filter(each -> each.oid() == object.oid())
+          .forEach(joints::add);
+      if (!isCovered) {
+        Catalog catalog = session.catalog();
+        session.notice(
+            Notice.warning(
+                SqlState.INVALID_OBJECT_DEFINITION,
+                "statistics object \"%s.%s\" could not be computed for relation \"%s.%s\""
+                    .formatted(
+                        SqlNames.schema(catalog, object.schemaOid(catalog, table.oid())),
+                        object.name(),
+                        SqlNames.schema(catalog, table.schemaOid()),
+                        table.name())));
+      }
+    }
+    return joints;
+  }
+
+  private void addJoint(
+      TableEntry table,
+      ExtendedStatistics object,
+      boolean isInherited,
+      List<TableAnalysis.Joint> joints) {
+    String source =
+        isInherited ? new RowChecks(session).name(table) : new RowChecks(session).own(table);
+    long rows = new TableCounts(session).rows(source);
+    if (rows == 0) {
+      return;
+    }
+    String from = source + sample(rows);
+    var values = new ArrayList<String>();
+    var numbers = new ArrayList<>(object.columns());
+    numbers.forEach(number -> values.add(Deparser.identifier(table.column(number).name())));
+    var expressions = new ArrayList<TableAnalysis.Column>();
+    for (int i = 0; i < object.expressions().size(); i++) {
+      values.add("(" + object.expressions().get(i) + ")");
+      numbers.add(-1 - i);
+      String query = "SELECT " + values.getLast() + " AS v FROM " + from;
+      SqlType type =
+          Objects.requireNonNull(new InternalStatements(session).plan(query).columns())
+              .getFirst()
+              .type();
+      TableAnalysis.Column found =
+          column(
+              "(" + query + ") AS e", new ColumnEntry(1, "v", type, -1, false, null, null), rows);
+      if (found != null) {
+        expressions.add(
+            new TableAnalysis.Column(
+                i, found.nulls(), found.width(), found.distinct(), found.spread()));
+      }
+    }
+    var sample = new JointSample(numbers);
+    String kinds = values.size() < 2 ? "" : object.kinds();
+    if (!kinds.isEmpty()) {
+      PlannedStatement plan = new InternalStatements(session).plan(JointSample.query(values, from));
+      Executor.run(plan.plan(), session.execution(List.of(), session.snapshot()), sample::add);
+    }
+    int target = object.target() < 0 ? ValueSpread.TARGET : object.target();
+    joints.add(
+        new TableAnalysis.Joint(
+            object.oid(),
+            object.read(),
+            isInherited,
+            kinds.contains("d") ? sample.distinct(rows) : null,
+            kinds.contains("f") ? sample.dependencies() : null,
+            kinds.contains("m") ? sample.common(target, rows <= SAMPLE_ROWS) : List.of(),
+            expressions));
+  }
+
+  /** The figures of a column in a FROM item that is a sample of some rows. */
+  private TableAnalysis.@Nullable Column column(String sample, ColumnEntry column, long rows) {
+    String from = " FROM " + sample;
     boolean isComparable = TypeEquality.exists(column.type());
     ValueSpread spread =
         isComparable && isOrdered(column.type()) ? new ValueSpread(column.type()) : null;
@@ -158,7 +257,7 @@ final class AnalyzeCommand {
         (float) counts.nulls() / seen,
         counts.width(),
         (float) (distinct > GROWING_SHARE * rows ? -distinct / rows : distinct),
-        spread == null ? null : spread.finish(seen, sample.isEmpty()));
+        spread == null ? null : spread.finish(seen, rows <= SAMPLE_ROWS));
   }
 
   private SampleCounts countGroups(ColumnEntry column, String from, boolean isComparable) {
@@ -230,7 +329,7 @@ final class AnalyzeCommand {
    * @see <a href="https://dl.acm.org/doi/10.5555/645920.673295">Haas et al., Sampling-based
    *     estimation of the number of distinct values</a>, the estimator Duj1
    */
-  private static double distinct(long seen, long different, long once, long rows) {
+  static double distinct(long seen, long different, long once, long rows) {
     if (seen == 0 || seen >= rows) {
       return different;
     }

@@ -15,10 +15,10 @@ import org.orrery.sql.catalog.TableAnalysis;
 final class ValueSpread {
 
   /** Common values, and bars of the histogram, as many as PostgreSQL keeps by default. */
-  private static final int TARGET = 100;
+  static final int TARGET = 100;
 
   /** Longer values are not kept in the catalog. */
-  private static final int VALUE_BYTES_MAX = 1024;
+  static final int VALUE_BYTES_MAX = 1024;
 
   private final SqlType type;
   private final List<Run> runs = new ArrayList<>();

@@ -2,6 +2,7 @@ package org.orrery.sql.command.object;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -16,6 +17,7 @@ import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.EventTriggerEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
@@ -39,6 +41,7 @@ import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.deparse.Deparser;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.Permissions;
@@ -77,6 +80,7 @@ final class NamedObjects {
       case SUBSCRIPTION -> SubscriptionEntry.class;
       case FOREIGN_DATA_WRAPPER -> WrapperEntry.class;
       case SERVER -> ServerEntry.class;
+      case LANGUAGE -> LanguageEntry.class;
       default -> throw Invariant.broken("no entry of the whole database: " + kind);
     };
   }
@@ -88,6 +92,7 @@ final class NamedObjects {
   private @Nullable NamedEntry find(ObjectKind kind, String name) {
     return switch (kind) {
       case TABLESPACE -> TablespaceEntry.find(session.catalog(), name);
+      case LANGUAGE -> LanguageEntry.find(session.catalog(), name);
       case ACCESS_METHOD -> {
         int ofIndexes = OperatorClasses.BUILT_IN.method(name);
         yield ofIndexes == 0
@@ -134,7 +139,7 @@ final class NamedObjects {
 
   /** Refuses a name that an object in no schema has. */
   void requireFree(ObjectKind kind, String name) {
-    if (session.catalog().find(sort(kind), 0, name) != null) {
+    if (find(kind, name) != null) {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT, "%s \"%s\" already exists", noun(kind), name);
     }
@@ -201,6 +206,7 @@ final class NamedObjects {
         session.permissions().requireDropper(SecuredObject.of(entry), entry.namespace());
         if (Oids.isBuiltIn(entry.oid())
             && (entry instanceof AccessMethodEntry
+                || entry instanceof LanguageEntry
                 || entry.namespace() == SystemSchemas.PG_CATALOG)) {
           throw Cascade.builtIn(described(entry));
         }
@@ -231,6 +237,10 @@ final class NamedObjects {
     session.permissions().requireOwner(SecuredObject.of(entry));
     session.permissions().requireCreate(entry.namespace());
     TextObjectCommands.refuseBuiltIn(entry);
+    if (entry instanceof LanguageEntry && Oids.isBuiltIn(entry.oid())) {
+      throw OrreryException.notSupported(
+          "the built-in language \"%s\" cannot be renamed", entry.name());
+    }
     NamedEntry renamed = entry.withPlace(entry.namespace(), rename.newName(), entry.ownerOid());
     requireFree(rename.kind(), renamed);
     put(renamed);
@@ -316,6 +326,25 @@ final class NamedObjects {
         "function %s(%s) does not exist",
         name.display(),
         types.stream().map(this::typeName).collect(Collectors.joining(", ")));
+  }
+
+  /** The OID of a built-in function that only the server calls. */
+  int uncallable(QualifiedName name, List<Integer> types) {
+    String schema = name.schema();
+    int oid =
+        schema == null || schema.equals("pg_catalog")
+            ? UncallableFunctions.oid(name.name(), types)
+            : 0;
+    if (oid == 0) {
+      var _ =
+          function(
+              name,
+              types.stream()
+                  .map(each -> Objects.requireNonNull(session.catalog().type(each)))
+                  .toList());
+      throw OrreryException.notSupported("function %s is not built in", name.display());
+    }
+    return oid;
   }
 
   String typeName(SqlType type) {

@@ -3,7 +3,6 @@ package org.orrery.sql.command.object;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
@@ -65,7 +64,7 @@ final class NativeObjectCommands {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT, "access method \"%s\" already exists", name);
     }
-    int handler = function(create.handler(), List.of(INTERNAL));
+    int handler = named.uncallable(create.handler(), List.of(INTERNAL));
     String wanted = create.isForTables() ? "table_am_handler" : "index_am_handler";
     SqlType result = session.catalog().type(UncallableFunctions.resultType(handler));
     if (result == null || !result.name().equals(wanted)) {
@@ -122,7 +121,7 @@ final class NativeObjectCommands {
     }
     List<Integer> types =
         List.of(INT4, INT4, BuiltinTypes.CSTRING.oid(), INTERNAL, INT4, BuiltinTypes.BOOL.oid());
-    var way = new ConversionEntry.Way(source, target, function(create.function(), types));
+    var way = new ConversionEntry.Way(source, target, named.uncallable(create.function(), types));
     if (TextObjects.CONVERSIONS.all(session.catalog()).stream()
         .noneMatch(each -> each.way().equals(way))) {
       throw OrreryException.of(
@@ -197,29 +196,11 @@ final class NativeObjectCommands {
             option.name());
       }
       var name = new QualifiedName(TextObjectCommands.name(option), OrreryException.NO_POSITION);
-      int _ = function(name, UncallableFunctions.argumentTypes(UncallableFunctions.oid(model)));
+      int _ =
+          named.uncallable(name, UncallableFunctions.argumentTypes(UncallableFunctions.oid(model)));
       given.put(option.name(), name.name());
     }
     return given;
-  }
-
-  /** The OID of a built-in function that only the server calls. */
-  private int function(QualifiedName name, List<Integer> types) {
-    String schema = name.schema();
-    int oid =
-        schema == null || schema.equals("pg_catalog")
-            ? UncallableFunctions.oid(name.name(), types)
-            : 0;
-    if (oid == 0) {
-      var _ =
-          named.function(
-              name,
-              types.stream()
-                  .map(each -> Objects.requireNonNull(session.catalog().type(each)))
-                  .toList());
-      throw OrreryException.notSupported("function %s is not built in", name.display());
-    }
-    return oid;
   }
 
   private static OrreryException notBuiltIn(String sort) {

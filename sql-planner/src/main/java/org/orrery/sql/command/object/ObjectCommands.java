@@ -2,6 +2,8 @@ package org.orrery.sql.command.object;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.orrery.base.error.Notice;
+import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
@@ -9,6 +11,7 @@ import org.orrery.sql.parser.ast.Definition;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.ObjectReference;
 import org.orrery.sql.parser.ast.ObjectStatement;
+import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -25,6 +28,7 @@ public final class ObjectCommands {
           ObjectKind.SERVER,
           ObjectKind.TABLESPACE,
           ObjectKind.ACCESS_METHOD,
+          ObjectKind.LANGUAGE,
           ObjectKind.OPERATOR_CLASS,
           ObjectKind.OPERATOR_FAMILY);
 
@@ -75,6 +79,16 @@ public final class ObjectCommands {
         : ObjectAddress.of(named.owned(kind, reference));
   }
 
+  /** A database's collation has no version. */
+  private void refresh(ObjectStatement.RefreshDatabase refresh) {
+    DatabaseEntry database = session.catalog().database(refresh.name());
+    if (database == null) {
+      throw DatabaseEntry.undefined(refresh.name());
+    }
+    session.permissions().requireOwner(SecuredObject.of(database));
+    session.notice(Notice.notice("version has not changed"));
+  }
+
   private void define(ObjectStatement statement) {
     switch (statement) {
       case ObjectStatement.CreateEventTrigger create ->
@@ -88,6 +102,7 @@ public final class ObjectCommands {
           new TextObjectCommands(session).create(create);
       case ObjectStatement.CreateAccessMethod create ->
           new NativeObjectCommands(session).create(create);
+      case ObjectStatement.CreateLanguage create -> new LanguageCommands(session).create(create);
       case ObjectStatement.CreateConversion create ->
           new NativeObjectCommands(session).create(create);
       case ObjectStatement.RefreshCollation refresh ->
@@ -112,7 +127,7 @@ public final class ObjectCommands {
           new OperatorClassCommands(session).create(create);
       case ObjectStatement.AlterOperatorFamily alter ->
           new OperatorClassCommands(session).alter(alter);
-      case ObjectStatement.RefreshDatabase refresh -> new NothingToChange(session).refresh(refresh);
+      case ObjectStatement.RefreshDatabase refresh -> refresh(refresh);
       case ObjectStatement.MoveAll move -> new TablespaceCommands(session).moveAll(move);
       case ObjectStatement.CreateTablespace create ->
           new TablespaceCommands(session).create(create);

@@ -12,6 +12,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.ParameterEntry;
 import org.orrery.sql.catalog.Relation;
@@ -140,18 +141,15 @@ final class GrantTargets {
       case FUNCTION -> SecuredObject.of(session.catalog(), function(kind, reference));
       case TYPE -> type(kind, name);
       case LANGUAGE -> {
-        SecuredObject language = SecuredObject.ofLanguage(name.name());
-        if (language == null) {
-          throw undefined(Grantable.LANGUAGE, name.name());
-        }
-        if (name.name().equals("c") || name.name().equals("internal")) {
+        LanguageEntry language = LanguageEntry.require(session.catalog(), name.name());
+        if (!language.isTrusted()) {
           throw OrreryException.of(
                   SqlState.WRONG_OBJECT_TYPE, "language \"%s\" is not trusted", name.name())
               .withDetail(
                   "GRANT and REVOKE are not allowed on untrusted languages, because only superusers"
                       + " can use untrusted languages.");
         }
-        yield language;
+        yield SecuredObject.of(language);
       }
       case TABLESPACE -> SecuredObject.of(TablespaceEntry.require(session.catalog(), name.name()));
       case LARGE_OBJECT -> {
@@ -222,11 +220,6 @@ final class GrantTargets {
           SqlState.UNDEFINED_OBJECT, "%s \"%s\" does not exist", noun, name.name());
     }
     return SecuredObject.of(entry);
-  }
-
-  private static OrreryException undefined(Grantable kind, String name) {
-    return OrreryException.of(
-        SqlState.UNDEFINED_OBJECT, "%s \"%s\" does not exist", kind.noun(), name);
   }
 
   private FunctionDef function(ObjectKind kind, ObjectReference reference) {

@@ -97,6 +97,7 @@ public final class AggregateCommands {
             existing == null ? session.currentRole().oid() : existing.ownerOid(),
             false,
             RoutineEntry.INTERNAL,
+            0,
             parameters,
             result,
             false,

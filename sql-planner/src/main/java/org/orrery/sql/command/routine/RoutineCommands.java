@@ -11,11 +11,13 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ExtensionEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
@@ -39,8 +41,6 @@ import org.orrery.sql.parser.ast.Persistence;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.UncallableFunctions;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
-import org.orrery.sql.privilege.Privilege;
-import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.routine.RoutineNames;
 import org.orrery.sql.routine.SqlCheck;
@@ -68,7 +68,8 @@ public final class RoutineCommands {
     SchemaEntry schema =
         TemporaryTables.creationSchema(session, create.name(), Persistence.PERMANENT);
     var options = new RoutineOptions(create.options(), create.procedure());
-    String language = language(create, options);
+    LanguageEntry declared = language(create, options);
+    String language = declared.runner();
     RoutineDeclaration declaration = RoutineDeclaration.of(create, language, session);
     List<SqlType> types =
         declaration.parameters().stream().filter(Parameter::isInput).map(Parameter::type).toList();
@@ -82,6 +83,7 @@ public final class RoutineCommands {
             existing == null ? session.currentRole().oid() : existing.ownerOid(),
             create.procedure(),
             language,
+            Oids.isBuiltIn(declared.oid()) ? 0 : declared.oid(),
             declaration.parameters(),
             declaration.returnType(),
             declaration.returnsSet(),
@@ -93,7 +95,7 @@ public final class RoutineCommands {
             RoutineEntry.isOfAliases(language) ? 1 : COST,
             declaration.returnsSet() ? ROWS : 0,
             List.of(),
-            source(create, options),
+            source(create, options, language),
             body(create.body()),
             null);
     RoutineEntry routine = options.appliedTo(plain, session);
@@ -110,8 +112,9 @@ public final class RoutineCommands {
       routine = routine.withBody(SqlCheck.storedBody(session, routine, create.body()));
     }
     // The body may call the routine itself.
-    session.apply(new CatalogChange(session.catalog()).dependOn(schema).put(routine));
-    if (session.settings().isOn("check_function_bodies")) {
+    var change = new CatalogChange(session.catalog()).dependOn(schema).put(routine);
+    session.apply(routine.languageOid() == 0 ? change : change.dependOn(declared));
+    if (declared.validatorOid() != 0 && session.settings().isOn("check_function_bodies")) {
       check(routine, create, options);
     }
     return create.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION";
@@ -148,44 +151,24 @@ public final class RoutineCommands {
     }
   }
 
-  private String language(CreateFunction create, RoutineOptions options) {
-    String language = options.language();
-    if (language == null) {
-      if (create.body() != null) {
-        return RoutineEntry.SQL;
-      }
+  private LanguageEntry language(CreateFunction create, RoutineOptions options) {
+    String name = options.language();
+    if (name == null && create.body() == null) {
       throw invalid("no language specified");
     }
-    SecuredObject object = SecuredObject.ofLanguage(language);
-    if (object != null) {
-      requireUse(object);
-    }
-    return switch (language) {
-      case RoutineEntry.SQL, RoutineEntry.PLPGSQL, RoutineEntry.INTERNAL, RoutineEntry.C ->
-          language;
-      default ->
-          throw OrreryException.of(
-              SqlState.UNDEFINED_OBJECT, "language \"%s\" does not exist", language);
-    };
+    LanguageEntry language =
+        LanguageEntry.written(session.catalog(), name == null ? RoutineEntry.SQL : name);
+    session.permissions().requireUse(language);
+    return language;
   }
 
-  /** Superusers alone write functions in languages that can do anything. */
-  private void requireUse(SecuredObject language) {
-    boolean isTrusted =
-        language.name().equals(RoutineEntry.SQL) || language.name().equals(RoutineEntry.PLPGSQL);
-    if (!isTrusted && !session.currentRole().isSuperuser()) {
-      throw Permissions.denied(language);
-    }
-    session.permissions().require(language, Privilege.USAGE.bit());
-  }
-
-  private static String source(CreateFunction create, RoutineOptions options) {
+  private static String source(CreateFunction create, RoutineOptions options, String language) {
     List<Expression> strings = options.source();
     if (create.body() != null) {
       if (strings != null) {
         throw invalid("duplicate function body specified");
       }
-      if (options.language() != null && !options.language().equals(RoutineEntry.SQL)) {
+      if (!language.equals(RoutineEntry.SQL)) {
         throw invalid("inline SQL function body only valid for language SQL");
       }
       return "";
@@ -193,11 +176,11 @@ public final class RoutineCommands {
     if (strings == null) {
       throw invalid("no function body specified");
     }
-    if (strings.size() > 1 && !RoutineEntry.C.equals(options.language())) {
-      throw invalid("only one AS item needed for language \"" + options.language() + "\"");
+    if (strings.size() > 1 && !RoutineEntry.C.equals(language)) {
+      throw invalid("only one AS item needed for language \"" + language + "\"");
     }
     // Without a symbol, a function in C has its own name in the library.
-    return strings.size() == 1 && RoutineEntry.C.equals(options.language())
+    return strings.size() == 1 && RoutineEntry.C.equals(language)
         ? create.name().name()
         : text(strings.getLast());
   }

@@ -80,10 +80,9 @@ final class RoutineOptions {
     return text == null ? otherwise : text.equals("true");
   }
 
-  /** The language in lower case; null when it is not said. */
+  /** The language; null when it is not said. */
   @Nullable String language() {
-    String language = text("language");
-    return language == null ? null : language.toLowerCase(Locale.ROOT);
+    return text("language");
   }
 
   /** The strings of AS; null when there are none. */
@@ -108,6 +107,7 @@ final class RoutineOptions {
         routine.ownerOid(),
         routine.isProcedure(),
         routine.language(),
+        routine.languageOid(),
         routine.parameters(),
         routine.returnType(),
         routine.returnsSet(),

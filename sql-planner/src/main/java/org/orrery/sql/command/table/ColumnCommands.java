@@ -125,7 +125,10 @@ final class ColumnCommands {
     var change = new CatalogChange(session.catalog());
     for (TableDefinition.Sequence sequence : sequences) {
       SequenceCommands.create(
-          session.catalog(), change, sequence.entry().ownedBy(table.oid(), column.number()));
+          session.catalog(),
+          change,
+          sequence.entry().ownedBy(table.oid(), column.number()),
+          sequence.isLogged());
     }
     TableEntry after = withColumn(table, column);
     // Domains have defaults too.

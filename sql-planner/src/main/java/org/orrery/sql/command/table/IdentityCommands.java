@@ -44,7 +44,7 @@ final class IdentityCommands {
       throw refused(table, column, "already has a default value");
     }
     var change = new CatalogChange(session.catalog()).put(table.nextVersion());
-    SequenceCommands.create(session.catalog(), change, sequence);
+    SequenceCommands.create(session.catalog(), change, sequence, add.options().isLogged());
     session.apply(change);
   }
 

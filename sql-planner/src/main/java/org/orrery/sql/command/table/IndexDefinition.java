@@ -105,18 +105,22 @@ final class IndexDefinition {
   List<IndexEntry.Key> keys() {
     var keys = new ArrayList<IndexEntry.Key>();
     for (IndexElement element : create.elements()) {
-      keys.add(key(element));
+      keys.add(key(withOwnCollation(element)));
     }
     return keys;
   }
 
+  /** COLLATE around the whole expression belongs to the key. */
+  static IndexElement withOwnCollation(IndexElement element) {
+    return element.expression() instanceof Expression.Collate(var operand, var parts, int at)
+        ? withOwnCollation(
+            element.with(
+                operand,
+                Objects.requireNonNullElse(element.collation(), new QualifiedName(parts, at))))
+        : element;
+  }
+
   private IndexEntry.Key key(IndexElement element) {
-    if (element.expression() instanceof Expression.Collate(var operand, var parts, int at)) {
-      // COLLATE around the whole expression belongs to the key.
-      QualifiedName collation =
-          Objects.requireNonNullElse(element.collation(), new QualifiedName(parts, at));
-      return key(element.with(operand, collation));
-    }
     String name = columnName(element);
     if (element.column() == null
         && table.name().equals(name)
@@ -231,8 +235,8 @@ final class IndexDefinition {
   }
 
   /**
-   * The OID of a user's class; 0 for other names. No lookup uses it, so it cannot decide what is
-   * unique.
+   * The OID of a user's class; 0 for other names. No lookup uses it, so it decides what is unique
+   * only if it agrees with the type.
    */
   private int usersClass(@Nullable QualifiedName name, SqlType type) {
     var made =
@@ -243,7 +247,7 @@ final class IndexDefinition {
       return 0;
     }
     requireTaken(made, type);
-    if (create.unique()) {
+    if (create.unique() && !OperatorClasses.hasOrderOfType(session.catalog(), made)) {
       throw OrreryException.notSupported(
           "unique indexes with a user's operator class are not supported");
     }

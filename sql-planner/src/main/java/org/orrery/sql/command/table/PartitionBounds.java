@@ -77,7 +77,7 @@ final class PartitionBounds {
     var expressions = new ArrayList<KeyExpression>();
     var comparings = new ArrayList<PartitionKey.Comparing>();
     for (IndexElement given : by.elements()) {
-      IndexElement element = withRowsSpelled(table, given);
+      IndexElement element = withRowsSpelled(table, IndexDefinition.withOwnCollation(given));
       Expression written = element.expression();
       String name =
           written instanceof Expression.ColumnRef reference && reference.names().size() == 1
@@ -89,7 +89,7 @@ final class PartitionBounds {
                 .at(element.position())
             : invalid("partition key expressions cannot contain system column references");
       }
-      requireByteOrder(table, strategy, name, element);
+      requireComparable(table, strategy, name, element);
       if (name == null) {
         expressions.add(expression(table, element));
         if (expressions.getLast().type().variety() == SqlType.Variety.PSEUDO) {
@@ -194,15 +194,19 @@ final class PartitionBounds {
     return new PartitionKey.Comparing(chosen == usual ? 0 : chosen, collation);
   }
 
-  /** Bounds are compared by the type's own operators, so a user's class can only give a hash. */
+  /**
+   * Bounds are compared by the type's own operators, so a user's class agrees with them or gives a
+   * hash.
+   */
   private void requireUsable(
       Strategy strategy, OperatorGroupEntry.OperatorClass made, SqlType type) {
     IndexDefinition.requireTaken(made, type);
-    if (strategy != Strategy.HASH) {
+    if (strategy != Strategy.HASH && !OperatorClasses.hasOrderOfType(session.catalog(), made)) {
       throw OrreryException.notSupported(
           "partitioning by range or list with a user's operator class is not supported");
     }
-    if (OperatorClasses.seededHash(session.catalog(), made.oid()) == null) {
+    if (strategy == Strategy.HASH
+        && OperatorClasses.seededHash(session.catalog(), made.oid()) == null) {
       throw invalid(
           "operator class \"%s\" of access method hash is missing support function 2 for type %s"
               .formatted(made.name(), TypeNames.format(type, Typmods.NONE)));
@@ -263,10 +267,10 @@ final class PartitionBounds {
     List<ColumnEntry> columns =
         key.parts(parent).stream().map(part -> valued(parent, part)).toList();
     PartitionBound bound = bound(key, columns, written);
-    List<SqlType> types = columns.stream().map(ColumnEntry::type).toList();
+    var bounds = BoundComparison.of(session.catalog(), parent);
     if (bound instanceof PartitionBound.Range(List<String> from, List<String> to)
         && written instanceof DdlStatement.PartitionBound.Range range
-        && !rows.holds(BoundComparison.isLess(types, from, to))) {
+        && !rows.holds(bounds.isLess(from, to))) {
       throw invalid("empty range bound specified for partition \"" + name + "\"")
           .withDetail(
               "Specified lower bound ("
@@ -284,8 +288,9 @@ final class PartitionBounds {
     }
     for (InheritanceEntry each : session.catalog().children(parent.oid())) {
       PartitionBound other = each.bound();
-      if (other != null && overlaps(types, bound, other)) {
-        throw overlapping(bound, name, name(each)).at(place(types, written, bound, other));
+      if (other != null && overlaps(bounds, bound, other)) {
+        throw overlapping(bound, name, name(each))
+            .at(place(bounds, columns.getFirst(), written, bound, other));
       }
     }
     return bound;
@@ -338,28 +343,25 @@ final class PartitionBounds {
     return relation == null ? partition.name() : relation.name();
   }
 
-  private boolean overlaps(List<SqlType> types, PartitionBound bound, PartitionBound other) {
-    if (BoundComparison.areApart(types, bound, other)) {
+  private boolean overlaps(BoundComparison bounds, PartitionBound bound, PartitionBound other) {
+    if (bounds.areApart(bound, other)) {
       return false;
     }
-    String condition = BoundComparison.overlap(types, bound, other);
+    String condition = bounds.overlap(bound, other);
     return condition.equals("true") || (!condition.equals("false") && rows.holds(condition));
   }
 
   /** The value that makes two bounds overlap. */
   private int place(
-      List<SqlType> types,
+      BoundComparison bounds,
+      ColumnEntry first,
       DdlStatement.PartitionBound written,
       PartitionBound bound,
       PartitionBound other) {
     if (written instanceof DdlStatement.PartitionBound.In in) {
       for (Expression value : in.values()) {
-        PartitionBound one =
-            new PartitionBound.In(
-                List.of(
-                    literal(
-                        new ColumnEntry(1, "v", types.getFirst(), -1, false, null, null), value)));
-        if (overlaps(types, one, other)) {
+        PartitionBound one = new PartitionBound.In(List.of(literal(first, value)));
+        if (overlaps(bounds, one, other)) {
           return value.position();
         }
       }
@@ -367,7 +369,7 @@ final class PartitionBounds {
     if (written instanceof DdlStatement.PartitionBound.Range range
         && bound instanceof PartitionBound.Range(List<String> from, List<String> to)
         && other instanceof PartitionBound.Range(List<String> otherFrom, var _)) {
-      return rows.holds(BoundComparison.isLess(types, from, otherFrom))
+      return rows.holds(bounds.isLess(from, otherFrom))
           ? range.to().get(firstDifference(to, otherFrom)).position()
           : range.from().getFirst().position();
     }
@@ -496,8 +498,11 @@ final class PartitionBounds {
             : "partition \"%s\" would overlap partition \"%s\"".formatted(name, other));
   }
 
-  /** Bounds are compared, and partitions left out, by the bytes of texts. */
-  private void requireByteOrder(
+  /**
+   * Equal texts must have equal bytes. The bounds of a range follow a language only if the column
+   * or the key itself names it.
+   */
+  private void requireComparable(
       TableEntry table, Strategy strategy, @Nullable String name, IndexElement element) {
     var oids = new ArrayList<Integer>();
     Expression written = element.expression();
@@ -517,7 +522,8 @@ final class PartitionBounds {
     }
     for (int oid : oids) {
       Collation collation = ColumnCollations.of(session.catalog(), oid);
-      if (!(strategy == Strategy.RANGE ? collation.isBytewise() : collation.isDeterministic())) {
+      boolean isByBytes = strategy == Strategy.RANGE && name == null && named == null;
+      if (!(isByBytes ? collation.isBytewise() : collation.isDeterministic())) {
         throw OrreryException.notSupported(
             "partitioning by %s is not supported under collation \"%s\"",
             strategy.name().toLowerCase(Locale.ROOT),

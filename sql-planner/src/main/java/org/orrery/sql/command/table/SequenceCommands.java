@@ -67,12 +67,24 @@ public final class SequenceCommands {
     if (options.sequenceName() != null) {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "invalid sequence option SEQUENCE NAME");
     }
+    if (options.isLogged() != null) {
+      throw OrreryException.of(
+          SqlState.SYNTAX_ERROR,
+          "invalid sequence option %s",
+          options.isLogged() ? "LOGGED" : "UNLOGGED");
+    }
   }
 
-  /** Adds a new sequence of a column to a change; it is logged if its table is. */
-  static void create(Catalog catalog, CatalogChange change, SequenceEntry sequence) {
+  /**
+   * Adds a new sequence of a column to a change; unless {@code isLogged} tells, it is logged if its
+   * table is.
+   */
+  static void create(
+      Catalog catalog, CatalogChange change, SequenceEntry sequence, @Nullable Boolean isLogged) {
     change.put(sequence).createStorage(sequence.storageId());
-    if (RelationStorageEntry.of(catalog, sequence.tableOid()).isUnlogged()) {
+    if (isLogged == null
+        ? RelationStorageEntry.of(catalog, sequence.tableOid()).isUnlogged()
+        : !isLogged) {
       change.put(new RelationStorageEntry(sequence.oid(), true, Map.of(), 0));
     }
   }
@@ -113,6 +125,7 @@ public final class SequenceCommands {
         Long.toString(like.cache()),
         like.isCycling(),
         false,
+        null,
         null,
         null,
         null);

@@ -78,6 +78,13 @@ public final class TableCommands {
     var storage = new StorageCommands(session);
     storage.setLogged(
         TableTree.table(session.catalog(), oid), create.persistence() != Persistence.UNLOGGED);
+    for (TableDefinition.Sequence sequence : definition.sequences()) {
+      if (sequence.isLogged() != null) {
+        storage.setLogged(
+            Objects.requireNonNull(session.catalog().relation(sequence.entry().oid())),
+            sequence.isLogged());
+      }
+    }
     if (create.partitionBy() == null) {
       storage.setMethod(oid, create.accessMethod());
     }

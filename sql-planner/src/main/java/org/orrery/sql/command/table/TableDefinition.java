@@ -104,7 +104,7 @@ final class TableDefinition {
   record Reference(Constraint constraint, Kind.ForeignKey kind, List<String> columns) {}
 
   /** A sequence of a column, of the type of the column; its name is chosen when it is made. */
-  record Sequence(SequenceEntry entry, String column) {}
+  record Sequence(SequenceEntry entry, String column, @Nullable Boolean isLogged) {}
 
   private final SessionAccess session;
   private final int schemaOid;
@@ -413,7 +413,7 @@ final class TableDefinition {
                 type,
                 options,
                 identity);
-    sequences.add(new Sequence(entry, column));
+    sequences.add(new Sequence(entry, column, options.isLogged()));
     return entry;
   }
 

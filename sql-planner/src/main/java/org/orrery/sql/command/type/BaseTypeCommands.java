@@ -1,7 +1,9 @@
 package org.orrery.sql.command.type;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.orrery.base.error.Notice;
@@ -16,9 +18,12 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
+import org.orrery.sql.pgcatalog.UncallableFunctions;
+import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TypeFinder;
@@ -30,21 +35,20 @@ import org.orrery.sql.session.TypeFinder;
 public final class BaseTypeCommands {
   /** What says only how PostgreSQL lays values out in its pages. */
   private static final Set<String> LAYOUT =
-      Set.of("like", "internallength", "passedbyvalue", "alignment", "storage");
+      Set.of("like", "internallength", "passedbyvalue", "alignment");
 
-  private static final Set<String> READ =
-      Set.of("input", "output", "receive", "send", "category", "preferred", "default");
+  /** What ALTER TYPE can set, beside what is refused. */
+  private static final Set<String> CHANGEABLE =
+      Set.of("receive", "send", "typmod_in", "typmod_out", "analyze", "storage");
+
+  private static final Set<String> FIXED =
+      Set.of("input", "output", "category", "preferred", "default");
 
   private static final Set<String> REFUSED =
-      Set.of(
-          "typmod_in",
-          "typmod_out",
-          "analyze",
-          "analyse",
-          "subscript",
-          "element",
-          "delimiter",
-          "collatable");
+      Set.of("subscript", "element", "delimiter", "collatable");
+
+  private static final Map<String, String> STORAGES =
+      Map.of("plain", "p", "external", "e", "extended", "x", "main", "m");
 
   private final SessionAccess session;
   private final TypeCommands types;
@@ -80,6 +84,57 @@ public final class BaseTypeCommands {
     return "CREATE TYPE";
   }
 
+  /** ALTER TYPE … SET; the tag. */
+  public String alter(AlterStatement.SetTypeOptions set) {
+    var name =
+        new TypeName(
+            set.name().parts(),
+            List.of(),
+            List.of(),
+            false,
+            null,
+            false,
+            OrreryException.NO_POSITION);
+    SqlType type = session.planner().type(name, session.planning()).type();
+    var options = new TypeOptions(session, set.items());
+    for (String item : options.names()) {
+      if (item.equals("subscript")) {
+        throw refused(item);
+      } else if (!CHANGEABLE.contains(item)) {
+        boolean isKnown = FIXED.contains(item) || LAYOUT.contains(item) || REFUSED.contains(item);
+        throw OrreryException.of(
+            SqlState.SYNTAX_ERROR,
+            "type attribute \"%s\" %s",
+            item,
+            isKnown ? "cannot be changed" : "not recognized");
+      }
+    }
+    if (!session.currentRole().isSuperuser()) {
+      throw OrreryException.of(
+          SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to alter a type");
+    }
+    if (type.variety() != SqlType.Variety.BASE || type.isArray()) {
+      throw OrreryException.of(
+          SqlState.WRONG_OBJECT_TYPE, "%s is not a base type", TypeNames.format(type, -1));
+    }
+    TypeEntry entry = session.catalog().definedType(type.oid());
+    if (entry == null || !(entry.definition() instanceof TypeEntry.Base old)) {
+      throw OrreryException.notSupported("changing a built-in type is not supported");
+    }
+    TypeEntry.Base changed = changed(old, options, type);
+    boolean wasPlain = old.storage() == null ? type.length() > 0 : old.storage().equals("p");
+    if (!wasPlain && "p".equals(changed.storage())) {
+      throw invalid("cannot change type's storage to PLAIN");
+    }
+    types.put(entry.with(changed));
+    return set.tag();
+  }
+
+  private static OrreryException refused(String item) {
+    return OrreryException.notSupported(
+        "%s of base types is not supported", item.toUpperCase(Locale.ROOT));
+  }
+
   /** Makes a shell of the result's type of a function, unless the type exists. */
   public void reserve(TypeName result) {
     var name = new QualifiedName(result.names(), result.position());
@@ -97,10 +152,9 @@ public final class BaseTypeCommands {
   private TypeEntry.Base definition(TypeOptions options, SqlType shell) {
     for (String item : options.names()) {
       if (REFUSED.contains(item)) {
-        throw OrreryException.notSupported(
-            "%s of base types is not supported", item.toUpperCase(Locale.ROOT));
+        throw refused(item);
       }
-      if (!READ.contains(item) && !LAYOUT.contains(item)) {
+      if (!FIXED.contains(item) && !CHANGEABLE.contains(item) && !LAYOUT.contains(item)) {
         session.notice(
             Notice.warning(
                 SqlState.SYNTAX_ERROR, "type attribute \"" + item + "\" not recognized"));
@@ -131,20 +185,94 @@ public final class BaseTypeCommands {
           "invalid type category \"%s\": must be simple ASCII",
           category);
     }
+    var bare =
+        new TypeEntry.Base(
+            like.oid(),
+            input.oid(),
+            output.oid(),
+            0,
+            0,
+            category.charAt(0),
+            "true".equals(options.text("preferred")),
+            options.text("default"),
+            Map.of(),
+            null);
+    return changed(bare, options, shell);
+  }
+
+  /** A type with the options that both CREATE and ALTER take. */
+  private TypeEntry.Base changed(TypeEntry.Base old, TypeOptions options, SqlType type) {
+    FunctionDef input =
+        body(Objects.requireNonNull(session.catalog().functions().function(old.inputOid())));
+    var functions = new HashMap<>(old.functions());
+    for (String item : List.of("typmod_in", "typmod_out", "analyze")) {
+      QualifiedName name = options.name(item);
+      if (options.isNone(item)) {
+        functions.remove(item);
+      } else if (name != null) {
+        functions.put(item, further(item, name, input.returnType()));
+      }
+    }
+    if (functions.containsKey("typmod_out") && !functions.containsKey("typmod_in")) {
+      throw invalid(
+          "type modifier output function is useless without a type modifier input function");
+    }
+    if (old.hasModifiers() && !functions.containsKey("typmod_in")) {
+      // Stored definitions would no longer be understood.
+      throw OrreryException.notSupported("taking the modifiers of a type away is not supported");
+    }
+    String storage = options.text("storage");
     return new TypeEntry.Base(
-        like.oid(),
-        input.oid(),
-        output.oid(),
-        binary(options, "receive", BuiltinTypes.INTERNAL, shell, body(input), "recv"),
-        binary(options, "send", shell, BuiltinTypes.BYTEA, body(input), "send"),
-        category.charAt(0),
-        "true".equals(options.text("preferred")),
-        options.text("default"));
+        old.likeOid(),
+        old.inputOid(),
+        old.outputOid(),
+        options.name("receive") == null
+            ? old.receiveOid()
+            : binary(options, "receive", BuiltinTypes.INTERNAL, type, input, "recv"),
+        options.name("send") == null
+            ? old.sendOid()
+            : binary(options, "send", type, BuiltinTypes.BYTEA, input, "send"),
+        old.category(),
+        old.isPreferred(),
+        old.defaultText(),
+        functions,
+        storage == null ? old.storage() : storage(storage, input.returnType()));
+  }
+
+  private static String storage(String written, SqlType like) {
+    String code = STORAGES.get(written.toLowerCase(Locale.ROOT));
+    if (code == null) {
+      throw OrreryException.of(
+          SqlState.INVALID_PARAMETER_VALUE, "storage \"%s\" not recognized", written);
+    }
+    if (like.length() > 0 && !code.equals("p")) {
+      throw invalid("fixed-size types must have storage PLAIN");
+    }
+    return code;
   }
 
   /**
-   * The OID of a function for the binary form; 0 when none is named. Values have the binary form of
-   * the built-in type, so it must be that type's function.
+   * The OID of a built-in function for modifiers, which must be those of the built-in type, or for
+   * ANALYZE, which calls none.
+   */
+  private static int further(String item, QualifiedName name, SqlType like) {
+    int oid = UncallableFunctions.oid(name.name());
+    boolean fits =
+        item.equals("analyze")
+            ? name.name().endsWith("_typanalyze")
+            : like != BuiltinTypes.INTERVAL
+                && name.name().equals(like.name() + item.replace("_", ""));
+    if (oid == 0 || !fits) {
+      throw OrreryException.notSupported(
+          "function %s cannot be the %s of this base type",
+          name.display(), item.toUpperCase(Locale.ROOT));
+    }
+    return oid;
+  }
+
+  /**
+   * The OID of a function for the binary form; 0 for NONE. Values have the binary form of the
+   * built-in type, so it must be that type's function.
    *
    * @param suffix how that function's name ends where the input function's ends in {@code in}
    */
@@ -155,7 +283,7 @@ public final class BaseTypeCommands {
       SqlType result,
       FunctionDef input,
       String suffix) {
-    if (options.name(item) == null) {
+    if (options.isNone(item)) {
       return 0;
     }
     FunctionDef function = function(options, item, argument, result);
@@ -171,7 +299,17 @@ public final class BaseTypeCommands {
   }
 
   private FunctionDef function(TypeOptions options, String item, SqlType argument, SqlType result) {
-    FunctionDef function = Objects.requireNonNull(options.function(item, List.of(argument)));
+    // An input function may also take the type and its modifier.
+    List<SqlType> longer = List.of(argument, BuiltinTypes.OID, BuiltinTypes.INT4);
+    QualifiedName name = Objects.requireNonNull(options.name(item));
+    boolean isLonger =
+        (item.equals("input") || item.equals("receive"))
+            && SqlNames.functions(
+                    session.catalog(), session.searchPath(), name.schema(), name.name())
+                .stream()
+                .anyMatch(each -> each.argumentTypes().equals(longer));
+    FunctionDef function =
+        Objects.requireNonNull(options.function(item, isLonger ? longer : List.of(argument)));
     if (function.returnType() != result) {
       throw invalid(
           "type " + item + " function " + function.name() + " must return type " + result.name());

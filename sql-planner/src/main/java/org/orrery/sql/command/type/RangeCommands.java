@@ -1,7 +1,6 @@
 package org.orrery.sql.command.type;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,11 +10,14 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CollationEntry;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -38,10 +40,6 @@ public final class RangeCommands {
           "canonical",
           "subtype_diff",
           "multirange_type_name");
-
-  /** Collations that order by code points, as the bounds of ranges are ordered. */
-  private static final Map<String, Integer> COLLATIONS =
-      Map.of("default", 100, "C", 950, "POSIX", 951);
 
   private final SessionAccess session;
   private final TypeCommands types;
@@ -100,10 +98,20 @@ public final class RangeCommands {
     return subtype;
   }
 
-  private static int operatorClass(TypeOptions options, SqlType subtype) {
+  private int operatorClass(TypeOptions options, SqlType subtype) {
     var classes = new OperatorClasses();
     int usual = classes.find("btree", null, subtype.base());
     QualifiedName named = options.name("subtype_opclass");
+    var made =
+        named == null
+            ? null
+            : OperatorClasses.made(session.catalog(), session.searchPath(), "btree", named);
+    if (made != null && made.typeOid() == subtype.base().oid()) {
+      if (!OperatorClasses.hasOrderOfType(session.catalog(), made)) {
+        throw otherOrder();
+      }
+      return made.oid();
+    }
     if (named != null && !classes.exists("btree", named.name())) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT,
@@ -128,13 +136,17 @@ public final class RangeCommands {
                   + " class for the subtype.");
     }
     if (found != usual && subtype.base().category() != 'S') {
-      throw OrreryException.notSupported(
-          "ranges in another order than that of their subtype are not supported");
+      throw otherOrder();
     }
     return found;
   }
 
-  private static int collation(TypeOptions options, SqlType subtype) {
+  private static OrreryException otherOrder() {
+    return OrreryException.notSupported(
+        "ranges in another order than that of their subtype are not supported");
+  }
+
+  private int collation(TypeOptions options, SqlType subtype) {
     QualifiedName named = options.name("collation");
     if (Objects.requireNonNullElse(subtype.base().element(), subtype).category() != 'S') {
       if (named != null) {
@@ -144,10 +156,14 @@ public final class RangeCommands {
       }
       return 0;
     }
-    Integer oid = COLLATIONS.get(named == null ? "default" : named.name());
-    if (oid == null) {
-      throw OrreryException.notSupported(
-          "ranges with collations other than \"C\" are not supported");
+    int oid =
+        named == null
+            ? CollationEntry.DEFAULT_OID
+            : TextObjects.COLLATIONS
+                .require(session.catalog(), session.searchPath(), named.parts())
+                .oid();
+    if (!ColumnCollations.of(session.catalog(), oid).isBytewise()) {
+      throw OrreryException.notSupported("ranges with collations of languages are not supported");
     }
     return oid;
   }
@@ -242,6 +258,7 @@ public final class RangeCommands {
         SystemSchemas.POSTGRES_ROLE,
         false,
         RoutineEntry.INTERNAL,
+        0,
         List.of(parameters),
         Objects.requireNonNull(session.catalog().type(type.oid())),
         false,

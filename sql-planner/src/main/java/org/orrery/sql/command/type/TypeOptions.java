@@ -53,6 +53,11 @@ final class TypeOptions {
     return new QualifiedName(names, OrreryException.NO_POSITION);
   }
 
+  /** Whether an item is given as NONE. */
+  boolean isNone(String item) {
+    return "none".equals(text(item));
+  }
+
   /** An item's value as a text, {@code true} when it has none; null when the item is missing. */
   @Nullable String text(String item) {
     DefinitionItem given = items.get(item);

@@ -58,6 +58,11 @@ public final class SortKeys {
     return new Kernel(collation, type).forTypes(List.of(type), BuiltinTypes.BYTEA);
   }
 
+  /** The key of one text, which is ordered by its bytes as the text is by a collation. */
+  public static byte[] of(Collation collation, SqlType type, byte[] text) {
+    return new SortKeys(collation, type).of((BytesVector) Vector.of(type.kind(), text), 0);
+  }
+
   /** Whether values of a type are texts with a collation, or arrays of them. */
   public static boolean isCollatable(SqlType type) {
     SqlType base = type.base();

@@ -50,6 +50,10 @@ public sealed interface AlterStatement extends Definition {
   record ChangeOwner(ObjectKind kind, ObjectReference object, RoleName newOwner, int position)
       implements AlterStatement {}
 
+  /** ALTER TYPE name SET (items). */
+  record SetTypeOptions(QualifiedName name, List<DdlStatement.DefinitionItem> items, int position)
+      implements AlterStatement {}
+
   /** ALTER FUNCTION, PROCEDURE or ROUTINE with the clauses of CREATE FUNCTION. */
   record AlterRoutine(ObjectKind kind, ObjectReference object, List<Option> options, int position)
       implements AlterStatement {}
@@ -130,7 +134,7 @@ public sealed interface AlterStatement extends Definition {
       case AlterStatistics _ -> "ALTER STATISTICS";
       case AlterPolicy _ -> "ALTER POLICY";
       case AlterSequence _ -> "ALTER SEQUENCE";
-      case AddEnumValue _, RenameEnumValue _ -> "ALTER TYPE";
+      case AddEnumValue _, RenameEnumValue _, SetTypeOptions _ -> "ALTER TYPE";
       case AlterDomain _ -> "ALTER DOMAIN";
       case AlterExtension _ -> "ALTER EXTENSION";
       case LinkToExtension link -> "ALTER " + (link.isMember() ? "EXTENSION" : link.kind().sql());

@@ -258,6 +258,17 @@ public sealed interface ObjectStatement extends Definition {
   record CreateAccessMethod(String name, boolean isForTables, QualifiedName handler, int position)
       implements ObjectStatement {}
 
+  /** CREATE LANGUAGE with a handler. */
+  record CreateLanguage(
+      String name,
+      boolean orReplace,
+      boolean isTrusted,
+      QualifiedName handler,
+      @Nullable QualifiedName inline,
+      @Nullable QualifiedName validator,
+      int position)
+      implements ObjectStatement {}
+
   /** CREATE CONVERSION, from the encoding {@code source} to {@code target}. */
   record CreateConversion(
       QualifiedName name,
@@ -285,6 +296,7 @@ public sealed interface ObjectStatement extends Definition {
       case MoveAll move -> "ALTER " + move.kind().sql();
       case CreateTextObject create -> "CREATE " + create.kind().sql();
       case CreateAccessMethod _ -> "CREATE ACCESS METHOD";
+      case CreateLanguage _ -> "CREATE LANGUAGE";
       case CreateConversion _ -> "CREATE CONVERSION";
       case RefreshCollation _ -> "ALTER COLLATION";
       case AlterDictionary _ -> "ALTER TEXT SEARCH DICTIONARY";

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart RESTART, with {@code restartWith} when a value follows
  * @param ownedBy OWNED BY table.column; {@code none} alone for NONE
  * @param sequenceName SEQUENCE NAME, which pg_dump writes for identity columns
+ * @param isLogged LOGGED or UNLOGGED, likewise
  */
 public record SequenceOptions(
     @Nullable TypeName dataType,
@@ -24,10 +25,11 @@ public record SequenceOptions(
     boolean restart,
     @Nullable String restartWith,
     @Nullable QualifiedName ownedBy,
-    @Nullable QualifiedName sequenceName) {
+    @Nullable QualifiedName sequenceName,
+    @Nullable Boolean isLogged) {
 
   /** No clause at all. */
   public static final SequenceOptions NONE =
       new SequenceOptions(
-          null, null, null, false, null, false, null, null, null, false, null, null, null);
+          null, null, null, false, null, false, null, null, null, false, null, null, null, null);
 }

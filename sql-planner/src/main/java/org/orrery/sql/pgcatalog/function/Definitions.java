@@ -196,7 +196,12 @@ final class Definitions {
     if (type == null || isBuiltIn) {
       return TypeNames.formatType(oid, typmod);
     }
-    return SqlNames.type(session.catalog(), session.searchPath(), type);
+    SqlType element = type.isArray() ? type.element() : null;
+    if (element != null && element.isUsersBase()) {
+      return type(context, element.oid(), typmod) + "[]";
+    }
+    return SqlNames.type(session.catalog(), session.searchPath(), type)
+        + (typmod == null ? "" : TypeNames.modifierOfUsers(type, typmod));
   }
 
   /** Bits of what may be done to a relation, with triggers of views when they are to count. */

@@ -9,6 +9,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowTypes;
@@ -87,7 +88,8 @@ enum PrivilegeTarget {
         long oid = context.format().names().oidOf(BuiltinTypes.REGTYPE, name);
         yield known(find(context, (int) oid), SqlState.UNDEFINED_OBJECT, name);
       }
-      case LANGUAGE -> known(SecuredObject.ofLanguage(name), SqlState.UNDEFINED_OBJECT, name);
+      case LANGUAGE ->
+          SecuredObject.of(LanguageEntry.require(SessionInfo.of(context).catalog(), name));
       case TABLESPACE ->
           SecuredObject.of(TablespaceEntry.require(SessionInfo.of(context).catalog(), name));
     };
@@ -134,7 +136,10 @@ enum PrivilegeTarget {
             ? builtIn(SystemClasses.PG_TYPE, element.oid(), element.name())
             : SecuredObject.of(entry);
       }
-      case LANGUAGE -> SecuredObject.ofLanguage(oid);
+      case LANGUAGE -> {
+        LanguageEntry entry = LanguageEntry.find(session.catalog(), oid);
+        yield entry == null ? null : SecuredObject.of(entry);
+      }
       case TABLESPACE -> {
         TablespaceEntry entry = TablespaceEntry.find(session.catalog(), oid);
         yield entry == null ? null : SecuredObject.of(entry);

@@ -7,6 +7,7 @@ import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.catalog.SearchPath;
@@ -100,7 +101,9 @@ final class RoutineTexts {
     if (result != null) {
       text.append(" RETURNS ").append(result).append('\n');
     }
-    text.append(" LANGUAGE ").append(routine.language()).append('\n');
+    text.append(" LANGUAGE ")
+        .append(Deparser.identifier(LanguageEntry.of(catalog, routine).name()))
+        .append('\n');
     String options = options(routine);
     if (!options.isEmpty()) {
       text.append(options).append('\n');

@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
@@ -79,7 +80,7 @@ final class RoutineViews {
             .set("is_null_call", null);
       }
       if (routine != null) {
-        ofUser(rows, routine);
+        ofUser(catalog, rows, routine);
         if (!session.permissions().owns(SecuredObject.of(routine))) {
           rows.set("routine_definition", null);
         }
@@ -87,11 +88,12 @@ final class RoutineViews {
     }
   }
 
-  private static void ofUser(RowWriter row, RoutineEntry routine) {
+  private static void ofUser(Catalog catalog, RowWriter row, RoutineEntry routine) {
     boolean isSql = routine.language().equals(RoutineEntry.SQL);
     row.set("routine_body", isSql ? "SQL" : "EXTERNAL")
         .set("routine_definition", routine.source())
-        .set("external_language", routine.language().toUpperCase(Locale.ROOT))
+        .set(
+            "external_language", LanguageEntry.of(catalog, routine).name().toUpperCase(Locale.ROOT))
         .set("security_type", routine.isSecurityDefiner() ? "DEFINER" : "INVOKER");
   }
 

@@ -38,6 +38,7 @@ public final class AllFillers {
     DamageRows.addTo(to);
     StatisticsRows.addTo(to);
     StatisticsObjects.addTo(to);
+    JointStatisticsRows.addTo(to);
     SequenceRows.addTo(to);
     LargeObjectRows.addTo(to);
     new InheritanceRows(types).addTo(to);

@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.RuleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
+import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableAnalysis;
@@ -84,7 +85,7 @@ final class ClassRows {
           .set("relpages", kind == 'S' ? 1 : analysis(catalog, relation.oid()).pages())
           .set("reltuples", kind == 'S' ? 1f : (float) analysis(catalog, relation.oid()).rows())
           .set("relhastriggers", hasTriggers(catalog, relation))
-          .set("relhasindex", !catalog.allIndexes(relation.oid()).isEmpty())
+          .set("relhasindex", !SystemIndexes.listed(catalog, relation.oid()).isEmpty())
           .set(
               "relhasrules",
               kind == 'v' || kind == 'm' || !catalog.all(RuleEntry.class, relation.oid()).isEmpty())
@@ -125,6 +126,7 @@ final class ClassRows {
       }
       common(catalog, rows, index.oid(), index.schemaOid(), index.name(), kind(catalog, index))
           .set("relowner", owner(catalog, index))
+          .set("relisshared", SHARED.contains(index.tableOid()))
           .set(
               "relpersistence",
               RelationStorageEntry.persistence(catalog, index.schemaOid(), index.tableOid()))

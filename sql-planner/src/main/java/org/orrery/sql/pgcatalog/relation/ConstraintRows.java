@@ -53,9 +53,8 @@ final class ConstraintRows {
       }
     }
     for (IndexEntry index : rows.indexesOfTables(catalog, "conrelid")) {
-      if (index.constraintOid() != 0
-          && isWanted(rows, index.tableOid(), 0)
-          && catalog.relation(index.tableOid()) instanceof TableEntry table) {
+      Relation table = catalog.relation(index.tableOid());
+      if (index.constraintOid() != 0 && isWanted(rows, index.tableOid(), 0) && table != null) {
         RowExclusion exclusion = index.exclusion();
         char kind = index.isPrimary() ? 'p' : index.isUnique() ? 'u' : 'x';
         constraint(rows, index.constraintOid(), index.name(), kind, table)
@@ -99,7 +98,7 @@ final class ConstraintRows {
   }
 
   private static RowWriter constraint(
-      RowWriter rows, int oid, String name, char kind, TableEntry table) {
+      RowWriter rows, int oid, String name, char kind, Relation table) {
     return constraint(rows, oid, name, kind)
         .set("connamespace", table.schemaOid())
         .set("conrelid", table.oid());

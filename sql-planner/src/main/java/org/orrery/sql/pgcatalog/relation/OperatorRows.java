@@ -17,7 +17,12 @@ import org.orrery.sql.pgcatalog.RowWriter;
 /** {@code pg_operator} and {@code pg_cast}: what the registry has. */
 final class OperatorRows {
 
-  /** Operators that can merge or hash, with both answers; the others can neither. */
+  private static final String[] NO_FACTS = {"", "f", "f", "0", "0"};
+
+  /**
+   * By OID: whether an operator can merge and hash, and its two estimators. Others have nothing of
+   * it.
+   */
   private final Map<Integer, String[]> facts = new HashMap<>();
 
   void addTo(Fillers to) {
@@ -40,23 +45,23 @@ final class OperatorRows {
           made == null
               ? AvailableExtension.schemaOfMember(catalog, operator.oid())
               : catalog.schema(operator.schema());
-      String[] fact = facts.get(operator.oid());
+      String[] fact = facts.getOrDefault(operator.oid(), NO_FACTS);
       rows.row()
           .set("oid", operator.oid())
           .set("oprname", operator.name())
           .set("oprnamespace", schema == null ? SystemSchemas.PG_CATALOG : schema.oid())
           .set("oprowner", made == null ? ClassRows.SYSTEM_OWNER : made.owner())
           .set("oprkind", left == null ? 'l' : 'b')
-          .set("oprcanmerge", made != null ? flag(made.canMerge()) : fact == null ? "f" : fact[1])
-          .set("oprcanhash", made != null ? flag(made.canHash()) : fact == null ? "f" : fact[2])
+          .set("oprcanmerge", made != null ? flag(made.canMerge()) : fact[1])
+          .set("oprcanhash", made != null ? flag(made.canHash()) : fact[2])
           .set("oprleft", left == null ? 0 : left.oid())
           .set("oprright", operator.right().oid())
           .set("oprresult", operator.isShell() ? 0 : operator.function().returnType().oid())
           .set("oprcom", existing(catalog, operator.commutator()))
           .set("oprnegate", existing(catalog, operator.negator()))
           .set("oprcode", operator.function().oid())
-          .set("oprrest", made == null ? 0 : made.restriction())
-          .set("oprjoin", made == null ? 0 : made.join());
+          .set("oprrest", made == null ? Integer.parseInt(fact[3]) : made.restriction())
+          .set("oprjoin", made == null ? Integer.parseInt(fact[4]) : made.join());
     }
   }
 

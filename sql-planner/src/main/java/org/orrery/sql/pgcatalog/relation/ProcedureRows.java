@@ -117,7 +117,10 @@ final class ProcedureRows {
     return types.stream().map(SqlType::oid).toList();
   }
 
-  /** Functions that other catalogs name and that SQL cannot call: types' input and output. */
+  /**
+   * Functions that other catalogs name and that SQL cannot call: types' input and output, and what
+   * PostgreSQL makes its indexes and aggregates of.
+   */
   private void internal(Catalog catalog, RowWriter rows) {
     for (String[] row : Resources.rows("internal_proc.tsv")) {
       int oid = Integer.parseInt(row[0]);
@@ -133,7 +136,7 @@ final class ProcedureRows {
       String arguments = row[3].replace(',', ' ');
       procedure(rows, oid, SystemSchemas.PG_CATALOG, row[1])
           .set("prokind", 'f')
-          .set("proisstrict", true)
+          .set("proisstrict", row[5])
           .set("provolatile", row[4])
           .set("pronargs", arguments.isEmpty() ? 0 : arguments.split(" ", -1).length)
           .set("prorettype", row[2])
@@ -152,7 +155,7 @@ final class ProcedureRows {
     for (Map<String, String> row : Resources.named("aggregate.tsv")) {
       int oid = Integer.parseInt(row.get("aggfnoid"));
       if (catalog.functions().function(oid) != null) {
-        rows.row().setAll(row).set("aggfinalmodify", 'r').set("aggmfinalmodify", 'r');
+        rows.row().setAll(row);
         done.add(oid);
       }
     }

@@ -6,6 +6,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.pgcatalog.RowWriter;
@@ -14,24 +15,7 @@ import org.orrery.sql.role.SecuredObject;
 /** Users' routines in {@code pg_proc}. */
 final class RoutineRows {
 
-  /** Rows of {@code pg_language}. */
-  private static final int SQL = 14;
-
-  private static final int PLPGSQL = 13_563;
-
-  private static final int INTERNAL = 12;
-  private static final int C = 13;
-
   private RoutineRows() {}
-
-  private static int language(RoutineEntry routine) {
-    return switch (routine.language()) {
-      case RoutineEntry.SQL -> SQL;
-      case RoutineEntry.INTERNAL -> INTERNAL;
-      case RoutineEntry.C -> C;
-      default -> PLPGSQL;
-    };
-  }
 
   /** What an aggregate is made of, in {@code pg_aggregate}. */
   static void add(RoutineEntry routine, AggregateParts aggregate, RowWriter rows) {
@@ -72,7 +56,7 @@ final class RoutineRows {
         .set("pronamespace", routine.schemaOid())
         .set("proowner", routine.ownerOid())
         .set("proacl", AclColumns.of(catalog, SecuredObject.of(routine)))
-        .set("prolang", language(routine))
+        .set("prolang", LanguageEntry.of(catalog, routine).oid())
         .set("procost", routine.cost())
         .set("prorows", routine.rows())
         .set("prokind", routine.kind())

@@ -4,6 +4,7 @@ import java.util.Map;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
@@ -28,7 +29,12 @@ final class StaticRows {
           file("amop.tsv", rows);
           OperatorClassRows.members(catalog, true, rows);
         });
-    to.pg("pg_amproc", (catalog, rows) -> OperatorClassRows.members(catalog, false, rows));
+    to.pg(
+        "pg_amproc",
+        (catalog, rows) -> {
+          file("amproc.tsv", rows);
+          OperatorClassRows.members(catalog, false, rows);
+        });
     to.pg(
         "pg_opfamily",
         (catalog, rows) -> {
@@ -41,7 +47,7 @@ final class StaticRows {
           owned(catalog, "opclass.tsv", "opc", rows);
           OperatorClassRows.classes(catalog, rows);
         });
-    to.pg("pg_language", (catalog, rows) -> owned(catalog, "language.tsv", "lan", rows));
+    to.pg("pg_language", StaticRows::languages);
     to.pg("pg_tablespace", StaticRows::tablespaces);
   }
 
@@ -78,6 +84,21 @@ final class StaticRows {
 
   private static int oid(Map<String, String> row) {
     return Integer.parseInt(row.getOrDefault("oid", ""));
+  }
+
+  private static void languages(Catalog catalog, RowWriter rows) {
+    for (LanguageEntry each : LanguageEntry.all(catalog)) {
+      rows.row()
+          .set("oid", each.oid())
+          .set("lanname", each.name())
+          .set("lanowner", each.ownerOid())
+          .set("lanispl", each.handlerOid() != 0)
+          .set("lanpltrusted", each.isTrusted())
+          .set("lanplcallfoid", each.handlerOid())
+          .set("laninline", each.inlineOid())
+          .set("lanvalidator", each.validatorOid())
+          .set("lanacl", AclColumns.of(catalog, SecuredObject.of(each)));
+    }
   }
 
   private static void tablespaces(Catalog catalog, RowWriter rows) {

@@ -268,17 +268,22 @@ final class StatisticsRows {
           .set("schemaname", SqlNames.schema(catalog, relation.schemaOid()))
           .set("tablename", relation.name())
           .set("attname", column.name())
-          .set("inherited", isInherited)
-          .set("null_frac", found.nulls())
-          .set("avg_width", found.width())
-          .set("n_distinct", found.distinct());
-      TableAnalysis.Spread spread = found.spread();
-      if (spread != null) {
-        rows.set("most_common_vals", arrayText(spread.common()))
-            .set("most_common_freqs", spread.shares().isEmpty() ? null : spread.shares())
-            .set("histogram_bounds", arrayText(spread.bounds()))
-            .set("correlation", Float.isNaN(spread.correlation()) ? null : spread.correlation());
-      }
+          .set("inherited", isInherited);
+      addFigures(found, rows);
+    }
+  }
+
+  /** The figures of a column or expression. */
+  static void addFigures(TableAnalysis.Column found, RowWriter rows) {
+    rows.set("null_frac", found.nulls())
+        .set("avg_width", found.width())
+        .set("n_distinct", found.distinct());
+    TableAnalysis.Spread spread = found.spread();
+    if (spread != null) {
+      rows.set("most_common_vals", arrayText(spread.common()))
+          .set("most_common_freqs", spread.shares().isEmpty() ? null : spread.shares())
+          .set("histogram_bounds", arrayText(spread.bounds()))
+          .set("correlation", Float.isNaN(spread.correlation()) ? null : spread.correlation());
     }
   }
 

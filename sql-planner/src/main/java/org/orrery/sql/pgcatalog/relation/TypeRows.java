@@ -111,7 +111,14 @@ final class TypeRows {
                 .set("typreceive", base.receiveOid())
                 .set("typsend", base.sendOid())
                 .set("typispreferred", base.isPreferred())
-                .set("typdefault", base.defaultText());
+                .set("typdefault", base.defaultText())
+                .set("typmodin", base.functions().getOrDefault("typmod_in", 0))
+                .set("typmodout", base.functions().getOrDefault("typmod_out", 0))
+                .set("typanalyze", base.functions().getOrDefault("analyze", 0))
+                .set(
+                    "typstorage",
+                    (base.storage() == null ? types.get(type, "typstorage") : base.storage())
+                        .charAt(0));
         case TypeEntry.Domain domain ->
             rows.set("typbasetype", domain.overOid())
                 .set("typtypmod", domain.typmod())

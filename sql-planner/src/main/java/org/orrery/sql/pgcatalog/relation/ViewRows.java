@@ -10,6 +10,7 @@ import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RuleEntry;
 import org.orrery.sql.catalog.SearchPath;
+import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -59,7 +60,7 @@ final class ViewRows {
             .set("tablename", relation.name())
             .set("tableowner", SqlNames.role(catalog, SecuredObject.owner(relation)))
             .set("tablespace", TablespaceEntry.nameOf(catalog, relation.oid()))
-            .set("hasindexes", !catalog.allIndexes(relation.oid()).isEmpty())
+            .set("hasindexes", !SystemIndexes.listed(catalog, relation.oid()).isEmpty())
             .set("hasrules", !catalog.all(RuleEntry.class, relation.oid()).isEmpty())
             .set("hastriggers", ClassRows.hasTriggers(catalog, relation))
             .set("rowsecurity", ClassRows.hasRowSecurity(catalog, relation));
@@ -99,7 +100,7 @@ final class ViewRows {
 
   private static void indexes(
       Catalog catalog, SearchPath path, FormatSettings format, RowWriter rows) {
-    for (IndexEntry index : catalog.indexes()) {
+    for (IndexEntry index : catalog.listedIndexes()) {
       Relation table = catalog.relation(index.tableOid());
       if (table != null
           && table.schemaOid() != SystemSchemas.PG_TOAST

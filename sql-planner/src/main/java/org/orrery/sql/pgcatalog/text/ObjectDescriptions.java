@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.Catalog;
@@ -12,6 +13,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.DefaultAclEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.ObjectEntry;
@@ -67,7 +69,10 @@ public final class ObjectDescriptions implements ObjectNaming {
 
   /** An object in words; null when there is no such object. */
   public @Nullable String find(ObjectAddress object) {
-    CatalogEntry holder = catalog.dependencies().holder(object);
+    CatalogEntry holder =
+        object.classOid() == SystemClasses.PG_CONSTRAINT && Oids.isBuiltIn(object.oid())
+            ? catalog.constraintHolder(object.oid())
+            : catalog.dependencies().holder(object);
     int oid = object.oid();
     return switch (object.classOid()) {
       case SystemClasses.PG_CLASS -> relation(object, holder);
@@ -84,8 +89,7 @@ public final class ObjectDescriptions implements ObjectNaming {
       case SystemClasses.PG_DATABASE -> named("database", catalog.database(oid));
       case SystemClasses.PG_EXTENSION -> named("extension", holder);
       case SystemClasses.PG_LARGEOBJECT -> "large object " + Integer.toUnsignedString(oid);
-      case SystemClasses.PG_LANGUAGE ->
-          words(SecuredObject.ofLanguage(oid), language -> "language " + language.name());
+      case SystemClasses.PG_LANGUAGE -> named("language", LanguageEntry.find(catalog, oid));
       case SystemClasses.PG_OPERATOR ->
           words(
               catalog.functions().operator(oid),

@@ -36,11 +36,6 @@ public final class StatisticsObjects {
     forEach(
         SessionInfo.of(context).catalog(),
         (table, each) -> {
-          var kinds = new ArrayList<Character>();
-          each.kinds().chars().forEach(kind -> kinds.add((char) kind));
-          if (!each.expressions().isEmpty()) {
-            kinds.add('e');
-          }
           rows.row()
               .set("oid", each.oid())
               .set("stxrelid", table.oid())
@@ -49,11 +44,19 @@ public final class StatisticsObjects {
               .set("stxowner", each.ownerOid())
               .set("stxstattarget", each.target())
               .set("stxkeys", each.columns())
-              .set("stxkind", kinds)
+              .set("stxkind", letters(each))
               .set(
                   "stxexprs",
                   each.expressions().isEmpty() ? null : String.join(", ", each.expressions()));
         });
+  }
+
+  /** The letters of an object's kinds, as {@code stxkind} has them. */
+  public static List<Character> letters(ExtendedStatistics object) {
+    return (object.kinds() + (object.expressions().isEmpty() ? "" : "e"))
+        .chars()
+        .mapToObj(kind -> (char) kind)
+        .toList();
   }
 
   /** The schema of an object; null when there is none. */

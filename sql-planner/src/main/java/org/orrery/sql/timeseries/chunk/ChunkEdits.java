@@ -10,6 +10,7 @@ import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
+import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.role.SecuredObject;
@@ -61,6 +62,10 @@ public final class ChunkEdits {
    */
   public @Nullable IndexEntry findIndex(QualifiedName name) {
     IndexEntry index = Names.findIndex(session, name);
+    if (index != null && SystemIndexes.find(index.oid()) != null) {
+      session.permissions().requireOwner(SecuredObject.of(session.catalog(), index));
+      throw Names.ofSystem(index.name());
+    }
     ChunkRelation chunk = index == null ? null : session.catalog().chunkOf(index.tableOid());
     if (index == null || chunk == null) {
       return index;
