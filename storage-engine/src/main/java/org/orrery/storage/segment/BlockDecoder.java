@@ -2,7 +2,12 @@ package org.orrery.storage.segment;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
+import org.orrery.storage.codec.BlockLimits;
 import org.orrery.storage.codec.ColumnDecoder;
 
 /**
@@ -23,6 +28,8 @@ public final class BlockDecoder {
   /** The reader whose blocks are in the windows. */
   private @Nullable SegmentReader reader;
 
+  private final Map<PhysicalKind, Vector> scratch = new EnumMap<>(PhysicalKind.class);
+
   /** A decoder that takes the memory it needs. */
   public BlockDecoder() {
     this(new ColumnDecoder());
@@ -42,6 +49,11 @@ public final class BlockDecoder {
     reader = null;
     windows = new Window[0];
     columns.forget();
+  }
+
+  /** A vector for a block that nobody keeps. */
+  Vector scratch(PhysicalKind kind) {
+    return scratch.computeIfAbsent(kind, each -> Vector.allocate(each, BlockLimits.BLOCK_ROWS_MAX));
   }
 
   ColumnDecoder columns() {

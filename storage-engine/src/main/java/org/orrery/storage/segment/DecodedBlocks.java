@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
@@ -39,8 +40,10 @@ public final class DecodedBlocks {
   @GuardedBy("lock")
   private long bytes;
 
-  @GuardedBy("lock")
-  private int refused;
+  /** Whether there may be no room for another block. */
+  private volatile boolean isFull;
+
+  private final AtomicInteger asked = new AtomicInteger();
 
   /** The blocks of a node: all shards share the room, since a plain table lies in one of them. */
   public DecodedBlocks() {
@@ -49,6 +52,11 @@ public final class DecodedBlocks {
 
   DecodedBlocks(long bytesMax) {
     this.bytesMax = bytesMax;
+  }
+
+  /** Whether the block that is decoded next should be offered. */
+  boolean takesNext() {
+    return !isFull || asked.incrementAndGet() % TAKEN_EVERY == 0;
   }
 
   /** Equal to itself alone. */
@@ -97,15 +105,12 @@ public final class DecodedBlocks {
     }
     lock.lock();
     try {
-      if (bytes + entry.bytes > bytesMax && ++refused < TAKEN_EVERY) {
-        return;
-      }
-      refused = 0;
       if (entry.file.entries.putIfAbsent(entry.number, entry) != null) {
         return;
       }
       byAge.add(entry);
       bytes += entry.bytes;
+      isFull = bytes + entry.bytes > bytesMax;
       for (Iterator<Entry> oldest = byAge.iterator(); bytes > bytesMax; oldest.remove()) {
         Entry old = oldest.next();
         old.file.entries.remove(old.number);
@@ -122,6 +127,7 @@ public final class DecodedBlocks {
       for (Entry entry : file.entries.values()) {
         byAge.remove(entry);
         bytes -= entry.bytes;
+        isFull = false;
       }
       file.entries.clear();
     } finally {

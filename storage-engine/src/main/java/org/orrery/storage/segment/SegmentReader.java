@@ -255,19 +255,58 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /**
-   * A block in which few rows are looked up. Others may get the same vector: it is not to be
-   * changed, nor to be handed to operators.
+   * A block that is searched. Others may get the same vector: it is not to be changed, nor to be
+   * handed to operators.
    *
-   * @param wanted rows whose values have to be there; null for all
    * @throws OrreryException {@code XX001} when the block is damaged
    */
-  public Vector lookUp(int column, int block, @Nullable RowSelection wanted, DecoderPool decoders) {
-    long number = (long) column * blockCount() + block;
-    Vector values = decoded.get(number);
-    if (values != null) {
-      return values;
+  public Vector lookUp(int column, int block, DecoderPool decoders) {
+    Vector values = decoded.get(numberOf(column, block));
+    return values != null
+        ? values
+        : decodeAnew(column, block, null, decoders, decoders.decoded().takesNext());
+  }
+
+  /**
+   * Copies few rows of a block to the rows {@code places[from]}, {@code places[from + 1]}, and so
+   * on of a vector.
+   *
+   * @throws OrreryException {@code XX001} when the block is damaged
+   */
+  public void copy(
+      int column,
+      int block,
+      RowSelection rows,
+      Vector target,
+      int[] places,
+      int from,
+      DecoderPool decoders) {
+    Vector values = decoded.get(numberOf(column, block));
+    if (values == null && decoders.decoded().takesNext()) {
+      values = decodeAnew(column, block, rows, decoders, true);
     }
-    values = Vector.allocate(columns().get(column).kind(), blockRows(block));
+    if (values != null) {
+      copy(values, rows, target, places, from);
+      return;
+    }
+    BlockDecoder decoder = decoders.take();
+    Vector scratch = decoder.scratch(columns().get(column).kind());
+    decode(column, block, scratch instanceof DoubleVector ? null : rows, scratch, decoder);
+    copy(scratch, rows, target, places, from);
+    scratch.clear();
+    decoders.giveBack(decoder);
+  }
+
+  private static void copy(
+      Vector values, RowSelection rows, Vector target, int[] places, int from) {
+    for (int i = 0; i < rows.count(); i++) {
+      target.copyFrom(values, rows.positions()[i], places[from + i]);
+    }
+  }
+
+  private Vector decodeAnew(
+      int column, int block, @Nullable RowSelection wanted, DecoderPool decoders, boolean isKept) {
+    Vector values = Vector.allocate(columns().get(column).kind(), blockRows(block));
     BlockDecoder decoder = decoders.take();
     // Numbers are cheap enough to be decoded whole, which serves the next look-up too.
     decode(column, block, values instanceof DoubleVector ? null : wanted, values, decoder);
@@ -277,8 +316,8 @@ public final class SegmentReader implements AutoCloseable {
       // Decimals would become doubles under the hands of another thread.
       var _ = doubles.values();
     }
-    if (isWhole) {
-      decoded.offer(decoders.decoded(), number, values);
+    if (isWhole && isKept) {
+      decoded.offer(decoders.decoded(), numberOf(column, block), values);
     }
     return values;
   }
@@ -286,6 +325,10 @@ public final class SegmentReader implements AutoCloseable {
   /** The statistics in which a block is entry {@code block % 1024}. */
   ColumnStatistics pageOf(int column, int block) {
     return statistics(column, block / SegmentFormat.PAGE_BLOCKS_MAX);
+  }
+
+  private long numberOf(int column, int block) {
+    return (long) column * blockCount() + block;
   }
 
   private static int entryOf(int block) {
@@ -378,7 +421,7 @@ public final class SegmentReader implements AutoCloseable {
 
   /** Whether a block's bytes were checked, padding included, since {@link #distrust}. */
   private boolean isVerified(int column, int block) {
-    long bit = (long) column * blockCount() + block;
+    long bit = numberOf(column, block);
     return (verifiedBlocks.get((int) (bit >> 6)) & (1L << bit)) != 0;
   }
 
@@ -386,7 +429,7 @@ public final class SegmentReader implements AutoCloseable {
     if (actual != expected) {
       throw damaged("checksum of block " + block + " of column " + column);
     }
-    long bit = (long) column * blockCount() + block;
+    long bit = numberOf(column, block);
     verifiedBlocks.getAndUpdate((int) (bit >> 6), bits -> bits | 1L << bit);
   }
 

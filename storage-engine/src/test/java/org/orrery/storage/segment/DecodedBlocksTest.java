@@ -14,7 +14,9 @@ class DecodedBlocksTest {
   private final DecodedBlocks.OfFile file = new DecodedBlocks.OfFile();
 
   private void offer(DecodedBlocks.OfFile to, long from, long end) {
-    LongStream.range(from, end).forEach(number -> to.offer(all, number, new LongVector(1024)));
+    LongStream.range(from, end)
+        .filter(_ -> all.takesNext())
+        .forEach(number -> to.offer(all, number, new LongVector(1024)));
   }
 
   private static long kept(DecodedBlocks.OfFile of) {

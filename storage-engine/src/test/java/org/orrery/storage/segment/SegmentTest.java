@@ -33,6 +33,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
+import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
@@ -138,6 +139,25 @@ class SegmentTest {
     try (SegmentReader reader = SegmentReader.open(files, PATH)) {
       assertThat(kept(reader, vectors, new ColumnRange(0, key, key))).isBetween(1, 2);
       new SegmentVerifier(reader).verify();
+    }
+  }
+
+  @Test
+  void singleRowsAreCopiedWhetherTheirBlocksStayDecodedOrNot() {
+    int count = 10_000;
+    Vector[] vectors = rows(count);
+    write(vectors, count);
+    var decoders = new DecoderPool(new DecodedBlocks(64 << 10));
+
+    try (SegmentReader reader = SegmentReader.open(files, PATH)) {
+      for (int i = 0; i < 1000; i++) {
+        int row = random.nextInt(count);
+        int column = random.nextInt(COLUMNS.size());
+        Vector target = Vector.allocate(COLUMNS.get(column).kind(), 2);
+        var wanted = new RowSelection(new int[] {row % 1024}, 1);
+        reader.copy(column, row / 1024, wanted, target, new int[] {0, 1}, 1, decoders);
+        assertThat(target.get(1)).isEqualTo(vectors[column].get(row));
+      }
     }
   }
 

@@ -76,12 +76,15 @@ public interface SealedRows {
     void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
 
     /**
-     * A block in which few rows are looked up, which is decoded once for all readers. Values are to
-     * be compared or copied; the vector is not to be changed.
-     *
-     * @param wanted rows whose values have to be there; null for all
+     * A block that is searched, which is decoded once for all readers. Values are to be compared or
+     * copied; the vector is not to be changed.
      */
-    Vector lookUp(int columnId, int block, @Nullable RowSelection wanted);
+    Vector lookUp(int columnId, int block);
+
+    /**
+     * Copies few rows of such a block to the rows of a vector that are listed from {@code from} on.
+     */
+    void copy(int columnId, int block, RowSelection rows, Vector target, int[] places, int from);
 
     /** A column of doubles, to be read later, until the reader is closed; null when it cannot. */
     default DoubleVector.@Nullable Late late(int columnId) {

@@ -256,10 +256,22 @@ final class SegmentRows implements SealedRows {
     }
 
     @Override
-    public Vector lookUp(int columnId, int block, @Nullable RowSelection wanted) {
+    public Vector lookUp(int columnId, int block) {
       requireSound();
       try {
-        return segment.lookUp(segment.columnIndex(columnId), block, wanted, files.decoders());
+        return segment.lookUp(segment.columnIndex(columnId), block, files.decoders());
+      } catch (OrreryException e) {
+        throw quarantined(e);
+      }
+    }
+
+    @Override
+    public void copy(
+        int columnId, int block, RowSelection rows, Vector target, int[] places, int from) {
+      requireSound();
+      try {
+        segment.copy(
+            segment.columnIndex(columnId), block, rows, target, places, from, files.decoders());
       } catch (OrreryException e) {
         throw quarantined(e);
       }

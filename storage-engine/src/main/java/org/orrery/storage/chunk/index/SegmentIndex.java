@@ -147,7 +147,7 @@ public final class SegmentIndex {
     /** A block of a column; not to be changed. */
     public Vector block(int columnId, int block) {
       try {
-        return reader.lookUp(reader.columnIndex(columnId), block, null, decoders);
+        return reader.lookUp(reader.columnIndex(columnId), block, decoders);
       } catch (OrreryException e) {
         throw reported(e);
       }
@@ -316,7 +316,7 @@ public final class SegmentIndex {
 
     private boolean inBlock(int block) {
       for (int i = 0; i < columns.length; i++) {
-        keys[i] = reader.lookUp(columns[i], block, null, decoders);
+        keys[i] = reader.lookUp(columns[i], block, decoders);
       }
       LongVector ordinals = null;
       // Runs begin with a block, so that each is sorted. Spans are sorted by their beginnings
@@ -352,7 +352,7 @@ public final class SegmentIndex {
     }
 
     private LongVector ordinals(int block) {
-      return (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, null, decoders);
+      return (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, decoders);
     }
 
     /** Adds the rows that are among {@code ordinals[first, end)}; both ascend. */

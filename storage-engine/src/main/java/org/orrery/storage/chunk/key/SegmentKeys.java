@@ -409,7 +409,7 @@ final class SegmentKeys implements AutoCloseable {
     for (int i = 0; i < columns.length; i++) {
       int columnId = columns[i].columnId();
       if (rows.hasColumn(columnId) && visitCount <= WantedRows.FEW) {
-        vectors[i] = open.lookUp(columnId, block, null);
+        vectors[i] = open.lookUp(columnId, block);
       } else if (rows.hasColumn(columnId)) {
         vectors[i] = own[i];
         open.read(columnId, block, vectors[i]);

@@ -72,12 +72,6 @@ final class FoundRowsSource extends BlockSource {
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
     target.clear();
-    if (rows.length == 1 && wanted == null) {
-      var only = new RowSelection(new int[] {rows[0] % Batch.ROWS_MAX}, 1);
-      target.copyFrom(
-          reader.lookUp(columnId, rows[0] / Batch.ROWS_MAX, only), only.positions()[0], 0);
-      return;
-    }
     int first = block * Batch.ROWS_MAX;
     int count = wanted == null ? rows(block) : wanted.count();
     var places = new int[count];
@@ -94,10 +88,7 @@ final class FoundRowsSource extends BlockSource {
       for (; end < count && rows[first + places[end]] / Batch.ROWS_MAX == number; end++) {
         positions[end - from] = rows[first + places[end]] % Batch.ROWS_MAX;
       }
-      Vector values = reader.lookUp(columnId, number, new RowSelection(positions, end - from));
-      for (int i = from; i < end; i++) {
-        target.copyFrom(values, positions[i - from], places[i]);
-      }
+      reader.copy(columnId, number, new RowSelection(positions, end - from), target, places, from);
     }
   }
 

@@ -179,11 +179,11 @@ public final class RowFetch implements AutoCloseable {
     for (int i = 0; i < target.length; i++) {
       int number = RowIds.ordinal(id) / Batch.ROWS_MAX;
       int columnId = columns.get(i).columnId();
-      Vector values =
-          positions.length <= WantedRows.FEW && view.rows().hasColumn(columnId)
-              ? Objects.requireNonNull(reader).lookUp(columnId, number, wanted)
-              : column(i, view.rows(), number, wanted);
-      copyBlock(ids, order, from, end, values, i);
+      if (positions.length <= WantedRows.FEW && view.rows().hasColumn(columnId)) {
+        Objects.requireNonNull(reader).copy(columnId, number, wanted, target[i], order, from);
+      } else {
+        copyBlock(ids, order, from, end, column(i, view.rows(), number, wanted), i);
+      }
     }
     return true;
   }

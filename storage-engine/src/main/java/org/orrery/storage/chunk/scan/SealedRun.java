@@ -44,7 +44,7 @@ abstract class SealedRun extends SortedRun {
 
       @Override
       void decode(int column, int block) {
-        keys[column] = reader.lookUp(columns.get(column).columnId(), block, null);
+        keys[column] = reader.lookUp(columns.get(column).columnId(), block);
       }
 
       @Override

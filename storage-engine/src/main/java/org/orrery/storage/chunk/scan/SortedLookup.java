@@ -50,7 +50,7 @@ final class SortedLookup {
 
     for (int block : blocks) {
       for (int i = 0; i < keys.length; i++) {
-        keys[i] = reader.lookUp(wanted.columns().get(i).columnId(), block, null);
+        keys[i] = reader.lookUp(wanted.columns().get(i).columnId(), block);
       }
       int start = block * Batch.ROWS_MAX;
       KeyRanges.Stretch stretch =
