@@ -62,3 +62,8 @@ VACUUM FULL parted;
 SELECT * FROM parted WHERE shifted(a) = 20;
 --> (k int4, a int4)
 --> 1 | 2
+
+-- A migration that runs twice learns that there is a primary key, not that its name is taken.
+CREATE TABLE migrated (id int CONSTRAINT migrated_pk PRIMARY KEY);
+ALTER TABLE migrated ADD CONSTRAINT migrated_pk PRIMARY KEY (id);
+--> ERROR | 42P16 | multiple primary keys for table "migrated" are not allowed

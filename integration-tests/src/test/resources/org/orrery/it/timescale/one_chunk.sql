@@ -158,3 +158,15 @@ TRUNCATE sent;
 TABLE published;
 --> (is_chunk bool)
 DROP PUBLICATION of_chunks;
+-- So does its filter.
+INSERT INTO sent VALUES (1);
+--> 1 rows
+DO $$ BEGIN
+  SET LOCAL client_min_messages = error;
+  EXECUTE format('CREATE PUBLICATION of_chunks FOR TABLE %s WHERE (t > 0)', (SELECT show_chunks('sent')));
+END $$;
+ALTER TABLE sent ALTER v TYPE text;
+SELECT pg_get_expr(prqual, prrelid) FROM pg_publication_rel;
+--> (pg_get_expr text)
+--> (t > 0)
+DROP PUBLICATION of_chunks;

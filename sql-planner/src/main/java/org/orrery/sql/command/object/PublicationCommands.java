@@ -17,6 +17,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.PublicationEntry;
@@ -387,9 +388,10 @@ final class PublicationCommands {
   private PublishedTableEntry entry(int oid, PublicationEntry publication, Named table) {
     Expression where = table.written().where();
     String filter =
-        where == null || !(table.table() instanceof TableEntry filtered)
+        where == null
+                || !(table.table() instanceof TableEntry || table.table() instanceof ChunkRelation)
             ? null
-            : new RowFilter(session, filtered).stored(where);
+            : new RowFilter(session, table.table()).stored(where);
     var numbers = new TreeSet<Integer>();
     for (String name : table.written().columns()) {
       if (!numbers.add(column(table.table(), name))) {

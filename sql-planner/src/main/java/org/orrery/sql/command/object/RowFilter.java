@@ -4,6 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.StoredFunction;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.ast.Expression;
@@ -29,9 +31,9 @@ final class RowFilter {
           + " immutable built-in functions are allowed.";
 
   private final PlanningAccess session;
-  private final TableEntry table;
+  private final Relation table;
 
-  RowFilter(PlanningAccess session, TableEntry table) {
+  RowFilter(PlanningAccess session, Relation table) {
     this.session = session;
     this.table = table;
   }
@@ -136,7 +138,9 @@ final class RowFilter {
   /** An index is refused for the same reason. */
   private boolean isMutable(Expression call) {
     try {
-      var _ = session.planner().indexExpression(table, call, false, session.planning());
+      TableEntry columns =
+          table instanceof ChunkRelation chunk ? chunk.table() : (TableEntry) table;
+      var _ = session.planner().indexExpression(columns, call, false, session.planning());
       return false;
     } catch (OrreryException e) {
       if (e.state() != SqlState.INVALID_OBJECT_DEFINITION) {

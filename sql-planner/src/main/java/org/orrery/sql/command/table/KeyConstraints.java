@@ -38,6 +38,10 @@ final class KeyConstraints {
     }
     requireInsertable(session.catalog(), table, key);
     session.permissions().requireCreate(table.schemaOid());
+    if (key.name() != null) {
+      // Migrations that may run twice expect this error, not that of a taken name.
+      requireNoSecond(table, key);
+    }
     var oids = new TableCommands.OidRange(session.tables().catalog().allocateOids(2));
     IndexEntry index;
     try {
@@ -74,11 +78,16 @@ final class KeyConstraints {
     return Alteration.invalid("multiple primary keys for table \"" + table + "\" are not allowed");
   }
 
-  private void requireFree(TableEntry table, TableDefinition.Key key, String name) {
-    CatalogValue catalog = session.catalog();
-    if (key.isPrimary() && catalog.indexes(table.oid()).stream().anyMatch(IndexEntry::isPrimary)) {
+  private void requireNoSecond(TableEntry table, TableDefinition.Key key) {
+    if (key.isPrimary()
+        && session.catalog().indexes(table.oid()).stream().anyMatch(IndexEntry::isPrimary)) {
       throw secondPrimaryKey(table.name());
     }
+  }
+
+  private void requireFree(TableEntry table, TableDefinition.Key key, String name) {
+    CatalogValue catalog = session.catalog();
+    requireNoSecond(table, key);
     if (ForeignKeyCommands.namesOf(catalog, table).contains(name)) {
       throw CheckConstraints.duplicate(table, name);
     }
