@@ -18,6 +18,7 @@ import org.orrery.base.error.SqlState;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
+import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** XML as the type keeps it: a document, or the content of an element. */
@@ -78,7 +79,7 @@ public final class XmlText {
     String body = body(text);
     boolean isWhole = isDocument || DOCUMENT.matcher(body).matches();
     try {
-      closedParser(SAXParserFactory.newDefaultInstance())
+      closedParser(false)
           .parse(
               new InputSource(new StringReader(isWhole ? body : "<x>" + body + "</x>")),
               new Checker());
@@ -94,13 +95,18 @@ public final class XmlText {
   }
 
   /** A parser that reads nothing outside of its text, within the limits. */
-  static SAXParser closedParser(SAXParserFactory parsers)
+  static SAXParser closedParser(boolean knowsNamespaces)
       throws SAXException, ParserConfigurationException {
-    parsers.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-    parsers.setFeature(FEATURES + "external-general-entities", false);
-    parsers.setFeature(FEATURES + "external-parameter-entities", false);
-    parsers.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+    SAXParserFactory parsers = SAXParserFactory.newDefaultInstance();
+    parsers.setNamespaceAware(knowsNamespaces);
     SAXParser parser = parsers.newSAXParser();
+    // The factory would make a whole parser to check each feature.
+    XMLReader reader = parser.getXMLReader();
+    reader.setFeature(FEATURES + "namespace-prefixes", true);
+    reader.setFeature(FEATURES + "external-general-entities", false);
+    reader.setFeature(FEATURES + "external-parameter-entities", false);
+    reader.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+    parser.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
     for (Map.Entry<String, Integer> limit : LIMITS.entrySet()) {
       parser.setProperty(limit.getKey(), limit.getValue());
     }

@@ -9,12 +9,12 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParser;
-import javax.xml.parsers.SAXParserFactory;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
+import org.w3c.dom.DOMImplementation;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -33,7 +33,8 @@ final class XmlTree extends DefaultHandler2 {
 
   private static final String ORDER = "order";
   private static final String CDATA = "cdata";
-  private static final String FEATURES = "http://xml.org/sax/features/";
+
+  private static final DOMImplementation DOCUMENTS = documents();
 
   private final Document document;
   private final StringBuilder text = new StringBuilder();
@@ -46,6 +47,16 @@ final class XmlTree extends DefaultHandler2 {
     document.setStrictErrorChecking(false);
   }
 
+  private static DOMImplementation documents() {
+    try {
+      return DocumentBuilderFactory.newDefaultInstance()
+          .newDocumentBuilder()
+          .getDOMImplementation();
+    } catch (ParserConfigurationException e) {
+      throw Invariant.broken("an XML parser does not work").causedBy(e);
+    }
+  }
+
   /**
    * The tree of a text.
    *
@@ -54,13 +65,8 @@ final class XmlTree extends DefaultHandler2 {
   static Document parse(String text) {
     HeapGuard.require(TREE_BYTES * text.length());
     try {
-      var tree =
-          new XmlTree(
-              DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().newDocument());
-      SAXParserFactory parsers = SAXParserFactory.newDefaultInstance();
-      parsers.setNamespaceAware(true);
-      parsers.setFeature(FEATURES + "namespace-prefixes", true);
-      SAXParser parser = XmlText.closedParser(parsers);
+      var tree = new XmlTree(DOCUMENTS.createDocument(null, null, null));
+      SAXParser parser = XmlText.closedParser(true);
       parser.setProperty("http://xml.org/sax/properties/lexical-handler", tree);
       parser.parse(new InputSource(new StringReader(XmlText.body(text))), tree);
       return tree.document;

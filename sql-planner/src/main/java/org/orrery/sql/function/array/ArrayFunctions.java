@@ -30,8 +30,6 @@ import org.orrery.sql.function.kernel.Kernels;
 /** Operators and functions of arrays. */
 public final class ArrayFunctions {
 
-  private static final int SEARCHES_BEFORE_SORT = 16;
-
   private ArrayFunctions() {}
 
   public static void bind(Bindings to) {
@@ -53,7 +51,9 @@ public final class ArrayFunctions {
     }
     to.scalar(
         Kernels.test(
-            1, (a, row) -> read(a, 1, row), (inner, a, row) -> contains(read(a, 0, row), inner)),
+            1,
+            (a, row) -> read(a, 1, row),
+            (inner, a, row) -> new ElementSet(read(a, 0, row)).hasAll(inner)),
         "arraycontains(anyarray,anyarray)");
     to.scalar(
         Kernels.test(
@@ -73,16 +73,7 @@ public final class ArrayFunctions {
     return ArrayElements.read(arguments[index], row);
   }
 
-  private static boolean contains(ArrayValue outer, ArrayValue inner) {
-    for (int i = 0; i < inner.count(); i++) {
-      if (inner.elements().isNull(i) || indexOf(outer, inner.elements(), i, 0) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static int indexOf(ArrayValue array, Vector wanted, int row, int from) {
+  static int indexOf(ArrayValue array, Vector wanted, int row, int from) {
     for (int i = Math.max(0, from); i < array.count(); i++) {
       if (ArrayElements.isSame(array, i, wanted, row)) {
         return i;
@@ -421,8 +412,7 @@ public final class ArrayFunctions {
   private static void positions(
       EvaluationContext context, Vector[] a, int @Nullable [] selection, int count, Vector result) {
     var arrays = (BytesVector) a[0];
-    ElementSet sorted = null;
-    int repeats = 0;
+    ElementSet elements = null;
     int last = -1;
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];
@@ -430,15 +420,13 @@ public final class ArrayFunctions {
         position(a, row, result, false);
         continue;
       }
-      repeats = last >= 0 && arrays.isAt(row, last) ? repeats + 1 : 0;
-      last = row;
-      if (repeats < SEARCHES_BEFORE_SORT) {
-        sorted = null;
-        position(a, row, result, false);
-      } else {
-        sorted = sorted == null ? new ElementSet(read(a, 0, row)) : sorted;
-        result.set(row, sorted.position(a[1], row));
+      if (elements == null || !arrays.isAt(row, last)) {
+        ArrayValue array = read(a, 0, row);
+        checkSearchable(array);
+        elements = new ElementSet(array);
       }
+      last = row;
+      result.set(row, elements.position(a[1], row));
     }
   }
 

@@ -7,24 +7,29 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.TypeOrder;
 
 /**
- * The elements of an array that are not NULL, in order, for looking up the elements of many other
- * arrays.
+ * The elements of an array that are not NULL, for looking values up. They are sorted once enough
+ * searches have shown that it pays. Thread: one.
  */
 final class ElementSet {
 
+  private static final int SEARCHES_BEFORE_SORT = 16;
+
   private final ArrayValue array;
-  private final int[] sorted;
+  private int @Nullable [] sorted;
+  private int searches;
 
   ElementSet(ArrayValue array) {
     this.array = array;
+  }
+
+  private int[] sort() {
     Vector elements = array.elements();
-    sorted =
-        IntStream.range(0, array.count())
-            .filter(i -> !elements.isNull(i))
-            .boxed()
-            .sorted((a, b) -> TypeOrder.compare(array.elementType(), elements, a, elements, b))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    return IntStream.range(0, array.count())
+        .filter(i -> !elements.isNull(i))
+        .boxed()
+        .sorted((a, b) -> TypeOrder.compare(array.elementType(), elements, a, elements, b))
+        .mapToInt(Integer::intValue)
+        .toArray();
   }
 
   private boolean has(Vector values, int row) {
@@ -37,8 +42,16 @@ final class ElementSet {
     return index < 0 ? null : (Long) ((long) index + array.lowerBounds()[0]);
   }
 
-  /** Equal elements are sorted by their indexes, so the search ends at the first. */
   private int indexOf(Vector values, int row) {
+    if (sorted == null && searches++ < SEARCHES_BEFORE_SORT) {
+      return ArrayFunctions.indexOf(array, values, row, 0);
+    }
+    sorted = sorted == null ? sort() : sorted;
+    return search(sorted, values, row);
+  }
+
+  /** Equal elements are sorted by their indexes, so the search ends at the first. */
+  private int search(int[] sorted, Vector values, int row) {
     int found = -1;
     int low = 0;
     int high = sorted.length - 1;
@@ -70,6 +83,11 @@ final class ElementSet {
   /** Whether all elements of another array are in the set; NULL never is. */
   boolean hasAll(ArrayValue other) {
     Vector elements = other.elements();
-    return IntStream.range(0, other.count()).allMatch(i -> !elements.isNull(i) && has(elements, i));
+    for (int i = 0; i < other.count(); i++) {
+      if (elements.isNull(i) || !has(elements, i)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -6,7 +6,6 @@ import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.function.IntUnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -221,9 +220,26 @@ public final class TextFunctions {
     if (separator.isEmpty()) {
       return field == 1 || field == -1 ? text : "";
     }
-    String[] parts = text.split(Pattern.quote(separator), -1);
-    int index = field > 0 ? field - 1 : parts.length + field;
-    return index >= 0 && index < parts.length ? parts[index] : "";
+    int index = field - 1;
+    if (field < 0) {
+      // Separators are found from the left, also where they overlap.
+      index = field + 1;
+      for (int at = text.indexOf(separator);
+          at >= 0;
+          at = text.indexOf(separator, at + separator.length())) {
+        index++;
+      }
+    }
+    int start = 0;
+    for (int i = 0; i < index; i++) {
+      int at = text.indexOf(separator, start);
+      if (at < 0) {
+        return "";
+      }
+      start = at + separator.length();
+    }
+    int end = text.indexOf(separator, start);
+    return index < 0 ? "" : text.substring(start, end < 0 ? text.length() : end);
   }
 
   static String overlay(String text, String put, int start, long length) {
