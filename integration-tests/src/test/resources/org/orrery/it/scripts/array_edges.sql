@@ -18,3 +18,18 @@ update held set v[1:2] = null returning v;
 --> {}
 update held set v[2147483647] = 1;
 --> ERROR | 54000 | array lower bound is too large: 2147483647
+SELECT '[2147483646:2147483646]={1}'::int[] || 2;
+--> ERROR | 54000 | array lower bound is too large: 2147483646
+SELECT a.typname, a.typdelim FROM pg_type t JOIN pg_type a ON a.oid = t.typarray WHERE t.typname = 'box';
+--> (typname name, typdelim char)
+--> _box | ;
+-- Answers are the same before and after an array has been searched often enough to be sorted.
+SELECT array_agg(array_position('[0:4]={3,NULL,1,3,2}'::int[], g % 5)), array_agg(ARRAY[g % 5] && '{3,NULL,1}') FROM generate_series(1, 25) g;
+--> (array_agg _int4, array_agg _bool)
+--> {2,4,0,NULL,NULL,2,4,0,NULL,NULL,2,4,0,NULL,NULL,2,4,0,NULL,NULL,2,4,0,NULL,NULL} | {t,f,t,f,f,t,f,t,f,f,t,f,t,f,f,t,f,t,f,f,t,f,t,f,f}
+SELECT l @> l, l @> (l || 0), l @> (l || NULL::int), l <@ (NULL::int || l) FROM (SELECT ARRAY(SELECT generate_series(40, 1, -1)) l) s;
+--> (?column? bool, ?column? bool, ?column? bool, ?column? bool)
+--> t | f | f | t
+SELECT array_agg(split_part('aaaxaa', 'aa', n) ORDER BY n) FROM unnest(ARRAY[-2147483647, -4, -3, -2, -1, 1, 2, 3, 4, 2147483647]) n;
+--> (array_agg _text)
+--> {"","","",ax,"","",ax,"","",""}

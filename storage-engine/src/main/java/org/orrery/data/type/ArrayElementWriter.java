@@ -80,7 +80,10 @@ public final class ArrayElementWriter {
     }
     int size = Ascii.readInt(bytes, start + SIZE_AT);
     long place = subscript - Ascii.readInt(bytes, start + LOWER_BOUND_AT);
-    if (place < 0 || place > size || size == ArrayValue.ELEMENTS_MAX) {
+    if (place < 0
+        || place > size
+        || size == ArrayValue.ELEMENTS_MAX
+        || subscript >= Integer.MAX_VALUE) {
       return null;
     }
     int end = start + length;
