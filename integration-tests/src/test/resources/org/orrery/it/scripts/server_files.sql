@@ -32,3 +32,22 @@ COPY t FROM '/nonexistent/file';
 RESET ROLE;
 DROP OWNED BY server_files_user;
 DROP ROLE server_files_user;
+-- Functions that read files
+SELECT pg_read_file('/nonexistent/file');
+--> ERROR | 58P01 | could not open file "/nonexistent/file" for reading: No such file or directory
+SELECT pg_read_binary_file('/nonexistent/file', 0, 1, true), pg_stat_file('/nonexistent/file', true);
+--> (pg_read_binary_file bytea, pg_stat_file record)
+--> NULL | NULL
+SELECT pg_read_file('/nonexistent/file', 0, -1);
+--> ERROR | 22023 | requested length cannot be negative
+SELECT pg_read_file('/');
+--> ERROR | 42809 | could not read file "/": Is a directory
+SELECT pg_stat_file('/nonexistent/file');
+--> ERROR | 58P01 | could not stat file "/nonexistent/file": No such file or directory
+SELECT pg_ls_dir('/nonexistent');
+--> ERROR | 58P01 | could not open directory "/nonexistent": No such file or directory
+SELECT pg_ls_dir('/nonexistent', true, true);
+--> (pg_ls_dir text)
+SELECT isdir FROM pg_stat_file('.');
+--> (isdir bool)
+--> t

@@ -97,3 +97,6 @@ CREATE EXTENSION ltree;
 SELECT 'a.b'::ltree ^@> 'a.b.c'::ltree, 'a.b'::ltree ^~ '*.b'::lquery, '{a.b}'::ltree[] ^@ 'c'::ltxtquery;
 --> (?column? bool, ?column? bool, ?column? bool)
 --> t | t | f
+SELECT string_agg(concat_ws(' ', w, dmetaphone(w), dmetaphone_alt(w)), ', ') FROM unnest(ARRAY['', 'Schmidt', 'Xavier', 'knight', 'laugh', 'Michael', 'McHugh', 'Bellocchio', 'accident', 'Jose', 'San Jacinto', 'cabrillo', 'Wasserman', 'Filipowicz', 'Thomas', 'breaux', 'Zhao', 'danger', 'Van Gelder', 'façade']) w;
+--> (string_agg text)
+--> «  , Schmidt XMT SMT, Xavier SF SFR, knight NT NT, laugh LF LF, Michael MKL MXL, McHugh MK MK, Bellocchio PLX PLX, accident AKST AKST, Jose HS HS, San Jacinto SNHS SNHS, cabrillo KPRL KPR, Wasserman ASRM FSRM, Filipowicz FLPT FLPF, Thomas TMS TMS, breaux PR PR, Zhao J J, danger TNJR TNKR, Van Gelder FNKL FNKL, façade FT FT»

@@ -54,6 +54,16 @@ final class FuzzyStrMatch {
         Kernels.toText((_, a, row) -> Metaphone.of(Kernels.bytesAt(a, 0, row), intAt(a, 1, row))),
         TEXT,
         INT4);
+    list.pure(
+        "dmetaphone",
+        TEXT,
+        Kernels.toText((_, a, row) -> DoubleMetaphone.of(Kernels.bytesAt(a, 0, row), false)),
+        TEXT);
+    list.pure(
+        "dmetaphone_alt",
+        TEXT,
+        Kernels.toText((_, a, row) -> DoubleMetaphone.of(Kernels.bytesAt(a, 0, row), true)),
+        TEXT);
   }
 
   private static void distance(FunctionList list, boolean hasCosts, boolean hasLimit) {

@@ -5,7 +5,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -109,20 +108,7 @@ final class ServerFile implements AutoCloseable {
   }
 
   private OrreryException unopened(String purpose, IOException cause) {
-    SqlState state =
-        switch (cause) {
-          case NoSuchFileException _ -> SqlState.UNDEFINED_FILE;
-          case AccessDeniedException _ -> SqlState.INSUFFICIENT_PRIVILEGE;
-          default -> SqlState.IO_ERROR;
-        };
-    String reason =
-        switch (state) {
-          case UNDEFINED_FILE -> "No such file or directory";
-          case INSUFFICIENT_PRIVILEGE -> "Permission denied";
-          default -> "Input/output error";
-        };
-    return OrreryException.of(state, "could not open file \"%s\" for %s: %s", name, purpose, reason)
-        .causedBy(cause);
+    return MachineFiles.error("could not open file \"" + name + "\" for " + purpose, cause);
   }
 
   private static OrreryException failed(String action, IOException cause) {

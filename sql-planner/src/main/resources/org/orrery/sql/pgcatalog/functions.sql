@@ -37,6 +37,9 @@ TABLE pg_cursors
 -- name: pg_prepared_statement() rows
 TABLE pg_prepared_statements
 
+-- name: pg_isolation_test_session_is_blocked(int4,_int4)
+SELECT pg_blocking_pids($1) && $2
+
 -- Counts of a table or an index; 0 for other OIDs.
 
 -- name: pg_stat_get_function_calls(oid)
@@ -77,6 +80,12 @@ SELECT total_time FROM pg_stat_xact_user_functions WHERE funcid = $1
 
 -- name: pg_stat_get_xact_function_self_time(oid)
 SELECT self_time FROM pg_stat_xact_user_functions WHERE funcid = $1
+
+-- name: pg_stat_get_xact_numscans(oid)
+SELECT coalesce((SELECT seq_scan FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_xact_tuples_returned(oid)
+SELECT coalesce((SELECT seq_tup_read FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
 
 -- name: pg_stat_get_xact_tuples_inserted(oid)
 SELECT coalesce((SELECT n_tup_ins FROM pg_stat_xact_all_tables WHERE relid = $1), 0)

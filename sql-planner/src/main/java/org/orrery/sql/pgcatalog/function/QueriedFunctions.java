@@ -44,13 +44,7 @@ final class QueriedFunctions {
     return Stream.of(
             signature.substring(signature.indexOf('(') + 1, signature.length() - 1).split(","))
         .filter(name -> !name.isEmpty())
-        .map(
-            name ->
-                switch (name) {
-                  case "regclass" -> BuiltinTypes.REGCLASS;
-                  case "int4" -> BuiltinTypes.INT4;
-                  default -> BuiltinTypes.OID;
-                })
+        .map(name -> Objects.requireNonNull(BuiltinTypes.byName(name)))
         .toList();
   }
 

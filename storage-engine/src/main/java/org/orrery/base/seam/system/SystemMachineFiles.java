@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,9 @@ public final class SystemMachineFiles implements MachineFiles {
 
   @Override
   public InputStream read(Path file) throws IOException {
-    return Files.newInputStream(file);
+    // Closing any descriptor of a file gives up this process's lock on it. Lock files are empty.
+    boolean isLock = file.toRealPath().endsWith("LOCK") && Files.size(file) == 0;
+    return isLock ? InputStream.nullInputStream() : Files.newInputStream(file);
   }
 
   @Override
@@ -43,6 +46,28 @@ public final class SystemMachineFiles implements MachineFiles {
       }
     }
     return listed;
+  }
+
+  @Override
+  public List<String> names(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> String.valueOf(file.getFileName())).sorted().toList();
+    }
+  }
+
+  @Override
+  public Status status(Path file) throws IOException {
+    BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+    FileTime changed =
+        file.getFileSystem().supportedFileAttributeViews().contains("unix")
+            ? (FileTime) Files.getAttribute(file, "unix:ctime")
+            : attributes.lastModifiedTime();
+    return new Status(
+        attributes.size(),
+        attributes.lastAccessTime().to(TimeUnit.MICROSECONDS),
+        attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS),
+        changed.to(TimeUnit.MICROSECONDS),
+        attributes.isDirectory());
   }
 
   /** Null for a file that was deleted since the directory was read. */
