@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -267,6 +268,20 @@ public final class OperatorClasses {
                     !each.isUsers()
                         && each.right().oid() == made.typeOid()
                         && each.function().oid() == less.function().oid());
+  }
+
+  /** Whether one of PostgreSQL's own members takes a place in a family. */
+  public static boolean hasBuiltInMember(int familyOid, OperatorGroupEntry.Member place) {
+    String prefix = place.isOperator() ? "amop" : "amproc";
+    return Oids.isBuiltIn(familyOid)
+        && Resources.named(prefix + ".tsv").stream()
+            .anyMatch(
+                row ->
+                    number(row, prefix + "family") == familyOid
+                        && number(row, prefix + "lefttype") == place.leftOid()
+                        && number(row, prefix + "righttype") == place.rightOid()
+                        && number(row, place.isOperator() ? "amopstrategy" : "amprocnum")
+                            == place.number());
   }
 
   /** A built-in class or family in words; null when there is none. */

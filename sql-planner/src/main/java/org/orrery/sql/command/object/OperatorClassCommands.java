@@ -10,14 +10,17 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.OperatorGroupEntry.Member;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorClass;
 import org.orrery.sql.catalog.OperatorGroupEntry.OperatorFamily;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
@@ -64,7 +67,7 @@ final class OperatorClassCommands {
             : List.of(Names.schema(session.catalog(), schema, OrreryException.NO_POSITION).oid())) {
       OperatorGroupEntry found =
           session.catalog().find(sort, schemaOid, method + " " + name.name());
-      if (found != null) {
+      if (found != null && !Oids.isBuiltIn(found.oid())) {
         return found;
       }
     }
@@ -224,12 +227,28 @@ final class OperatorClassCommands {
   }
 
   void alter(ObjectStatement.AlterOperatorFamily alter) {
-    int _ = familyOid(alter.name(), alter.method());
+    int oid = familyOid(alter.name(), alter.method());
     requireSuperuser("alter an operator family");
-    var family =
-        (OperatorFamily) existing(ObjectKind.OPERATOR_FAMILY, alter.name(), alter.method());
+    OperatorFamily family = session.catalog().find(OperatorFamily.class, oid);
+    if (family == null) {
+      if (AvailableExtension.ofBuiltIn(oid) != null) {
+        throw OrreryException.notSupported(
+            "changing the operator family of an extension is not supported");
+      }
+      // A built-in family is stored only to hold users' members.
+      family =
+          new OperatorFamily(
+              oid,
+              SystemSchemas.PG_CATALOG,
+              alter.name().name(),
+              SystemSchemas.POSTGRES_ROLE,
+              alter.method(),
+              List.of());
+    }
     if (alter.isDrop()) {
-      alter.members().forEach(member -> drop(family, member, alter.name().display()));
+      for (FamilyMember member : alter.members()) {
+        drop(family, member, alter.name().display());
+      }
       return;
     }
     if (!alter.storage().isEmpty()) {
@@ -255,6 +274,9 @@ final class OperatorClassCommands {
             0,
             0);
     Member member = OperatorClasses.member(session.catalog(), family.oid(), place);
+    if (OperatorClasses.hasBuiltInMember(family.oid(), place)) {
+      throw Cascade.builtIn(place(place) + " of operator family " + familyName);
+    }
     if (member == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_OBJECT,
@@ -267,7 +289,8 @@ final class OperatorClassCommands {
 
   private void requireNew(List<Member> members, int familyOid, String familyName) {
     for (Member member : members) {
-      if (OperatorClasses.member(session.catalog(), familyOid, member) != null) {
+      if (OperatorClasses.member(session.catalog(), familyOid, member) != null
+          || OperatorClasses.hasBuiltInMember(familyOid, member)) {
         throw OrreryException.of(
             SqlState.DUPLICATE_OBJECT,
             "%s already exists in operator family \"%s\"",

@@ -50,6 +50,14 @@ import org.orrery.storage.api.CatalogObject;
 /** CREATE, ALTER and DROP OPERATOR. */
 public final class OperatorCommands {
 
+  private static final int INTERNAL = BuiltinTypes.INTERNAL.oid();
+
+  private static final List<Integer> RESTRICTION_ARGUMENTS =
+      List.of(INTERNAL, BuiltinTypes.OID.oid(), INTERNAL, BuiltinTypes.INT4.oid());
+
+  private static final List<Integer> JOIN_ARGUMENTS =
+      List.of(INTERNAL, BuiltinTypes.OID.oid(), INTERNAL, BuiltinTypes.INT2.oid(), INTERNAL);
+
   private final SessionAccess session;
 
   public OperatorCommands(SessionAccess session) {
@@ -247,13 +255,16 @@ public final class OperatorCommands {
       return 0;
     }
     List<FunctionDef> found = session.catalog().functionsNamed(name.name());
-    int internal = UncallableFunctions.oid(name.name());
+    boolean isRestriction = "restrict".equals(item.name());
+    int internal =
+        UncallableFunctions.oid(
+            name.name(), isRestriction ? RESTRICTION_ARGUMENTS : JOIN_ARGUMENTS);
     if (found.isEmpty() && internal == 0) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
           "function %s(internal, oid, internal, %s) does not exist",
           name.name(),
-          "restrict".equals(item.name()) ? "integer" : "smallint, internal");
+          isRestriction ? "integer" : "smallint, internal");
     }
     return found.isEmpty() ? internal : found.getFirst().oid();
   }

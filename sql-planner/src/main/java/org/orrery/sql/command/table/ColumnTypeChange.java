@@ -10,7 +10,9 @@ import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.time.IntervalTypmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
@@ -197,7 +199,7 @@ final class ColumnTypeChange {
         changes.stream()
             .allMatch(
                 each ->
-                    keepsValues(each)
+                    keepsValues(table, each)
                         && each.before().collationOid() == each.after().collationOid());
     var change = new CatalogChange(session.catalog());
     TableEntry changed = table.nextVersion();
@@ -447,19 +449,74 @@ final class ColumnTypeChange {
   }
 
   /** Whether all stored values are values of the new type as they are. */
-  private static boolean keepsValues(Change change) {
+  private boolean keepsValues(TableEntry table, Change change) {
     ColumnEntry before = change.before();
     ColumnEntry after = change.after();
-    if (change.using() != null
+    if (!isOwnValue(change.using(), after)
         || (after.domainOid() != 0 && after.domainOid() != before.domainOid())) {
       return false;
     }
     Set<SqlType> texts = Set.of(BuiltinTypes.TEXT, BuiltinTypes.VARCHAR);
-    if (texts.contains(before.type()) && texts.contains(after.type())) {
-      return after.typmod() == Typmods.NONE
-          || (before.typmod() != Typmods.NONE && before.typmod() <= after.typmod());
+    boolean isAlike =
+        before.type().equals(after.type())
+            || (texts.contains(before.type()) && texts.contains(after.type()))
+            || isSameTimeInUtc(table, before, after);
+    return isAlike && isWider(after.type(), after.typmod(), before.typmod());
+  }
+
+  /**
+   * Whether a column only gains or loses its time zone, in a session where both types mean the same
+   * instants. What the table has computed or checked by the former type must be made anew.
+   */
+  private boolean isSameTimeInUtc(TableEntry table, ColumnEntry before, ColumnEntry after) {
+    Set<SqlType> times = Set.of(BuiltinTypes.TIMESTAMP, BuiltinTypes.TIMESTAMPTZ);
+    ZoneOffsets zone = session.planning().evaluation().format().timeZone();
+    return times.contains(before.type())
+        && times.contains(after.type())
+        && zone.isFixed()
+        && zone.offsetSeconds(0) == 0
+        && before.missingText() == null
+        && table.hypertable() == null
+        && table.checks().isEmpty()
+        && session.catalog().allIndexes(table.oid()).stream().allMatch(IndexEntry::isPlain);
+  }
+
+  /** Whether a modifier leaves all values of a type as they are that a former one allowed. */
+  private static boolean isWider(SqlType type, int typmod, int former) {
+    if (typmod == former || typmod == Typmods.NONE) {
+      return true;
     }
-    return before.type().equals(after.type()) && before.typmod() == after.typmod();
+    if (type.isDefined()) {
+      return false;
+    }
+    return switch (type.name()) {
+      case "varchar", "varbit" -> former != Typmods.NONE && former <= typmod;
+      case "numeric" ->
+          former != Typmods.NONE
+              && Typmods.numericScale(former) == Typmods.numericScale(typmod)
+              && Typmods.numericPrecision(former) <= Typmods.numericPrecision(typmod);
+      case "time", "timetz", "timestamp", "timestamptz" ->
+          typmod >= (former == Typmods.NONE ? Typmods.TIME_PRECISION_MAX : former);
+      case "interval" ->
+          former != Typmods.NONE
+              && IntervalTypmods.range(former) == IntervalTypmods.range(typmod)
+              && IntervalTypmods.precision(former) <= IntervalTypmods.precision(typmod);
+      default -> false;
+    };
+  }
+
+  /** Whether USING says no more than its absence does: the column, maybe cast to its new type. */
+  private boolean isOwnValue(@Nullable Expression using, ColumnEntry column) {
+    if (using instanceof Expression.TypeCast cast) {
+      TypeReference type = session.planner().type(cast.type(), session.planning());
+      return type.type().equals(column.type())
+          && type.typmod() == column.typmod()
+          && isOwnValue(cast.operand(), column);
+    }
+    return using == null
+        || (using instanceof Expression.ColumnRef reference
+            && !reference.star()
+            && reference.names().equals(List.of(column.name())));
   }
 
   /** The table's rows with the columns' values converted as an INSERT converts them. */

@@ -482,8 +482,9 @@ public final class IndexCommands {
       IndexEntry.Key key = index.keys().get(i);
       SqlType type = table.column(key.column()).type();
       boolean hasOwnClass =
-          IndexDefinition.CLASSES.find(index.method(), key.operatorClass(), type)
-              != IndexDefinition.CLASSES.find(index.method(), null, type);
+          (key.classOid() != 0 && key.operatorClass() == null)
+              || IndexDefinition.CLASSES.find(index.method(), key.operatorClass(), type)
+                  != IndexDefinition.CLASSES.find(index.method(), null, type);
       if (key.isDescending() || key.nullsFirst() || hasOwnClass) {
         flaw =
             "index \""

@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import org.orrery.data.type.Oids;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
@@ -14,7 +15,9 @@ final class OperatorClassRows {
   private OperatorClassRows() {}
 
   static void families(Catalog catalog, RowWriter rows) {
-    catalog.all(OperatorFamily.class).forEach(each -> row(each, "opf", rows));
+    catalog.all(OperatorFamily.class).stream()
+        .filter(each -> !Oids.isBuiltIn(each.oid()))
+        .forEach(each -> row(each, "opf", rows));
   }
 
   static void classes(Catalog catalog, RowWriter rows) {

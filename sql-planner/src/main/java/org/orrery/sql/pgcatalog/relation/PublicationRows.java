@@ -34,6 +34,18 @@ final class PublicationRows {
             catalog
                 .all(SubscriptionEntry.class)
                 .forEach(each -> rows.row().set("subid", each.oid()).set("subname", each.name())));
+    to.pg(
+        "pg_stat_subscription_stats",
+        (catalog, rows) ->
+            catalog
+                .all(SubscriptionEntry.class)
+                .forEach(
+                    each ->
+                        rows.row()
+                            .set("subid", each.oid())
+                            .set("subname", each.name())
+                            .set("apply_error_count", 0L)
+                            .set("sync_error_count", 0L)));
     to.pg("pg_publication_namespace", PublicationRows::schemas);
     to.session("pg_catalog.pg_publication_rel", PublicationRows::members);
     to.session("pg_catalog.pg_publication_tables", PublicationRows::tables);
