@@ -130,3 +130,16 @@ SHOW rows.counted;
 SELECT max(setval('taken', nextval('taken') + 10)) FROM waiting;
 --> (max int8)
 --> 90
+
+-- A volatile condition without columns decides for each row of a LATERAL join.
+CREATE SEQUENCE tossed;
+SELECT id, n FROM waiting, unnest(ARRAY[id, id + 10, id + 20]) n WHERE id = 2 AND nextval('tossed') % 2 = 1 AND n > 0 ORDER BY 2;
+--> (id int4, n int4)
+--> 2 | 2
+--> 2 | 22
+SELECT count(*) FROM waiting LEFT JOIN LATERAL generate_series(2, id) n ON true WHERE nextval('tossed') > 0 AND id < 4 AND n IS NULL;
+--> (count int8)
+--> 1
+SELECT count(*) FROM waiting, generate_series(1, id) WHERE nextval('tossed') % 2 = 0;
+--> (count int8)
+--> 18

@@ -14,7 +14,6 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
-import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterMergeRule;
 import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
@@ -77,7 +76,7 @@ public final class LogicalOptimizer {
                 .toRule(),
             new JoinRules.IntoJoin(BUILDER),
             new JoinRules.IntoInputs(BUILDER),
-            FilterCorrelateRule.Config.DEFAULT.withRelBuilderFactory(BUILDER).toRule(),
+            new JoinRules.IntoLateral(BUILDER),
             FilterAggregateTransposeRule.Config.DEFAULT
                 .withOperandSupplier(
                     filter ->
