@@ -472,7 +472,9 @@ final class RunningSession implements SessionAccess {
         () ->
             planner()
                 .plan(
-                    query, typesOr(List.of()), planning().as(RowReader.SERVER).with(given.names())),
+                    query,
+                    typesOr(List.of()),
+                    planning().as(RowReader.SERVER).with(given.names()).forDefinition()),
         false);
   }
 

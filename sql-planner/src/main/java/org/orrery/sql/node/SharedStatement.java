@@ -224,7 +224,7 @@ final class SharedStatement {
               insert.columns(),
               insert.overriding(),
               inserted(insert.source()),
-              insert.onConflict(),
+              onConflict(insert.onConflict()),
               insert.returning(),
               insert.position());
       default -> whole;
@@ -330,6 +330,18 @@ final class SharedStatement {
     List<List<Expression>> rows =
         values.rows().stream().map(row -> row.stream().map(this::insertedValue).toList()).toList();
     return withBody(source, null, new QueryBody.Values(rows, values.position()));
+  }
+
+  private InsertStatement.@Nullable OnConflict onConflict(
+      InsertStatement.@Nullable OnConflict rule) {
+    return rule == null
+        ? null
+        : new InsertStatement.OnConflict(
+            rule.target(),
+            rule.update(),
+            rule.assignments().stream().map(this::assignment).toList(),
+            rule.where(),
+            rule.position());
   }
 
   private static SelectStatement withBody(

@@ -239,6 +239,7 @@ final class PlanLowering {
                     : input.plan(),
                 keys));
       }
+      case Union union -> union(union, union.all ? needed : all(union));
       case LockRowsRel lock -> lockRows(lock, needed);
       case ProjectSetRel projectSet -> projectSet(projectSet);
       case WindowRel window -> windows.window(window, needed);
@@ -258,7 +259,7 @@ final class PlanLowering {
               calls(scan.calls(), IntUnaryOperator.identity()),
               scan.withOrdinality(),
               types(scan.getRowType()));
-      case Union union -> union(union);
+
       case Intersect intersect -> setOperation(intersect.getInputs(), false, intersect.all);
       case Minus minus -> setOperation(minus.getInputs(), true, minus.all);
       case SharedResult shared -> shared(shared);
@@ -572,11 +573,19 @@ final class PlanLowering {
     return node == null ? null : expressions.lowerConstant(node);
   }
 
-  private PhysicalPlan union(Union union) {
+  private Lowered union(Union union, ImmutableBitSet needed) {
     var pruning = new PartitionPruning(context.catalog());
-    union.getInputs().forEach(input -> pruning.add(lower(input)));
-    PhysicalPlan all = pruning.union(types(union.getRowType()));
-    return union.all ? all : distinct(all);
+    for (RelNode input : union.getInputs()) {
+      Lowered rows = lower(input, needed);
+      pruning.add(
+          new Lowered(rows.plan(), needed.asList().stream().mapToInt(rows::column).toArray())
+              .complete());
+    }
+    List<SqlType> types = types(union.getRowType());
+    PhysicalPlan all = pruning.union(needed.asList().stream().map(types::get).toList());
+    var columns = new int[types.size()];
+    Arrays.setAll(columns, i -> needed.get(i) ? needed.indexOf(i) : Lowered.ABSENT);
+    return new Lowered(union.all ? all : distinct(all), columns);
   }
 
   /** Distinct rows, by all columns. */

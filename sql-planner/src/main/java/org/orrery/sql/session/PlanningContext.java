@@ -15,7 +15,7 @@ import org.orrery.sql.privilege.RowReader;
  * @param evaluation the statement's session, for constants and settings
  * @param calledAt where the name of the procedure of a CALL is; -1 for other statements
  * @param variables the variables of the routine that the statement is in; null for others
- * @param isCursor whether the rows of the result are to be found again by WHERE CURRENT OF
+ * @param use what the plan is for
  */
 public record PlanningContext(
     Catalog catalog,
@@ -24,23 +24,37 @@ public record PlanningContext(
     EvaluationContext evaluation,
     int calledAt,
     @Nullable Variables variables,
-    boolean isCursor) {
+    Use use) {
+
+  /** What a plan is for. */
+  public enum Use {
+    /** It runs. */
+    STATEMENT,
+    /** The rows of its result are to be found again by WHERE CURRENT OF. */
+    CURSOR,
+    /** It never runs: only its columns, its errors and the objects that it names count. */
+    DEFINITION
+  }
+
+  /** Whether the plan is a cursor's. */
+  public boolean isCursor() {
+    return use == Use.CURSOR;
+  }
 
   /** A context for a statement that is not a CALL. */
   public PlanningContext(
       Catalog catalog, SearchPath searchPath, RowReader reader, EvaluationContext evaluation) {
-    this(catalog, searchPath, reader, evaluation, -1, null, false);
+    this(catalog, searchPath, reader, evaluation, -1, null, Use.STATEMENT);
   }
 
   /** This context for a CALL. */
   public PlanningContext forCall(int position) {
-    return new PlanningContext(
-        catalog, searchPath, reader, evaluation, position, variables, isCursor);
+    return new PlanningContext(catalog, searchPath, reader, evaluation, position, variables, use);
   }
 
   /** This context for a statement of a routine. */
   public PlanningContext with(@Nullable Variables names) {
-    return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, names, isCursor);
+    return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, names, use);
   }
 
   /** This context without what the statement brings: its CALL, its variables and its cursor. */
@@ -50,8 +64,7 @@ public record PlanningContext(
 
   /** This context for another role. */
   public PlanningContext as(RowReader other) {
-    return new PlanningContext(
-        catalog, searchPath, other, evaluation, calledAt, variables, isCursor);
+    return new PlanningContext(catalog, searchPath, other, evaluation, calledAt, variables, use);
   }
 
   /** This context for text that the catalog keeps, or that the server makes of it. */
@@ -65,17 +78,23 @@ public record PlanningContext(
   }
 
   private PlanningContext within(SearchPath path) {
-    return new PlanningContext(catalog, path, reader, evaluation, calledAt, variables, isCursor);
+    return new PlanningContext(catalog, path, reader, evaluation, calledAt, variables, use);
   }
 
   /** A copy with another catalog. */
   public PlanningContext with(Catalog other) {
-    return new PlanningContext(
-        other, searchPath, reader, evaluation, calledAt, variables, isCursor);
+    return new PlanningContext(other, searchPath, reader, evaluation, calledAt, variables, use);
   }
 
   /** This context for the query of a cursor. */
   public PlanningContext forCursor() {
-    return new PlanningContext(catalog, searchPath, reader, evaluation, calledAt, variables, true);
+    return new PlanningContext(
+        catalog, searchPath, reader, evaluation, calledAt, variables, Use.CURSOR);
+  }
+
+  /** This context for a query that is only checked. */
+  public PlanningContext forDefinition() {
+    return new PlanningContext(
+        catalog, searchPath, reader, evaluation, calledAt, variables, Use.DEFINITION);
   }
 }

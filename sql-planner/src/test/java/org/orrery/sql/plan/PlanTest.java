@@ -122,7 +122,7 @@ class PlanTest {
         "time = ANY ($1); time any $1",
         "time >= date '2024-01-01'; time >= timestamptz(constant)",
         "$1::timestamp > time; time < timestamptz($1)",
-        "time IN (date '2024-01-01', date '2024-01-02'); time >= Case, time <= Case",
+        "time IN (date '2024-01-01', date '2024-01-02'); time any array of 2",
         "host = 'a'; host = constant",
         "host IN ('a', 'b', NULL); host any array of 2",
         "time < NULL; time < NULL",

@@ -198,7 +198,7 @@ public final class RelationBinder {
     TableRef.TableSample sample = reference.sample();
 
     var tree = new TreeBinder(analysis, root);
-    List<TableEntry> tables = TableTree.withRows(analysis.catalog, root);
+    List<TableEntry> tables = tree.isRun() ? TableTree.withRows(analysis.catalog, root) : List.of();
     boolean isLocked = locking != null && locking.covers(itemName, root, tables);
     RelNode all = sampled(tree.read(), root, sample, scope);
     RelNode rows =
