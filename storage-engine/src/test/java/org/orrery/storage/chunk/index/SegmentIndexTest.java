@@ -21,6 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -31,7 +35,14 @@ import org.orrery.storage.chunk.check.ChunkVerifier;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.Manifest;
+import org.orrery.storage.manifest.SegmentFile;
+import org.orrery.storage.segment.DecodedBlocks;
+import org.orrery.storage.segment.DecoderPool;
+import org.orrery.storage.segment.SegmentColumn;
 import org.orrery.storage.segment.SegmentFormat;
+import org.orrery.storage.segment.SegmentHandle;
+import org.orrery.storage.segment.SegmentMeta;
+import org.orrery.storage.segment.SegmentWriter;
 
 class SegmentIndexTest {
 
@@ -113,6 +124,45 @@ class SegmentIndexTest {
         .containsExactly(50_000L, 550_000L, 1_050_000L);
     assertThat(store.list(ShardDouble.SEGMENTS))
         .noneMatch(each -> each.toString().endsWith(".tmp"));
+  }
+
+  /** Earlier versions left the runs of a large segment apart. Statistics omit long keys. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void theRunsOfAFileAreFound(int stemLength) {
+    var segment = new SegmentFile(1, "42-1.oseg", 4096, 1, 1, 0, 0);
+    var meta =
+        new SegmentMeta(
+            SegmentIndex.idOf(segment),
+            1,
+            42,
+            1,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            SegmentMeta.NO_TIME_COLUMN);
+    var columns =
+        List.of(
+            new SegmentColumn(2, PhysicalKind.BYTES),
+            new SegmentColumn(SegmentIndex.ORDINAL, PhysicalKind.LONG));
+    var keys = new BytesVector(4096);
+    for (int row = 0; row < 4096; row++) {
+      keys.setString(row, "/".repeat(stemLength) + (1000 + row % 3072 / 10));
+    }
+    try (var writer = new SegmentWriter(store, index(), meta, columns)) {
+      writer.append(new Vector[] {keys, new LongVector(4096)}, 0, 4096, 0);
+      writer.finish();
+    }
+
+    var decoders = new DecoderPool(new DecodedBlocks());
+    var index = SegmentIndex.of(SegmentHandle.open(store, index()), segment, true, decoders);
+
+    try (var opened = requireNonNull(index.open(_ -> {}))) {
+      assertThat(opened.runs(List.of(Tables.CPU.columns().get(1)))).containsExactly(0, 3, 4);
+    }
   }
 
   @Test
