@@ -3,6 +3,7 @@ package org.orrery.cluster.owner;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.data.Batch;
+import org.orrery.storage.api.DuplicateKey;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 
@@ -18,9 +19,9 @@ public interface KeyFormatter {
    *
    * @param rows a batch of {@code schema}
    * @param position the row
-   * @return {@code (a, b)=(1, x)}; null when it cannot be shown
+   * @return what needs the batch no more; null when it cannot be shown
    */
-  @Nullable String format(TableSchema schema, UniqueKey key, Batch rows, int position);
+  DuplicateKey.@Nullable Text format(TableSchema schema, UniqueKey key, Batch rows, int position);
 
   /** The constraint that an error names, with its table. */
   default ErrorSubject subject(TableSchema schema, UniqueKey key, long chunkId) {

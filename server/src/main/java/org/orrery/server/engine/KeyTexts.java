@@ -1,5 +1,6 @@
 package org.orrery.server.engine;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.orrery.sql.catalog.StoredKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.IndexText;
+import org.orrery.storage.api.DuplicateKey;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 
@@ -35,7 +37,8 @@ final class KeyTexts implements KeyFormatter {
   }
 
   @Override
-  public @Nullable String format(TableSchema schema, UniqueKey key, Batch rows, int position) {
+  public DuplicateKey.@Nullable Text format(
+      TableSchema schema, UniqueKey key, Batch rows, int position) {
     CatalogValue value = catalogOf(schema);
     if (value == null || !(value.relation(schema.tableOid()) instanceof TableEntry table)) {
       return null;
@@ -48,25 +51,30 @@ final class KeyTexts implements KeyFormatter {
                 .collect(Collectors.joining(", ", "(", ")"))
             : IndexText.columns(value, index);
     Map<Integer, SqlType> types = types(table, value.indexes(table.oid()));
-    var text = new ByteSink(64);
-    text.writeString(names + "=(");
-    String separator = "";
+    var values = new ArrayList<Value>();
     for (int columnId : shown(key, index)) {
       SqlType type = types.get(columnId);
-      Vector values = rows.column(schema.indexOf(columnId));
-      if (type == null || type.kind() != values.kind()) {
+      Vector column = rows.column(schema.indexOf(columnId));
+      if (type == null || type.kind() != column.kind()) {
         return null;
       }
-      text.writeString(separator);
-      if (values.isNull(position)) {
-        text.writeString("null");
-      } else {
-        type.codec().formatText(values, position, FormatSettings.DEFAULT, text);
-      }
-      separator = ", ";
+      values.add(new Value(type, column.get(position)));
     }
-    text.writeString(")");
-    return text.toString();
+    return settings ->
+        values.stream()
+            .map(each -> each.text(settings))
+            .collect(Collectors.joining(", ", names + "=(", ")"));
+  }
+
+  private record Value(SqlType type, @Nullable Object value) {
+    String text(FormatSettings settings) {
+      if (value == null) {
+        return "null";
+      }
+      var text = new ByteSink(32);
+      type.codec().formatText(Vector.of(type.kind(), value), 0, settings, text);
+      return text.toString();
+    }
   }
 
   /** Columns as they were written; of expressions what storage keeps. */

@@ -47,7 +47,7 @@ public record ReadableColumns(boolean isTable, Set<Integer> columns, boolean isF
     if (!(error.getCause() instanceof DuplicateKey duplicate) || error.detail() != null) {
       return error;
     }
-    String key = duplicate.key();
+    String key = duplicate.key(context.format());
     Source source = context.session(Source.class);
     return key == null || !source.isKeyReadable(duplicate.indexOid())
         ? error

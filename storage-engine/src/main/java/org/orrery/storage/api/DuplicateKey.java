@@ -1,6 +1,7 @@
 package org.orrery.storage.api;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.form.FormatSettings;
 
 /**
  * The cause of a {@code 23505} of storage, whose message says nothing of the key: storage does not
@@ -8,16 +9,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DuplicateKey extends RuntimeException {
 
+  /** A key that is not written yet, since only the session knows its time zone and styles. */
+  @FunctionalInterface
+  public interface Text {
+    /** {@code (a, b)=(1, x)}. */
+    String in(FormatSettings settings);
+  }
+
   private final int indexOid;
-  private final @Nullable String key;
+  private final @Nullable Text key;
 
   /**
    * Without a stack trace, which the error has.
    *
    * @param indexOid the unique index
-   * @param key {@code (a, b)=(1, x)}; null when it cannot be shown
+   * @param key null when it cannot be shown
    */
-  public DuplicateKey(int indexOid, @Nullable String key) {
+  public DuplicateKey(int indexOid, @Nullable Text key) {
     super("duplicate key", null, false, false);
     this.indexOid = indexOid;
     this.key = key;
@@ -29,7 +37,7 @@ public final class DuplicateKey extends RuntimeException {
   }
 
   /** The key's columns and values, for roles that may read them. */
-  public @Nullable String key() {
-    return key;
+  public @Nullable String key(FormatSettings settings) {
+    return key == null ? null : key.in(settings);
   }
 }
