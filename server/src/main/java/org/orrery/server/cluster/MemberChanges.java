@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -188,19 +189,27 @@ final class MemberChanges {
   void remove(String name) {
     RaftNode raft = node.raft();
     long term = node.view().term();
-    requireRemovable(name, term);
+    var _ = requireRemovable(name, term);
     Runnable removal =
         () -> {
           // Moving chunks may have taken hours.
-          requireRemovable(name, term);
-          await(term, () -> raft.changeMembers(term, present -> present.without(name)));
+          do {
+            UnaryOperator<Members> change = removal(requireRemovable(name, term), name);
+            await(term, () -> raft.changeMembers(term, change));
+          } while (node.view().members().find(name) != null);
           await(term, () -> raft.areMembersSettled(term));
         };
     Objects.requireNonNull(node.member()).keeping().placer().vacate(name, checkCancel, removal);
     LOG.info("cluster.node_removed name={}", name);
   }
 
-  private void requireRemovable(String name, long term) {
+  /** Changes nothing if the members are no longer those that were checked. */
+  static UnaryOperator<Members> removal(Members checked, String name) {
+    return present -> present.equals(checked) ? present.without(name) : present;
+  }
+
+  /** Returns the members that can spare the node. */
+  private Members requireRemovable(String name, long term) {
     await(term, () -> node.raft().areMembersSettled(term));
     Members members = node.view().members();
     if (members.find(name) == null) {
@@ -219,6 +228,7 @@ final class MemberChanges {
     if (answering <= rest.voterCount() / 2) {
       throw unfit("too few nodes would answer without node \"%s\"", name);
     }
+    return members;
   }
 
   /** A node goes only when its successor has all data and votes. */

@@ -1,5 +1,6 @@
 package org.orrery.server.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,14 +12,25 @@ import org.orrery.cluster.raft.Peer;
 class MemberChangesTest {
 
   /** Each letter is a node; the capital ones vote. */
-  private static void remove(String name, String nodes) {
+  private static Members members(String nodes) {
     Members members = Members.NONE;
     for (int each = 0; each < nodes.length(); each++) {
       String node = nodes.substring(each, each + 1);
       boolean votes = Character.isUpperCase(nodes.charAt(each));
       members = members.with(new Member(new Peer(node, node + ":1"), 1, votes));
     }
-    MemberChanges.requireEnoughLeft(members, members.without(name));
+    return members;
+  }
+
+  private static void remove(String name, String nodes) {
+    MemberChanges.requireEnoughLeft(members(nodes), members(nodes).without(name));
+  }
+
+  @Test
+  void ofTwoRemovalsThatWereCheckedAtOnceOnlyTheFirstIsMade() {
+    Members left = MemberChanges.removal(members("ABCD"), "D").apply(members("ABCD"));
+
+    assertThat(MemberChanges.removal(members("ABCD"), "C").apply(left)).isEqualTo(members("ABC"));
   }
 
   @Test
