@@ -44,19 +44,17 @@ class GrowthIT {
   }
 
   private static void grow(OrreryCluster cluster) throws SQLException {
-    String add =
-        "SELECT orrery.add_nodes('%s', '%s')".formatted(cluster.peer("b"), cluster.peer("c"));
     assertRefused(cluster, "SELECT orrery.add_nodes('b')", "22023", "name=host:port");
-    assertRefused(
-        cluster, "SELECT orrery.add_nodes('" + cluster.peer("b") + "')", "55000", "at least 3");
+    assertRefused(cluster, cluster.addition("b"), "55000", "at least 3");
     cluster.join("b", NAMES);
-    assertRefused(cluster, add, "08001", "could not connect to node c");
+    // On a busy machine the error may name b as well.
+    assertRefused(cluster, cluster.addition("b", "c"), "08001", cluster.peer("c"));
     cluster.join("c", NAMES);
 
     try (Connection connection = cluster.connect("a");
         Statement open = connection.createStatement()) {
       open.execute("BEGIN; CREATE TABLE across AS SELECT 1 AS n");
-      var _ = cluster.ask("a", add);
+      cluster.add("a", "b", "c");
       open.execute("COMMIT");
     }
 
@@ -107,7 +105,7 @@ class GrowthIT {
   private static void replaceFirst(OrreryCluster cluster) throws SQLException {
     cluster.join("d", List.of("b", "c", "d"));
 
-    var _ = cluster.ask("b", "SELECT orrery.add_nodes('" + cluster.peer("d") + "')");
+    cluster.add("b", "d");
     var _ = cluster.ask("d", "SELECT orrery.remove_node('a')");
 
     OrreryCluster.eventually("the end of a", () -> !cluster.node("a").isAlive());

@@ -77,7 +77,7 @@ class KeepersIT {
     awaitShares(NAMES, CHUNKS);
 
     start("d", FOUR);
-    var _ = cluster.ask("b", "SELECT orrery.add_nodes('" + cluster.peer("d") + "')");
+    cluster.add("b", "d");
 
     awaitShares(FOUR, CHUNKS * 3 / 4);
     assertThat(cluster.ask("d", "SELECT DISTINCT chunks FROM orrery.cluster")).containsExactly("9");

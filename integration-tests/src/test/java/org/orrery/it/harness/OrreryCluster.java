@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -166,6 +167,32 @@ public final class OrreryCluster implements AutoCloseable {
       }
       return values;
     }
+  }
+
+  /**
+   * Adds started nodes through a node. On a busy machine one may answer too late, which changes
+   * nothing; then they are added again.
+   */
+  public void add(String through, String... added) throws SQLException {
+    String sql = addition(added);
+    for (long end = System.nanoTime() + WAIT_MAX.toNanos(); ; ) {
+      try {
+        var _ = ask(through, sql);
+        return;
+      } catch (SQLException e) {
+        if (!String.valueOf(e.getMessage()).contains("could not connect to node")
+            || System.nanoTime() - end > 0) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** The statement that adds nodes. */
+  public String addition(String... added) {
+    return Arrays.stream(added)
+        .map(this::peer)
+        .collect(Collectors.joining("', '", "SELECT orrery.add_nodes('", "')"));
   }
 
   /** Waits until something holds; until then a connection may fail. */

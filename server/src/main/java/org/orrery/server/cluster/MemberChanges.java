@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -78,12 +79,13 @@ final class MemberChanges {
     Survey survey = node.survey(newcomers);
     for (; !survey.silent().isEmpty(); survey = node.survey(newcomers)) {
       if (clock.nanos() - deadline > 0) {
-        var silent = survey.silent().entrySet().iterator().next();
+        Map<Peer, String> silent = survey.silent();
         throw OrreryException.of(
                 SqlState.SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION,
-                "could not connect to node %s",
-                silent.getKey())
-            .withDetail(silent.getValue())
+                "could not connect to %s %s",
+                silent.size() == 1 ? "node" : "nodes",
+                Peers.show(List.copyOf(silent.keySet())))
+            .withDetail(String.join("; ", silent.values()))
             .withHint(
                 "Start it first, with an empty data directory, --node and --peers. Either all nodes"
                     + " have certificates of one authority, or none has any.");
