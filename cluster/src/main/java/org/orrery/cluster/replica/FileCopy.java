@@ -76,7 +76,7 @@ final class FileCopy implements AutoCloseable {
     this.source = source;
     this.clock = clock;
     this.threads = threads;
-    this.pieces = calls.line(source, Service.READ_FILE);
+    this.pieces = calls.bulkLine(source, Service.READ_FILE);
     this.askedNanos = clock.nanos();
   }
 

@@ -59,6 +59,11 @@ public interface NodeCalls {
     return request -> call(peer, service, request);
   }
 
+  /** A {@link #line} for short requests with long answers. Opening it may wait for the node. */
+  default Line bulkLine(Peer peer, Service service) {
+    return line(peer, service);
+  }
+
   /** Requests to one service of one node. After a refusal later ones may fail too. One thread. */
   interface Line extends AutoCloseable {
     /** Asks without waiting for earlier answers. Each answer has the service's deadline. */

@@ -29,12 +29,25 @@ final class Callers implements ServerInterceptor {
     this.version = version;
   }
 
-  /** The headers of a call. */
-  static Metadata headers(String node, Version version) {
-    var headers = new Metadata();
-    headers.put(NodeMethods.NODE, node);
-    headers.put(NodeMethods.PROTOCOL, version.protocol() + "," + version.protocolMin());
-    return headers;
+  /** What a caller says of itself; see {@link NodeMethods#PROTOCOL}. */
+  record Claim(String node, String protocol) {
+
+    static Claim of(String node, Version version) {
+      return new Claim(node, version.protocol() + "," + version.protocolMin());
+    }
+
+    /** The headers of a call. */
+    Metadata headers() {
+      var headers = new Metadata();
+      headers.put(NodeMethods.NODE, node);
+      headers.put(NodeMethods.PROTOCOL, protocol);
+      return headers;
+    }
+  }
+
+  /** Whether the caller of a {@link SocketLine} is admitted. */
+  boolean admits(@Nullable SSLSession tls, Claim caller) {
+    return refusal(tls, caller.node(), caller.protocol()) == null;
   }
 
   @Override
@@ -44,7 +57,10 @@ final class Callers implements ServerInterceptor {
     Status refusal =
         call.getMethodDescriptor().getFullMethodName().equals(describe)
             ? null
-            : refusal(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION), headers);
+            : refusal(
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION),
+                headers.get(NodeMethods.NODE),
+                headers.get(NodeMethods.PROTOCOL));
     if (refusal == null) {
       return next.startCall(call, headers);
     }
@@ -52,8 +68,9 @@ final class Callers implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
-  private @Nullable Status refusal(@Nullable SSLSession tls, Metadata headers) {
-    Matcher protocol = PROTOCOL.matcher(String.valueOf(headers.get(NodeMethods.PROTOCOL)));
+  private @Nullable Status refusal(
+      @Nullable SSLSession tls, @Nullable String node, @Nullable String spoken) {
+    Matcher protocol = PROTOCOL.matcher(String.valueOf(spoken));
     if (!protocol.matches()
         || !version.fits(
             new Version(
@@ -61,7 +78,6 @@ final class Callers implements ServerInterceptor {
       return Status.FAILED_PRECONDITION.withDescription(
           "version " + version.name() + " does not speak the caller's protocol");
     }
-    String node = headers.get(NodeMethods.NODE);
     try {
       if (node == null
           || (tls != null && !NodeTls.nameOf(tls.getPeerCertificates()[0]).equals(node))) {

@@ -4,9 +4,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -33,22 +31,8 @@ final class LargeFrames extends ChannelInboundHandlerAdapter {
     return channel;
   }
 
-  /** A port for calls from other nodes. */
-  static ServerChannel newPort() {
-    var port = new NioServerSocketChannel();
-    port.pipeline()
-        .addLast(
-            new ChannelInboundHandlerAdapter() {
-              @Override
-              public void channelRead(ChannelHandlerContext context, Object accepted) {
-                prepare((Channel) accepted);
-                context.fireChannelRead(accepted);
-              }
-            });
-    return port;
-  }
-
-  private static void prepare(Channel channel) {
+  /** For a socket that gRPC has not got yet. */
+  static void prepare(Channel channel) {
     channel
         .config()
         .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2 << 10, 4 * FRAME_BYTES))

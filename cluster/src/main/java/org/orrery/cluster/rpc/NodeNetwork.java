@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -38,12 +39,15 @@ import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.raft.Transport;
 import org.orrery.cluster.replica.NodeCalls;
 import org.orrery.cluster.replica.NodeDescription.Version;
+import org.slf4j.LoggerFactory;
 
 /** This node's port for other nodes, and its connections to theirs. Safe for all threads. */
 public final class NodeNetwork implements NodeCalls, AutoCloseable {
 
   /** Our callers log their own failures. Kept, because an unused logger forgets its level. */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
+
+  private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
 
   private static final int EVENT_LOOPS_MAX = 4;
 
@@ -68,6 +72,9 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   private final Map<Service, Handler> handlers = new ConcurrentHashMap<>();
   private volatile String name = "";
   private volatile @Nullable Server server;
+  private volatile @Nullable SocketLineEnds lineEnds;
+  private final Set<SocketLine> socketLines = ConcurrentHashMap.newKeySet();
+  private volatile boolean isClosed;
 
   /**
    * A node that can call others; {@link #listen} lets them call it.
@@ -87,19 +94,22 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   }
 
   private Metadata headers() {
-    return Callers.headers(name, version);
+    return Callers.Claim.of(name, version).headers();
   }
 
   /** Opens the port, as the node of that name. */
   public void listen(String node, InetSocketAddress address, Host host) throws IOException {
     name = node;
+    var callers = new Callers(version);
+    var ends = new SocketLineEnds(callers, tls, service -> handler(service, host), scheduler);
+    lineEnds = ends;
     try {
       server =
           NettyServerBuilder.forAddress(
                   address, tls == null ? InsecureServerCredentials.create() : tls.forServer())
               .bossEventLoopGroup(loops)
               .workerEventLoopGroup(loops)
-              .channelFactory(LargeFrames::newPort)
+              .channelFactory(() -> new NodePort(ends::take))
               .withOption(ChannelOption.SO_REUSEADDR, true)
               .directExecutor()
               .maxInboundMessageSize(NodeChannels.MESSAGE_BYTES_MAX)
@@ -108,7 +118,7 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
               .keepAliveTimeout(NodeChannels.PING_ANSWER_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveTime(1, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
-              .intercept(new Callers(version))
+              .intercept(callers)
               .addServices(services(host))
               .build()
               .start();
@@ -243,6 +253,23 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
     return line;
   }
 
+  @Override
+  public Line bulkLine(Peer peer, Service service) {
+    socketLines.removeIf(SocketLine::hasEnded);
+    try {
+      var line = SocketLine.open(peer, service, Callers.Claim.of(name, version), tls, scheduler);
+      socketLines.add(line);
+      if (isClosed) {
+        line.close();
+      }
+      return line;
+    } catch (IOException e) {
+      // The node may be older or busy, or a proxy passes only gRPC. Else the call gives the reason.
+      LOG.debug("cluster.line_not_opened node={}", peer.name(), e);
+      return line(peer, service);
+    }
+  }
+
   /**
    * A way for one client to another node.
    *
@@ -257,7 +284,13 @@ public final class NodeNetwork implements NodeCalls, AutoCloseable {
   /** Ends all calls and closes the port. Idempotent. */
   @Override
   public void close() {
+    isClosed = true;
     links.mute();
+    socketLines.forEach(SocketLine::close);
+    SocketLineEnds ends = lineEnds;
+    if (ends != null) {
+      ends.close();
+    }
     channels.close();
     Server running = server;
     try {

@@ -6,6 +6,9 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +23,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -118,6 +122,34 @@ public final class NodeTls {
         .keyManager(stream(certificate), stream(key))
         .trustManager(new OneNode(node))
         .build();
+  }
+
+  /** TLS over a socket that was accepted, with the checks of {@link #forServer}. */
+  SSLSocket secureAccepted(Socket socket) throws IOException {
+    SSLSocket secured = secure(socket, authority);
+    secured.setUseClientMode(false);
+    secured.setNeedClientAuth(true);
+    return secured;
+  }
+
+  /** TLS over a socket to a node, with the checks of {@link #forCallsTo}. */
+  SSLSocket secureCallTo(String node, Socket socket) throws IOException {
+    return secure(socket, new OneNode(node));
+  }
+
+  private SSLSocket secure(Socket socket, X509TrustManager trust) throws IOException {
+    // Netty reads the key. The JDK's context beneath serves for either end.
+    var context =
+        (JdkSslContext)
+            SslContextBuilder.forServer(stream(certificate), stream(key))
+                .sslProvider(SslProvider.JDK)
+                .trustManager(trust)
+                .build();
+    var secured =
+        (SSLSocket)
+            context.context().getSocketFactory().createSocket(socket, null, socket.getPort(), true);
+    secured.setEnabledProtocols(new String[] {"TLSv1.3"});
+    return secured;
   }
 
   /**

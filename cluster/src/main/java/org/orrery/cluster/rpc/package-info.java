@@ -10,6 +10,8 @@
  * orrery.Work/Segment     one request    a step of sealing or merging for the leader
  * </pre>
  *
+ * <p>The pieces of a copy pass gRPC by, on a {@code SocketLine} to the same port.
+ *
  * <p>Threads: a few event loops, on which messages are handed over without a change of thread.
  * Requests that may wait, and relayed clients, get a thread each.
  */
