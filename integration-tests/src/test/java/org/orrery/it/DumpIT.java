@@ -258,7 +258,12 @@ class DumpIT {
           SELECT create_hypertable('needed', 'at');
           INSERT INTO needed VALUES (1);
           CREATE FUNCTION first_rows() RETURNS bigint
-            RETURN (SELECT count(*) FROM _timescaledb_internal._hyper_5_1_chunk)
+            RETURN (SELECT count(*) FROM _timescaledb_internal._hyper_5_1_chunk);
+          CREATE TABLE small (at smallint) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+          CREATE FUNCTION small_present() RETURNS smallint STABLE RETURN 10;
+          SELECT set_integer_now_func('small', 'small_present');
+          CREATE MATERIALIZED VIEW fives WITH (tsdb.continuous) AS
+            SELECT time_bucket('5', at) FROM small GROUP BY 1 WITH NO DATA;
           """);
     }
     Path dump = dump(subject().port(), "altered", "altered.sql");
@@ -269,6 +274,7 @@ class DumpIT {
         Statement statement = connection.createStatement()) {
       statement.execute("INSERT INTO wide VALUES (1); INSERT INTO joined VALUES (1)");
       statement.execute("CALL extensions.refresh_continuous_aggregate('tens', NULL, NULL)");
+      statement.execute("CALL extensions.refresh_continuous_aggregate('fives', NULL, NULL)");
       String question =
           "SELECT count, first_rows(), (SELECT count(*) FROM needed), (SELECT integer_now_func FROM"
               + " timescaledb_information.dimensions WHERE hypertable_name = 'wide') FROM tens";

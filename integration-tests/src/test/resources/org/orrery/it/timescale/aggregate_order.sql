@@ -28,7 +28,7 @@ CREATE MATERIALIZED VIEW months WITH (timescaledb.continuous) AS SELECT time_buc
 --> NOTICE | 00000 | refreshing continuous aggregate "months" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
 SELECT string_agg(device || ':' || sum, ' ') FROM months;
 --> (string_agg text)
---> 1:14 3:7 2:6
+--> 2:6 3:7 1:14
 
 -- A new column comes behind a bucket that is not shown.
 CREATE MATERIALIZED VIEW totals WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS SELECT sum(value) FROM m GROUP BY time_bucket('1 day', time) ORDER BY 1 WITH NO DATA;

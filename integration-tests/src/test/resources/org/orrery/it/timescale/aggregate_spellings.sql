@@ -62,9 +62,9 @@ CREATE MATERIALIZED VIEW spelled_bare WITH (timescaledb.continuous, timescaledb.
 SELECT abs, count FROM spelled_bare;
 --> (abs int4, count int8)
 --> 1 | 2
-SELECT count(*) FROM pg_indexes WHERE indexname LIKE '%\_abs\_time\_bucket\_idx';
+SELECT count(*) FROM pg_indexes WHERE indexname LIKE '%\_abs\_time\_bucket\_idx' AND tablename LIKE '\_materialized%';
 --> (count int8)
---> 2
+--> 1
 -- A cast to the type that the bucket has is none.
 CREATE MATERIALIZED VIEW spelled_idle WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t)::timestamptz AS day, count(*) FROM spelled GROUP BY 1;
 --> NOTICE | 00000 | refreshing continuous aggregate "spelled_idle" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
@@ -88,3 +88,20 @@ ALTER MATERIALIZED VIEW spelled_idle ADD xmax int GENERATED ALWAYS AS (max(k)) S
 --> ERROR | 42701 | column name "xmax" conflicts with a system column name
 CREATE UNLOGGED MATERIALIZED VIEW spelled_unlogged WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', t) FROM spelled GROUP BY 1;
 --> ERROR | 0A000 | materialized views cannot be unlogged
+-- Limits of another type than the time's mean the same in every DateStyle.
+TRUNCATE spelled_idle;
+DO $$ DECLARE day date := (SELECT min(t) AT TIME ZONE 'UTC' FROM spelled); BEGIN
+  SET DateStyle = 'German, MDY';
+  CALL refresh_continuous_aggregate('spelled_idle', day - 15, day + 15);
+  SET DateStyle = 'ISO, MDY';
+END $$;
+SELECT count FROM spelled_idle;
+--> (count int8)
+--> 2
+-- The results of a function count as columns of their own.
+CREATE FUNCTION spelled_pair(x int8, OUT p int8, OUT q text) IMMUTABLE LANGUAGE sql AS 'SELECT x, x::text';
+CREATE MATERIALIZED VIEW spelled_star WITH (timescaledb.continuous) AS SELECT (spelled_pair(count(*))).*, time_bucket('1 day', t) FROM spelled GROUP BY 3;
+--> NOTICE | 00000 | refreshing continuous aggregate "spelled_star" | Use WITH NO DATA if you do not want to refresh the continuous aggregate on creation.
+SELECT p, q FROM spelled_star;
+--> (p int8, q text)
+--> 2 | 2

@@ -45,6 +45,7 @@ public final class AggregateAdoption {
     TableEntry table = hypertable(catalog, id);
     var query = AggregateQuery.ofStored(session, session.searchPath(), direct.sql(), source.oid());
     ColumnEntry bucket = Tracking.timeColumn(table);
+    String hidden = AggregateSql.hiddenBucket(table, view.columns());
     List<String> names = view.columns().stream().map(ColumnEntry::name).toList();
     UnaryOperator<String> stored =
         sql -> session.planner().storedQuery(ViewText.parse(sql), session.planning());
@@ -56,7 +57,7 @@ public final class AggregateAdoption {
                     stored.apply(
                         AggregateSql.view(
                             query, table, id, names, bucket.name(), isMaterializedOnly))))
-            .put(partial.with(partial.columns(), stored.apply(AggregateSql.partial(query, table))))
+            .put(partial.with(partial.columns(), stored.apply(AggregateSql.partial(query, hidden))))
             .put(
                 new ContinuousAggregateEntry(
                     view.oid(),

@@ -117,8 +117,8 @@ public final class AggregateColumns {
             .put(
                 with(
                     entry.partialViewOid(),
-                    AggregateSql.kept(query, table),
-                    AggregateSql.partial(query, table)))
+                    AggregateSql.kept(table, before.hiddenBucket()),
+                    AggregateSql.partial(query, before.hiddenBucket())))
             .put(with(entry.directViewOid(), shown, Deparser.query(query.direct()))));
   }
 

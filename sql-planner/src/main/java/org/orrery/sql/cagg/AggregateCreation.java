@@ -244,7 +244,8 @@ public final class AggregateCreation {
                     internal.oid(),
                     "_partial_view_" + id,
                     table.columns(),
-                    stored.apply(AggregateSql.partial(query, table))))
+                    stored.apply(
+                        AggregateSql.partial(query, AggregateSql.hiddenBucket(table, shown)))))
             .put(
                 view(
                     entry.directViewOid(),

@@ -416,11 +416,6 @@ final class AggregateQuery {
     return Buckets.of(session, bucketCall, timeArgument, timeColumn().type());
   }
 
-  /** How many columns it shows. */
-  int width() {
-    return body.targets().size();
-  }
-
   /** The target that gives the bucket; -1 when none does. */
   int bucketTarget() {
     return targetOf(bucketCall);

@@ -322,7 +322,11 @@ public final class AggregateRefresh {
         statements.plan(
             AggregateSql.delete(session.catalog(), aggregate.table(), bucket, range), time, time),
         statements.plan(
-            AggregateSql.insert(aggregate.qualifiedQuery(session), aggregate.table(), range),
+            AggregateSql.insert(
+                aggregate.qualifiedQuery(session),
+                aggregate.table(),
+                aggregate.hiddenBucket(),
+                range),
             time,
             time));
   }

@@ -137,24 +137,25 @@ final class AggregateSql {
     throw Invariant.broken("not an expression: " + sql);
   }
 
-  /** The rows to keep, with the bucket even if the query does not show it. */
-  static String partial(AggregateQuery query, TableEntry table) {
-    return Deparser.query(query.over(hiddenBucket(query, table), List.of())).strip();
+  /**
+   * The rows to keep, with the bucket even if the query does not show it.
+   *
+   * @param hidden the name of the bucket's column if the view does not show it, else null
+   */
+  static String partial(AggregateQuery query, @Nullable String hidden) {
+    return Deparser.query(query.over(hidden, List.of())).strip();
   }
 
   /**
    * The name of the bucket's column if the view does not show it, else null. The table tells, not
    * the query: a dump may spell a target like the bucket although its author did not.
    */
-  private static @Nullable String hiddenBucket(AggregateQuery query, TableEntry table) {
-    return table.columns().size() > query.width() ? Tracking.timeColumn(table).name() : null;
+  static @Nullable String hiddenBucket(TableEntry table, List<ColumnEntry> shown) {
+    return table.columns().size() > shown.size() ? Tracking.timeColumn(table).name() : null;
   }
 
-  /**
-   * The table's columns in the order of {@link #partial}, where a bucket that is not shown is last.
-   */
-  static List<ColumnEntry> kept(AggregateQuery query, TableEntry table) {
-    String hidden = hiddenBucket(query, table);
+  /** The table's columns in the order of {@link #partial}, where a hidden bucket is last. */
+  static List<ColumnEntry> kept(TableEntry table, @Nullable String hidden) {
     return table.columns().stream()
         .sorted(Comparator.comparing(column -> column.name().equals(hidden)))
         .toList();
@@ -177,7 +178,8 @@ final class AggregateSql {
   }
 
   /** Computes the rows of a range and keeps them. */
-  static String insert(AggregateQuery query, TableEntry table, Window range) {
+  static String insert(
+      AggregateQuery query, TableEntry table, @Nullable String hidden, Window range) {
     var conditions = new ArrayList<AggregateQuery.Condition>();
     if (range.hasStart()) {
       conditions.add(new AggregateQuery.Condition(">=", expression("$1")));
@@ -186,7 +188,7 @@ final class AggregateSql {
       conditions.add(new AggregateQuery.Condition("<", expression("$2")));
     }
     String columns =
-        kept(query, table).stream()
+        kept(table, hidden).stream()
             .map(ColumnEntry::name)
             .map(Deparser::identifier)
             .collect(Collectors.joining(", "));
@@ -195,7 +197,7 @@ final class AggregateSql {
         + " ("
         + columns
         + ") "
-        + Deparser.query(query.over(hiddenBucket(query, table), conditions));
+        + Deparser.query(query.over(hidden, conditions));
   }
 
   /** The last bucket that has rows. */

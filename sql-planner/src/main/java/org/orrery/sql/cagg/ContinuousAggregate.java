@@ -2,6 +2,7 @@ package org.orrery.sql.cagg;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -86,6 +87,11 @@ record ContinuousAggregate(
   /** The column that says which bucket. */
   ColumnEntry bucket() {
     return Tracking.timeColumn(table);
+  }
+
+  /** The name of that column if the view does not show it, else null. */
+  @Nullable String hiddenBucket() {
+    return AggregateSql.hiddenBucket(table, view.columns());
   }
 
   /** The type of time. */

@@ -410,10 +410,12 @@ public final class StoredNames implements NamesInQuery {
       return targets(new TargetItem(star, null, written.position()));
     }
     if (written.expression() instanceof Expression.FieldSelection all && all.isStar()) {
-      SqlType row = types.of(all.operand());
+      Bound row = types.value(all.operand());
       // Fields that the type gets later are not meant.
-      if (row != null && row.variety() == SqlType.Variety.COMPOSITE) {
-        return row.attributes().stream()
+      if (row != null
+          && (row.type().variety() == SqlType.Variety.COMPOSITE
+              || all.operand() instanceof Expression.FunctionCall)) {
+        return Composites.expand(analysis, row, all.position()).stream()
             .map(each -> new Expression.FieldSelection(all.operand(), each.name(), all.position()))
             .map(each -> new TargetItem(each, null, written.position()))
             .toList();

@@ -124,7 +124,7 @@ final class DimensionAddition {
       }
     } else {
       TimeDimension.checkType(type, column.name());
-      interval = TimeDimension.interval(context, type, request.interval(), request.intervalType());
+      interval = request.width(context, type);
     }
     return new Dimension(
         request.takeId(session),

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ObjectNumbers;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.session.SessionAccess;
 
 /**
@@ -37,6 +38,14 @@ record DimensionRequest(
   DimensionRequest numbered(int number) {
     return new DimensionRequest(
         column, isSpace, partitions, interval, intervalType, function, number);
+  }
+
+  /** The width of ranges to store, for values of a type. */
+  long width(EvaluationContext context, SqlType type) {
+    // The chunks of a continuous aggregate may be wider than its type, which only a dump can ask
+    // for.
+    SqlType limit = id != 0 && type.isInteger() ? BuiltinTypes.INT8 : type;
+    return TimeDimension.interval(context, limit, interval, intervalType);
   }
 
   /** The new dimension's number. */

@@ -202,9 +202,7 @@ public final class HypertableCreation {
       throw OrreryException.notSupported("invalid partitioning column")
           .withHint("Generated columns cannot be used as partitioning dimensions.");
     }
-    long interval =
-        TimeDimension.interval(
-            context, type, request.time().interval(), request.time().intervalType());
+    long interval = request.time().width(context, type);
     return new Dimension(request.time().takeId(session), 0, column.number(), 0, interval, function);
   }
 

@@ -66,7 +66,8 @@ public final class WindowBound {
     }
     Vector vector = Vector.of(type.kind(), value);
     var sink = new ByteSink(32);
-    type.codec().formatText(vector, 0, context.format(), sink);
+    // Other styles do not read back as they are written.
+    type.codec().formatText(vector, 0, context.format().inIso(), sink);
     return sink.toString().getBytes(StandardCharsets.UTF_8);
   }
 
