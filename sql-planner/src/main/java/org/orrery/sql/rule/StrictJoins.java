@@ -1,6 +1,7 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -12,6 +13,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.Reevaluation;
 
@@ -97,14 +99,39 @@ final class StrictJoins {
   private static ImmutableBitSet compared(RexNode condition) {
     ImmutableBitSet columns = ImmutableBitSet.of();
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
-      if (conjunct instanceof RexCall call
-          && call.getOperator() instanceof PgOperator operator
-          && operator.function().isStrict()) {
-        for (RexNode operand : call.getOperands()) {
-          columns = operand instanceof RexInputRef input ? columns.set(input.getIndex()) : columns;
+      if (conjunct instanceof RexCall call) {
+        for (RexNode operand : strictOperands(call)) {
+          columns =
+              unlabelled(operand) instanceof RexInputRef input
+                  ? columns.set(input.getIndex())
+                  : columns;
         }
       }
     }
     return columns;
+  }
+
+  /** The operands that must not be NULL for a call to be true. ALL of no elements takes a NULL. */
+  private static List<RexNode> strictOperands(RexCall call) {
+    boolean isStrict =
+        switch (call.getOperator()) {
+          case PgOperator operator -> operator.function().isStrict();
+          case PgForm special when special.form() instanceof PgForm.In(var equality) ->
+              equality.isStrict();
+          case PgForm special
+              when special.form() instanceof PgForm.Quantified(var operator, var isAll) ->
+              operator.isStrict() && !isAll;
+          default -> false;
+        };
+    // The listed values of IN are constants, so none of them is a column.
+    return isStrict ? call.getOperands() : List.of();
+  }
+
+  private static RexNode unlabelled(RexNode value) {
+    return value instanceof RexCall call
+            && call.getOperator() instanceof PgForm special
+            && special.form() instanceof PgForm.Relabel
+        ? call.getOperands().getFirst()
+        : value;
   }
 }

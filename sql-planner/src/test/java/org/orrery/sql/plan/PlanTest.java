@@ -233,6 +233,7 @@ class PlanTest {
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id = t.a OR name = t.b); SEMI hash",
         "SELECT * FROM t WHERE EXISTS (SELECT FROM dev WHERE id > t.a); SEMI loop",
         "SELECT * FROM t JOIN dev ON t.a = dev.id; INNER hash",
+        "SELECT * FROM t LEFT JOIN dev ON t.a = dev.id WHERE dev.name IN ('a', 'b'); INNER hash",
         "SELECT * FROM t JOIN dev ON t.a = dev.id OR t.b = dev.name; INNER hash",
         "SELECT * FROM t LEFT JOIN dev ON (t.a = dev.id AND t.b = 'x') OR t.a = dev.id; LEFT hash",
         "SELECT * FROM t JOIN cpu ON cpu.time = date '2024-01-01' + t.a; INNER hash",
