@@ -53,10 +53,12 @@ final class JointStatisticsRows {
   /** Only a table's owner sees them, and only if no policy hides rows from it. */
   private static List<Found> readable(EvaluationContext context) {
     SessionInfo session = SessionInfo.of(context);
-    var columns = context.session(ReadableColumns.Source.class);
+
     return all(session.catalog()).stream()
         .filter(each -> session.permissions().hasPrivilegesOf(each.table.ownerOid()))
-        .filter(each -> !columns.of(each.table.oid()).isFiltered())
+        .filter(
+            each ->
+                !context.session(ReadableColumns.Source.class).of(each.table.oid()).isFiltered())
         .toList();
   }
 
