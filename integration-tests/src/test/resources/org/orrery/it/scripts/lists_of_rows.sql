@@ -112,3 +112,10 @@ SELECT t.id, u.id FROM things t JOIN things u ON u.id = t.owner ORDER BY lower(u
 --> 430 | 3010
 --> 1330 | 10
 --> 3530 | 3010
+
+-- Unlike an array, an oidvector sorts by its length first.
+SELECT v FROM (VALUES ('1 2'::oidvector), ('3'), ('1 1 1')) vectors (v) ORDER BY 1;
+--> (v oidvector)
+--> 3
+--> 1 2
+--> 1 1 1

@@ -57,3 +57,11 @@ SELECT a FROM z ORDER BY a;
 --> infinity
 RESET TIME ZONE;
 DROP EVENT TRIGGER tell;
+
+-- A key that loses its width still ignores blanks at its end.
+CREATE TABLE codes (code char(3) UNIQUE);
+INSERT INTO codes VALUES ('a');
+--> 1 row
+ALTER TABLE codes ALTER code TYPE bpchar;
+INSERT INTO codes VALUES ('a'), ('b'), ('b ') ON CONFLICT DO NOTHING;
+--> 1 row

@@ -461,7 +461,17 @@ final class ColumnTypeChange {
         before.type().equals(after.type())
             || (texts.contains(before.type()) && texts.contains(after.type()))
             || isSameTimeInUtc(table, before, after);
-    return isAlike && isWider(after.type(), after.typmod(), before.typmod());
+    return isAlike
+        && isWider(after.type(), after.typmod(), before.typmod())
+        && !isKeyLosingWidth(table, before, after);
+  }
+
+  /** Padded texts of one width are equal by their bytes; without it, a unique index needs keys. */
+  private boolean isKeyLosingWidth(TableEntry table, ColumnEntry before, ColumnEntry after) {
+    return after.type() == BuiltinTypes.BPCHAR
+        && after.typmod() != before.typmod()
+        && session.catalog().allIndexes(table.oid()).stream()
+            .anyMatch(index -> index.isUnique() && index.columns().contains(after.number()));
   }
 
   /**

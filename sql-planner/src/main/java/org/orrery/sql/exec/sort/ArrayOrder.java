@@ -15,10 +15,11 @@ final class ArrayOrder {
 
   private ArrayOrder() {}
 
-  /** Whether a type is of such arrays. */
+  /** Whether a type is of such arrays. An {@code oidvector} is not: its length comes first. */
   static boolean suits(SqlType type) {
     SqlType element = type.isArray() ? type.element() : null;
     return element != null
+        && type != BuiltinTypes.OIDVECTOR
         && !element.isDefined()
         && (TypeOrder.isOfLongs(element)
             || element == BuiltinTypes.TEXT
