@@ -56,3 +56,11 @@ SELECT aggtransfn, aggfinalfn, agginitval FROM pg_aggregate WHERE aggfnoid = 'av
 SELECT oprrest, oprjoin FROM pg_operator WHERE oid = '<(int,int)'::regoperator;
 --> (oprrest regproc, oprjoin regproc)
 --> scalarltsel | scalarltjoinsel
+REINDEX INDEX CONCURRENTLY pg_class_oid_index;
+--> ERROR | 0A000 | cannot reindex system catalogs concurrently
+-- An object over values without an order, which PostgreSQL refuses, does not stop ANALYZE.
+CREATE TABLE loose (a int, b json);
+INSERT INTO loose VALUES (1, '1'), (1, '2');
+--> 2 rows
+DO $$ BEGIN CREATE STATISTICS s3 ON a, b FROM loose; CREATE STATISTICS s4 ON a, (ROW(b)) FROM loose; EXCEPTION WHEN feature_not_supported THEN NULL; END $$;
+ANALYZE loose;

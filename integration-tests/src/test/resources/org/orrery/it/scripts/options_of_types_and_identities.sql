@@ -37,3 +37,5 @@ SELECT relname, relpersistence FROM pg_class WHERE relkind = 'S' AND relnamespac
 --> l_b_seq | u
 --> u_a_seq | u
 --> ub | u
+DO $$ BEGIN ALTER TABLE u ALTER a SET LOGGED; EXCEPTION WHEN OTHERS THEN RAISE NOTICE 'refused'; END $$;
+--> NOTICE | 00000 | refused

@@ -1,5 +1,6 @@
 package org.orrery.sql.catalog;
 
+import java.util.List;
 import org.orrery.data.type.SqlType;
 
 /** Says whether the server's own statements may group and join values of a type by {@code =}. */
@@ -8,14 +9,22 @@ public final class TypeEquality {
 
   /** Some types lack the operator, and for shapes it compares areas. */
   public static boolean exists(SqlType type) {
+    return hasClass(type, List.of(IndexEntry.BTREE, "hash"));
+  }
+
+  /** Whether they may also sort the values. */
+  public static boolean hasOrder(SqlType type) {
+    return hasClass(type, List.of(IndexEntry.BTREE));
+  }
+
+  private static boolean hasClass(SqlType type, List<String> methods) {
     SqlType base = type.base();
     SqlType element = base.isArray() ? base.element() : null;
     if (element != null) {
-      return exists(element);
+      return hasClass(element, methods);
     }
     return base.isRow()
-        ? base.attributes().stream().allMatch(each -> exists(each.type()))
-        : OperatorClasses.BUILT_IN.find(IndexEntry.BTREE, null, base) != 0
-            || OperatorClasses.BUILT_IN.find("hash", null, base) != 0;
+        ? base.attributes().stream().allMatch(each -> hasClass(each.type(), methods))
+        : methods.stream().anyMatch(each -> OperatorClasses.BUILT_IN.find(each, null, base) != 0);
   }
 }

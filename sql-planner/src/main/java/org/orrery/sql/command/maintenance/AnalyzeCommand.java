@@ -200,6 +200,8 @@ final class AnalyzeCommand {
     var values = new ArrayList<String>();
     var numbers = new ArrayList<>(object.columns());
     numbers.forEach(number -> values.add(Deparser.identifier(table.column(number).name())));
+    boolean hasOrder =
+        numbers.stream().allMatch(each -> TypeEquality.hasOrder(table.column(each).type()));
     var expressions = new ArrayList<TableAnalysis.Column>();
     for (int i = 0; i < object.expressions().size(); i++) {
       values.add("(" + object.expressions().get(i) + ")");
@@ -209,6 +211,12 @@ final class AnalyzeCommand {
           Objects.requireNonNull(new InternalStatements(session).plan(query).columns())
               .getFirst()
               .type();
+      if (type.variety() == SqlType.Variety.PSEUDO) {
+        // Nothing tells whether the fields of an anonymous row can be compared.
+        hasOrder = false;
+        continue;
+      }
+      hasOrder &= TypeEquality.hasOrder(type);
       TableAnalysis.Column found =
           column(
               "(" + query + ") AS e", new ColumnEntry(1, "v", type, -1, false, null, null), rows);
@@ -219,7 +227,7 @@ final class AnalyzeCommand {
       }
     }
     var sample = new JointSample(numbers);
-    String kinds = values.size() < 2 ? "" : object.kinds();
+    String kinds = values.size() < 2 || !hasOrder ? "" : object.kinds();
     if (!kinds.isEmpty()) {
       PlannedStatement plan = new InternalStatements(session).plan(JointSample.query(values, from));
       Executor.run(plan.plan(), session.execution(List.of(), session.snapshot()), sample::add);

@@ -53,6 +53,7 @@ final class IdentityCommands {
     if (sequence == null) {
       throw refused(table, column, "is not an identity column");
     }
+    SequenceCommands.requireNoPersistence(alter.options());
     SequenceEntry changed = new SequenceCommands(session).with(sequence, alter.options(), false);
     if (alter.always() != null) {
       changed = changed.withIdentity(alter.always() ? 'a' : 'd');

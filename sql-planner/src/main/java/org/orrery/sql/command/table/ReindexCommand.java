@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchConfigurationEntry;
 import org.orrery.sql.catalog.SearchDictionaryEntry;
+import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
@@ -134,6 +135,8 @@ public final class ReindexCommand {
     if (session.catalog().relation(index.tableOid()) instanceof TableEntry table) {
       session.lock(table, LockMode.SHARE);
       rebuild(table.oid(), index.oid());
+    } else if (isConcurrent && SystemIndexes.find(index.oid()) != null) {
+      throw OrreryException.notSupported("cannot reindex system catalogs concurrently");
     }
   }
 

@@ -67,6 +67,11 @@ public final class SequenceCommands {
     if (options.sequenceName() != null) {
       throw OrreryException.of(SqlState.SYNTAX_ERROR, "invalid sequence option SEQUENCE NAME");
     }
+    requireNoPersistence(options);
+  }
+
+  /** LOGGED and UNLOGGED are options only of a new identity. */
+  static void requireNoPersistence(SequenceOptions options) {
     if (options.isLogged() != null) {
       throw OrreryException.of(
           SqlState.SYNTAX_ERROR,
