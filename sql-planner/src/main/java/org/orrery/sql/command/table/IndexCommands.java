@@ -72,6 +72,18 @@ public final class IndexCommands {
     return Names.withRows(session, name, mode);
   }
 
+  /** Locks all partitions below a locked table: others may write to them by their own names. */
+  void lockPartitions(TableEntry table, LockMode mode) {
+    if (!TableTree.isPartitioned(session.catalog(), table)) {
+      return;
+    }
+    for (TableEntry partition : TableTree.children(session.catalog(), table)) {
+      session.lock(partition, mode);
+      awaitTurn(partition);
+      lockPartitions(partition, mode);
+    }
+  }
+
   private void requireRows(Relation relation) {
     if (relation instanceof SequenceEntry
         || ForeignTableEntry.isOne(session.catalog(), relation)
@@ -122,6 +134,9 @@ public final class IndexCommands {
     requireRights(Names.relation(session, create.table()), table);
     checkSupported(create, table);
     PendingWork.requireNone(session, table, "CREATE INDEX");
+    if (!create.only()) {
+      lockPartitions(table, mode);
+    }
     String given = create.name();
     if (given != null
         && Names.isIndexThere(session, table.schemaOid(), given, create.ifNotExists())) {

@@ -17,6 +17,7 @@ import org.orrery.sql.reference.ReferentialIntegrity;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
+import org.orrery.storage.api.lock.LockMode;
 
 /** Adds PRIMARY KEY, UNIQUE and EXCLUDE constraints to a table that is there. */
 final class KeyConstraints {
@@ -38,6 +39,9 @@ final class KeyConstraints {
     }
     requireInsertable(session.catalog(), table, key);
     session.permissions().requireCreate(table.schemaOid());
+    if (!alteration.isOnly()) {
+      new IndexCommands(session).lockPartitions(table, LockMode.SHARE);
+    }
     if (key.name() != null) {
       // Migrations that may run twice expect this error, not that of a taken name.
       requireNoSecond(table, key);
