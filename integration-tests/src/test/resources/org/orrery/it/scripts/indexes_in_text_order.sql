@@ -117,3 +117,12 @@ SELECT indexname FROM pg_indexes WHERE tablename = 'part';
 SELECT lower('AZ@[`az{'), upper('AZ@[`az{'), lower('AÄZ'), upper('aäz'), lower('');
 --> (lower text, upper text, lower text, upper text, lower text)
 --> az@[`az{ | AZ@[`AZ{ | aäz | AÄZ | «»
+
+-- The last row of each citext key, whichever spelling has it.
+CREATE TABLE visits AS SELECT (ARRAY['a', 'B', 'A', 'b', NULL])[1 + g % 5]::citext AS mail, g AS at FROM generate_series(1, 12) g;
+--> 12 rows
+SELECT DISTINCT ON (mail) mail, at FROM visits ORDER BY mail, at DESC;
+--> (mail citext, at int4)
+--> A | 12
+--> B | 11
+--> NULL | 9

@@ -235,7 +235,7 @@ final class PlanLowering {
         yield input.over(
             new PhysicalPlan.DistinctOn(
                 input.plan() instanceof PhysicalPlan.Sort sort
-                    ? FirstOfKeys.of(sort, keys)
+                    ? FirstOfKeys.of(sort, withCompared(keys, sort.input()))
                     : input.plan(),
                 keys));
       }
@@ -467,6 +467,20 @@ final class PlanLowering {
     List<SortKey> keys =
         sortKeys(sort.getCollation(), types, i -> keyed.keys().get(columns.indexOf(i)));
     return input.over(keys.isEmpty() ? input.plan() : new PhysicalPlan.Sort(keyed.plan(), keys));
+  }
+
+  /** Some columns of a sort's input, and those that it has computed to compare them by. */
+  private List<Integer> withCompared(List<Integer> keys, PhysicalPlan input) {
+    var all = new ArrayList<>(keys);
+    if (input instanceof PhysicalPlan.Project(var _, List<Expr> outputs)) {
+      for (int key : keys) {
+        int compared = outputs.indexOf(context.compared(outputs.get(key)));
+        if (compared >= 0 && input.types().get(key) == BuiltinTypes.CITEXT) {
+          all.add(compared);
+        }
+      }
+    }
+    return all;
   }
 
   private static ImmutableBitSet keyColumns(RelCollation collation) {
