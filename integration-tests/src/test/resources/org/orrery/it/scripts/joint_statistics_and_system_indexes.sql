@@ -64,3 +64,8 @@ INSERT INTO loose VALUES (1, '1'), (1, '2');
 --> 2 rows
 DO $$ BEGIN CREATE STATISTICS s3 ON a, b FROM loose; CREATE STATISTICS s4 ON a, (ROW(b)) FROM loose; EXCEPTION WHEN feature_not_supported THEN NULL; END $$;
 ANALYZE loose;
+CREATE TABLE parted (a oid) PARTITION BY HASH (a);
+CREATE INDEX parted_a ON parted (a);
+ALTER INDEX parted_a ATTACH PARTITION pg_class_oid_index;
+--> ERROR | 55000 | cannot attach index "pg_class_oid_index" as a partition of index "parted_a"
+--> detail: Index "pg_class_oid_index" is not an index on any partition of table "parted".

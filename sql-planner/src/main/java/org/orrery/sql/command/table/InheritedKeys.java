@@ -287,24 +287,26 @@ final class InheritedKeys {
 
   private void attach(IndexEntry parent, IndexEntry index, String name) {
     CatalogValue catalog = session.catalog();
-    if (!(catalog.relation(parent.tableOid()) instanceof TableEntry table)
-        || !(catalog.relation(index.tableOid()) instanceof TableEntry partition)) {
-      return;
-    }
-    IndexEntry there = partOf(parent.oid(), partition);
-    if (there != null && there.oid() == index.oid()) {
+    if (!(catalog.relation(parent.tableOid()) instanceof TableEntry table)) {
       return;
     }
     OrreryException refused = refusal(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, parent, index);
-    boolean isOfPartition =
-        TableTree.children(catalog, table).stream().anyMatch(each -> each.oid() == partition.oid());
-    if (!isOfPartition) {
+    TableEntry partition =
+        TableTree.children(catalog, table).stream()
+            .filter(each -> each.oid() == index.tableOid())
+            .findAny()
+            .orElse(null);
+    if (partition == null) {
       throw refused.withDetail(
           "Index \""
               + name
               + "\" is not an index on any partition of table \""
               + table.name()
               + "\".");
+    }
+    IndexEntry there = partOf(parent.oid(), partition);
+    if (there != null && there.oid() == index.oid()) {
+      return;
     }
     if (there != null) {
       throw refused.withDetail(
