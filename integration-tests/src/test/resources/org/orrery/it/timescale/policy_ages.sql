@@ -80,3 +80,16 @@ SELECT timescaledb_experimental.alter_policies('hourly', refresh_end_offset => i
 --> ERROR | 22023 | continuous aggregate "hourly" has several refresh policies
 --> hint: Use alter_job() to change one of them.
 ROLLBACK;
+
+-- A negative age keeps its sign in the style where one minus stands for all fields.
+CREATE TABLE signed_ages (at timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at');
+SET IntervalStyle = sql_standard;
+SELECT add_retention_policy('signed_ages', interval '-1 day -2 hours') > 0 AS added;
+--> (added bool)
+--> t
+RESET IntervalStyle;
+SELECT (config ->> 'drop_after')::interval AS age FROM timescaledb_information.jobs
+  WHERE hypertable_name = 'signed_ages' AND proc_name = 'policy_retention';
+--> (age interval)
+--> -1 days -02:00:00
+DROP TABLE signed_ages;

@@ -57,7 +57,7 @@ public record JobConfig(Map<String, JsonValue> members) {
             switch (value) {
               case Boolean flag -> new JsonBoolean(flag);
               case Long number -> new JsonNumber(Numeric.of(number));
-              case Interval interval -> new JsonString(text(interval, format));
+              case Interval interval -> new JsonString(readable(interval, format));
               default -> new JsonString(value.toString());
             });
   }
@@ -71,6 +71,14 @@ public record JobConfig(Map<String, JsonValue> members) {
     var more = new LinkedHashMap<>(members);
     more.put(key, value);
     return new JobConfig(more);
+  }
+
+  /** Jobs read in the default style, where a leading minus does not reach all fields. */
+  private static String readable(Interval interval, FormatSettings format) {
+    String styled = text(interval, format);
+    return interval(styled.getBytes(StandardCharsets.UTF_8)).equals(interval)
+        ? styled
+        : text(interval, FormatSettings.DEFAULT);
   }
 
   private static String text(Interval interval, FormatSettings format) {
