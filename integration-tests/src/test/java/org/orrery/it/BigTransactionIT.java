@@ -44,6 +44,9 @@ class BigTransactionIT {
 
   private final OrreryServer server = OrreryServer.start(HEAP);
 
+  /** The server has rows of its own, such as its jobs, and seals them when memory is short. */
+  private long ownSegmentBytes;
+
   @BeforeEach
   void makeTables() throws SQLException {
     execute(
@@ -53,6 +56,8 @@ class BigTransactionIT {
         "CREATE TABLE series (id int, time timestamptz NOT NULL, a int, b float8, c float8, d"
             + " float8, note text)");
     execute("SELECT create_hypertable('series', 'time', chunk_time_interval => interval '1 day')");
+    execute("CHECKPOINT");
+    ownSegmentBytes = segmentBytes();
   }
 
   @AfterEach
@@ -121,7 +126,9 @@ class BigTransactionIT {
   }
 
   private void awaitSegments(boolean areThere) {
-    await("segments " + areThere).atMost(WAIT_MAX).until(() -> segmentBytes() > 0 == areThere);
+    await("segments " + areThere)
+        .atMost(WAIT_MAX)
+        .until(() -> segmentBytes() > ownSegmentBytes == areThere);
   }
 
   private static long bytesOf(Path directory, String suffix) {
