@@ -136,6 +136,8 @@ final class Maintenance implements AutoCloseable {
     if (disk != null) {
       disk.keepReserve();
       if (disk.isExhausted()) {
+        // The files of an undone transaction may be what fills the disk.
+        sealers.forEach(ShardSealer::retireRowIds);
         return;
       }
     }

@@ -148,6 +148,32 @@ class FullDiskIT {
     }
   }
 
+  @Test
+  void aRollbackGivesItsRoomBackToADiskThatIsFullToTheLastByte() throws IOException, SQLException {
+    SmallVolume volume = SmallVolume.mount(DISK_MEGABYTES);
+    disk = volume;
+    Path data = volume.path().resolve("data");
+    OrreryServer started = OrreryServer.startIn(data, "512m");
+    server = started;
+    try (Connection connection = DriverManager.getConnection(started.url());
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE TABLE loads (time timestamptz, load int, value float8, label text)");
+      connection.setAutoCommit(false);
+      load(connection, 0);
+      statement.execute("CHECKPOINT");
+      awaitThat(() -> Files.exists(data.resolve("reserve")), "a reserve");
+      long bytes = Commands.bytesBelow(data.resolve("segments"));
+      volume.fill(0);
+      awaitThat(() -> !Files.exists(data.resolve("reserve")), "the reserve is given up");
+
+      connection.rollback();
+
+      awaitThat(
+          () -> Commands.bytesBelow(data.resolve("segments")) < bytes / 2, "the files are removed");
+    }
+  }
+
   private static void awaitThat(Callable<Boolean> condition, String what) {
     await(what).atMost(WAIT_MAX).until(condition);
   }
