@@ -62,11 +62,6 @@ public final class Answer {
     return order;
   }
 
-  /** How many rows. */
-  public int rowCount() {
-    return rows.size();
-  }
-
   /** What differs first, if anything does. */
   public Optional<String> differenceFrom(Answer other) {
     if (rows.size() != other.rows.size()) {

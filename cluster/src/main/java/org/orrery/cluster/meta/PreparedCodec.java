@@ -2,7 +2,6 @@ package org.orrery.cluster.meta;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.serial.SerialNotes;
 import org.orrery.cluster.serial.TableNotes;
@@ -42,11 +41,6 @@ final class PreparedCodec {
 
   private PreparedCodec() {}
 
-  private static <T> void writeList(List<T> list, ByteSink sink, BiConsumer<T, ByteSink> writer) {
-    sink.writeInt(list.size());
-    list.forEach(each -> writer.accept(each, sink));
-  }
-
   private static <T> T readOne(List<T> all, ByteBuffer source) {
     int code = source.get();
     if (code < 0 || code >= all.size()) {
@@ -66,13 +60,13 @@ final class PreparedCodec {
     MetaCodec.writeIntegers(prepared.participants(), sink);
     MetaCodec.writeEdit(prepared.edit(), sink);
     MetaCodec.writeLongs(prepared.storages(), sink);
-    writeList(prepared.locks(), sink, PreparedCodec::writeLock);
-    writeList(prepared.rows(), sink, PreparedCodec::writeRows);
+    Wire.writeList(prepared.locks(), PreparedCodec::writeLock, sink);
+    Wire.writeList(prepared.rows(), PreparedCodec::writeRows, sink);
     SerialNotes notes = prepared.notes();
     sink.writeByte(notes == null ? 0 : 1);
     if (notes != null) {
-      writeList(notes.reads(), sink, PreparedCodec::writeTable);
-      writeList(notes.writes(), sink, PreparedCodec::writeTable);
+      Wire.writeList(notes.reads(), PreparedCodec::writeTable, sink);
+      Wire.writeList(notes.writes(), PreparedCodec::writeTable, sink);
     }
   }
 
@@ -151,20 +145,20 @@ final class PreparedCodec {
   private static void writeRows(HeldRows rows, ByteSink sink) {
     sink.writeLong(rows.chunkId());
     sink.writeByte(rows.replacesOnly() ? 1 : 0);
-    writeList(
+    Wire.writeList(
         rows.rows(),
-        sink,
         (row, to) -> {
           to.writeLong(row.name());
           to.writeByte(ROW_LOCKS.indexOf(row.lock()));
-        });
-    writeList(
+        },
+        sink);
+    Wire.writeList(
         rows.keys(),
-        sink,
         (key, to) -> {
           to.writeInt(key.indexOid());
           to.writeLong(key.hash());
-        });
+        },
+        sink);
   }
 
   private static HeldRows readRows(ByteBuffer source) {
@@ -178,7 +172,7 @@ final class PreparedCodec {
   private static void writeTable(TableNotes table, ByteSink sink) {
     sink.writeLong(table.storageId());
     MetaCodec.writeIntegers(table.columnIds(), sink);
-    writeList(table.boxes(), sink, MetaCodec::writeLongs);
+    Wire.writeList(table.boxes(), MetaCodec::writeLongs, sink);
   }
 
   private static TableNotes readTable(ByteBuffer source) {

@@ -61,7 +61,7 @@ public final class DatabaseCommands {
     DatabaseOptions options = DatabaseOptions.read(session, create.options());
     RoleEntry current = session.currentRole();
     if (!current.isSuperuser() && !current.is(Attribute.CREATEDB)) {
-      throw denied("permission denied to create database");
+      throw Roles.denied("permission denied to create database");
     }
     RoleEntry owner = owner(options.owner());
     lock();
@@ -72,7 +72,7 @@ public final class DatabaseCommands {
           SqlState.INVALID_CATALOG_NAME, "template database \"%s\" does not exist", templateName);
     }
     if (!template.isTemplate() && !session.permissions().owns(SecuredObject.of(template))) {
-      throw denied("permission denied to copy database \"" + template.name() + "\"");
+      throw Roles.denied("permission denied to copy database \"" + template.name() + "\"");
     }
     if (session.catalog().database(create.name()) != null) {
       throw duplicate(create.name());
@@ -113,10 +113,6 @@ public final class DatabaseCommands {
           SqlState.INVALID_PARAMETER_VALUE, "pg_global cannot be used as default tablespace");
     }
     return named.oid();
-  }
-
-  private static OrreryException denied(String message) {
-    return OrreryException.of(SqlState.INSUFFICIENT_PRIVILEGE, "%s", message);
   }
 
   private static OrreryException duplicate(String name) {
@@ -281,7 +277,7 @@ public final class DatabaseCommands {
     session.permissions().requireOwner(SecuredObject.of(database));
     RoleEntry current = session.currentRole();
     if (!current.isSuperuser() && !current.is(Attribute.CREATEDB)) {
-      throw denied("permission denied to rename database");
+      throw Roles.denied("permission denied to rename database");
     }
     if (session.catalog().database(rename.newName()) != null) {
       throw duplicate(rename.newName());
@@ -303,7 +299,7 @@ public final class DatabaseCommands {
       session.permissions().requireMember(owner);
       RoleEntry current = session.currentRole();
       if (!current.isSuperuser() && !current.is(Attribute.CREATEDB)) {
-        throw denied("permission denied to change owner of database");
+        throw Roles.denied("permission denied to change owner of database");
       }
       new Ownership(session).apply(database, owner.oid());
     }

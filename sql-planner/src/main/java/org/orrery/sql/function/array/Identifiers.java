@@ -95,12 +95,7 @@ final class Identifiers {
   }
 
   private static boolean isLetter(char c) {
-    return (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || c >= 0x80;
-  }
-
-  /** ASCII letters only, as PostgreSQL folds names in UTF-8. */
-  private static int lower(int c) {
-    return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c;
+    return (Ascii.toLower(c) >= 'a' && Ascii.toLower(c) <= 'z') || c == '_' || c >= 0x80;
   }
 
   private OrreryException invalid(@Nullable String detail) {

@@ -10,6 +10,7 @@ import org.orrery.data.json.JsonCursor;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Looking into json and jsonb: fields, elements, paths, types, keys. */
@@ -151,7 +152,7 @@ final class JsonAccess {
     if (cursor.isArray()) {
       return cursor.count();
     }
-    throw Jsons.invalid(
+    throw Errors.invalidParameter(
         "cannot get array length of a " + (cursor.isObject() ? "non-array" : "scalar"));
   }
 

@@ -130,7 +130,7 @@ final class JsonBuilding {
       boolean isBinary,
       ByteSink sink) {
     if (arguments.length % 2 != 0) {
-      throw Jsons.invalid("argument list must have even number of elements")
+      throw Errors.invalidParameter("argument list must have even number of elements")
           .withHint(
               "The arguments of %s must consist of alternating keys and values."
                   .formatted(isBinary ? "jsonb_build_object()" : "json_build_object()"));
@@ -139,8 +139,8 @@ final class JsonBuilding {
     for (int i = 0; i < arguments.length; i += 2) {
       if (arguments[i].isNull(row)) {
         throw isBinary
-            ? Jsons.invalid("argument " + (i + 1) + ": key must not be null")
-            : Jsons.invalid("argument " + (i + 1) + " cannot be null")
+            ? Errors.invalidParameter("argument " + (i + 1) + ": key must not be null")
+            : Errors.invalidParameter("argument " + (i + 1) + " cannot be null")
                 .withHint("Object keys should be text.");
       }
       sink.writeString(i == 0 ? "" : ", ");

@@ -18,6 +18,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RecordValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * Makes SQL values of JSON, as {@code json_populate_record} does: strings and scalars by their text
@@ -39,7 +40,7 @@ final class JsonReader {
   List<Vector> fields(
       JsonCursor object, List<SqlType.Attribute> columns, @Nullable RecordValue base) {
     if (!object.isObject()) {
-      throw Jsons.invalid(
+      throw Errors.invalidParameter(
           "cannot call populate_composite on " + (object.isArray() ? "an array" : "a scalar"));
     }
     var values = new ArrayList<Vector>();

@@ -18,6 +18,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
+import org.orrery.sql.function.kernel.Errors;
 
 /**
  * Functions that make rows of objects. What columns these have is said by a first argument of a
@@ -175,7 +176,7 @@ final class JsonRecords {
       int row = 0;
       for (boolean has = text != null && cursor.enter(); has; has = cursor.next()) {
         if (!cursor.isObject()) {
-          throw Jsons.invalid("argument of " + name + " must be an array of objects");
+          throw Errors.invalidParameter("argument of " + name + " must be an array of objects");
         }
         List<Vector> fields = reader.fields(cursor, known, base);
         if (areRecords) {
@@ -198,7 +199,7 @@ final class JsonRecords {
 
     private void checkArray(JsonCursor cursor) {
       if (!cursor.isArray()) {
-        throw Jsons.invalid(
+        throw Errors.invalidParameter(
             "cannot call "
                 + name
                 + " on "

@@ -11,6 +11,7 @@ import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.SetFunction;
 import org.orrery.sql.function.VectorRows;
+import org.orrery.sql.function.kernel.Errors;
 
 /** Functions that give a row for each part of an array or object. */
 final class JsonSets {
@@ -46,7 +47,7 @@ final class JsonSets {
       EvaluationContext context, JsonCursor cursor, String function, boolean asText) {
     if (!cursor.isObject()) {
       boolean isBinary = function.startsWith("jsonb");
-      throw Jsons.invalid(
+      throw Errors.invalidParameter(
           isBinary
               ? "cannot call " + function + " on a non-object"
               : "cannot deconstruct " + (cursor.isArray() ? "an array as an object" : "a scalar"));
@@ -88,17 +89,17 @@ final class JsonSets {
 
   private static OrreryException notAnArray(JsonCursor cursor, String function) {
     if (function.startsWith("jsonb")) {
-      return Jsons.invalid(
+      return Errors.invalidParameter(
           "cannot extract elements from " + (cursor.isObject() ? "an object" : "a scalar"));
     }
-    return Jsons.invalid(
+    return Errors.invalidParameter(
         "cannot call " + function + " on a " + (cursor.isObject() ? "non-array" : "scalar"));
   }
 
   private static SetFunction.Rows keys(
       EvaluationContext context, JsonCursor cursor, String function) {
     if (!cursor.isObject()) {
-      throw Jsons.invalid(
+      throw Errors.invalidParameter(
           "cannot call " + function + " on " + (cursor.isArray() ? "an array" : "a scalar"));
     }
     var keys = new ArrayList<String>();

@@ -15,6 +15,7 @@ import org.orrery.data.json.JsonValue.JsonNull;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** jsonb with another value in one place, which is made when it is not there. */
@@ -64,7 +65,7 @@ public final class JsonbAssignment {
       case JsonObject(var members) -> inObject(new LinkedHashMap<>(members), level);
       case JsonArray(var elements) -> inArray(elements, level);
       default ->
-          throw Jsons.invalid("cannot replace existing key")
+          throw Errors.invalidParameter("cannot replace existing key")
               .withDetail("The path assumes key is a composite object, but it is a scalar value.");
     };
   }
@@ -86,7 +87,8 @@ public final class JsonbAssignment {
     }
     int place = index < 0 ? index + present.size() : index;
     if (place < 0) {
-      throw Jsons.invalid("path element at position " + (level + 1) + " is out of range: " + index);
+      throw Errors.invalidParameter(
+          "path element at position " + (level + 1) + " is out of range: " + index);
     }
     List<JsonValue> elements = new ArrayList<>(present);
     HeapGuard.require(8L * Math.max(0, place - elements.size()));

@@ -10,6 +10,7 @@ import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.sql.function.Bindings;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.scalar.Casts;
@@ -67,6 +68,6 @@ final class JsonbCasts {
           case JsonArray _ -> "array";
           case JsonObject _ -> "object";
         };
-    return Jsons.invalid("cannot cast jsonb " + kind + " to type " + target);
+    return Errors.invalidParameter("cannot cast jsonb " + kind + " to type " + target);
   }
 }

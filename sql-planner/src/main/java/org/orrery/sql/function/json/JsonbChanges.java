@@ -15,6 +15,7 @@ import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.json.JsonbPaths.Change;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /** Functions that make another jsonb of one: concatenation, deletion, setting, stripping. */
@@ -102,16 +103,16 @@ final class JsonbChanges {
                   .filter(
                       element -> !(element instanceof JsonString(var text) && keys.contains(text)))
                   .toList());
-      default -> throw Jsons.invalid("cannot delete from scalar");
+      default -> throw Errors.invalidParameter("cannot delete from scalar");
     };
   }
 
   private static JsonValue delete(JsonValue value, int index) {
     if (value instanceof JsonObject) {
-      throw Jsons.invalid("cannot delete from object using integer index");
+      throw Errors.invalidParameter("cannot delete from object using integer index");
     }
     if (!(value instanceof JsonArray(var elements))) {
-      throw Jsons.invalid("cannot delete from scalar");
+      throw Errors.invalidParameter("cannot delete from scalar");
     }
     long at = index < 0 ? (long) index + elements.size() : index;
     if (at < 0 || at >= elements.size()) {
@@ -146,7 +147,7 @@ final class JsonbChanges {
       return;
     }
     if (a[4].isNull(row)) {
-      throw Jsons.invalid(
+      throw Errors.invalidParameter(
           "null_value_treatment must be \"delete_key\", \"return_target\", \"use_json_null\", or"
               + " \"raise_exception\"");
     }
@@ -171,7 +172,7 @@ final class JsonbChanges {
           case "delete_key" -> JsonbPaths.delete(value, path);
           case "return_target" -> value;
           default ->
-              throw Jsons.invalid(
+              throw Errors.invalidParameter(
                   "null_value_treatment must be \"delete_key\", \"return_target\","
                       + " \"use_json_null\", or \"raise_exception\"");
         };

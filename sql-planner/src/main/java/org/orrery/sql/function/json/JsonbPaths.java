@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonObject;
+import org.orrery.sql.function.kernel.Errors;
 
 /** Changes the part of a jsonb that a path of keys and array indexes leads to. */
 final class JsonbPaths {
@@ -50,7 +51,7 @@ final class JsonbPaths {
   static JsonValue set(
       JsonValue value, List<@Nullable String> path, JsonValue replacement, boolean creates) {
     if (!isContainer(value)) {
-      throw Jsons.invalid("cannot set path in scalar");
+      throw Errors.invalidParameter("cannot set path in scalar");
     }
     if (path.isEmpty() || (isEmpty(value) && !creates)) {
       return value;
@@ -62,7 +63,7 @@ final class JsonbPaths {
   static JsonValue insert(
       JsonValue value, List<@Nullable String> path, JsonValue replacement, Change change) {
     if (!isContainer(value)) {
-      throw Jsons.invalid("cannot set path in scalar");
+      throw Errors.invalidParameter("cannot set path in scalar");
     }
     return path.isEmpty() ? value : new JsonbPaths(path, replacement, change).at(value, 0);
   }
@@ -70,7 +71,7 @@ final class JsonbPaths {
   /** {@code #-}. */
   static JsonValue delete(JsonValue value, List<@Nullable String> path) {
     if (!isContainer(value)) {
-      throw Jsons.invalid("cannot delete path in scalar");
+      throw Errors.invalidParameter("cannot delete path in scalar");
     }
     if (path.isEmpty() || isEmpty(value)) {
       return value;
@@ -117,7 +118,7 @@ final class JsonbPaths {
     } else if (!isLast(level)) {
       changed.put(key, at(found, level + 1));
     } else if (change.isInsert()) {
-      throw Jsons.invalid("cannot replace existing key")
+      throw Errors.invalidParameter("cannot replace existing key")
           .withHint("Try using the function jsonb_set to replace key value.");
     } else if (change == Change.DELETE) {
       changed.remove(key);

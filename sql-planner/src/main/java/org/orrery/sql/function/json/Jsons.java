@@ -3,8 +3,6 @@ package org.orrery.sql.function.json;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -57,10 +55,6 @@ final class Jsons {
       texts.add(elements.isNull(i) ? null : elements.getString(i));
     }
     return texts;
-  }
-
-  static OrreryException invalid(String message) {
-    return OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
   }
 
   /** A whole number as C's strtol reads it, nothing after it; null for anything else. */

@@ -18,6 +18,7 @@ import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreOptions;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.ChunkInfo;
 
@@ -49,7 +50,7 @@ public final class ColumnstorePolicy {
         context,
         target,
         config,
-        PolicyFunctions.isTrue(a[2]),
+        HypertableFunctions.isTrue(a[2]),
         new Policies.Timing(interval, a[4], a[5]));
   }
 

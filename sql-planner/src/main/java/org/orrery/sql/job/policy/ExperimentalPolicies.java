@@ -33,6 +33,7 @@ import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 
 /**
  * All policies of a continuous aggregate at once: {@code timescaledb_experimental.add_policies}.
@@ -57,7 +58,7 @@ final class ExperimentalPolicies {
         Volatility.VOLATILE,
         (context, a, types) -> {
           PolicyFunctions.checkWritable(context, "add_policies()");
-          return add(context, a, types, PolicyFunctions.isTrue(a[1]), HOURLY);
+          return add(context, a, types, HypertableFunctions.isTrue(a[1]), HOURLY);
         });
     list.scalar(
         "alter_policies",
@@ -138,7 +139,7 @@ final class ExperimentalPolicies {
   /** The given policies replace the existing policies. */
   private static Object alter(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     PolicyTarget target = target(context, a[0]);
-    boolean ifExists = PolicyFunctions.isTrue(a[1]);
+    boolean ifExists = HypertableFunctions.isTrue(a[1]);
     var arguments = a.clone();
     var argumentTypes = types.clone();
     Interval refreshes = HOURLY;
@@ -198,7 +199,7 @@ final class ExperimentalPolicies {
                   () ->
                       OrreryException.of(
                           SqlState.INVALID_PARAMETER_VALUE, "no relevant policy found"));
-      isAny |= new Policies(context, kind).remove(target, PolicyFunctions.isTrue(ifExists));
+      isAny |= new Policies(context, kind).remove(target, HypertableFunctions.isTrue(ifExists));
     }
     return isAny ? 1L : 0L;
   }
@@ -216,7 +217,7 @@ final class ExperimentalPolicies {
     }
     if (!isAny) {
       String message = "no relevant policy found";
-      if (!PolicyFunctions.isTrue(ifExists)) {
+      if (!HypertableFunctions.isTrue(ifExists)) {
         throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "%s", message);
       }
       context.notice(Notice.notice(message));

@@ -30,6 +30,7 @@ import org.orrery.sql.function.FunctionList.Parameter;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.job.JobFunctions;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 
 /** The functions that add, remove and are policies, for the registry. */
@@ -273,14 +274,10 @@ public final class PolicyFunctions {
       @Nullable Object ifExists) {
     checkWritable(context, command);
     PolicyTarget target = PolicyTarget.locked(SessionAccess.of(context), relation);
-    return new Policies(context, kind).remove(target, isTrue(ifExists));
+    return new Policies(context, kind).remove(target, HypertableFunctions.isTrue(ifExists));
   }
 
   static void checkWritable(EvaluationContext context, String command) {
     SessionAccess.of(context).checkWritable(command);
-  }
-
-  static boolean isTrue(@Nullable Object value) {
-    return value instanceof Long flag && flag != 0;
   }
 }

@@ -21,6 +21,7 @@ import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.WindowBound;
 
@@ -60,7 +61,7 @@ final class RefreshPolicy {
             .with("refresh_newest_first", flag(a[10]), context.format());
     AggregateFunctions.options(config, false);
     var policies = new Policies(context, PolicyKind.REFRESH);
-    if (isThere(context, policies, target, config, PolicyFunctions.isTrue(a[4]))) {
+    if (isThere(context, policies, target, config, HypertableFunctions.isTrue(a[4]))) {
       return Policies.SKIPPED;
     }
     return policies.add(
@@ -70,7 +71,7 @@ final class RefreshPolicy {
   }
 
   private static @Nullable Object flag(@Nullable Object value) {
-    return value == null ? null : (Boolean) PolicyFunctions.isTrue(value);
+    return value == null ? null : (Boolean) HypertableFunctions.isTrue(value);
   }
 
   private static OrreryException invalid(String message, @Nullable String detail) {

@@ -21,6 +21,7 @@ import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
@@ -59,7 +60,7 @@ final class ReorderPolicy {
             .with("hypertable_id", Long.valueOf(target.id()), context.format())
             .with(INDEX, index, context.format());
     var policies = new Policies(context, PolicyKind.REORDER);
-    if (policies.isThere(target, config, PolicyFunctions.isTrue(a[2]))) {
+    if (policies.isThere(target, config, HypertableFunctions.isTrue(a[2]))) {
       return Policies.SKIPPED;
     }
     long half = Hypertables.of(target.table()).chunkInterval() / 2;

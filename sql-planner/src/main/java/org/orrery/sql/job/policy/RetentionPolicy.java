@@ -11,6 +11,7 @@ import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 
 /** Drops chunks that are old enough. */
 final class RetentionPolicy {
@@ -32,7 +33,7 @@ final class RetentionPolicy {
     PolicyTarget target = PolicyTarget.locked(session, a[0]);
     JobConfig config = AGE.write(context, target, a[1], types[1], a[6]);
     var policies = new Policies(context, PolicyKind.RETENTION);
-    if (policies.isThere(target, config, PolicyFunctions.isTrue(a[2]))) {
+    if (policies.isThere(target, config, HypertableFunctions.isTrue(a[2]))) {
       return Policies.SKIPPED;
     }
     Interval interval = a[3] instanceof Interval given ? given : DAILY;
