@@ -62,6 +62,9 @@ CREATE MATERIALIZED VIEW x WITH (timescaledb.continuous) AS SELECT time_bucket('
 CREATE MATERIALIZED VIEW x WITH (timescaledb.continuous) AS WITH w AS (SELECT 1) SELECT time_bucket('1 hour', time) AS b, count(*) FROM m GROUP BY 1;
 --> ERROR | 0A000 | invalid continuous aggregate query
 --> detail: CTEs and sub-queries are not supported by continuous aggregates.
+CREATE MATERIALIZED VIEW x WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', time) AS b, bool_or(dev = ANY (ARRAY[(SELECT 'd1')])) FROM m GROUP BY 1;
+--> ERROR | 0A000 | invalid continuous aggregate query
+--> detail: CTEs and sub-queries are not supported by continuous aggregates.
 CREATE MATERIALIZED VIEW x WITH (timescaledb.continuous) AS SELECT time_bucket('1 hour', time) AS b, dev, count(*) FROM m GROUP BY GROUPING SETS ((1), (1, 2));
 --> ERROR | 0A000 | invalid continuous aggregate query
 --> detail: GROUP BY GROUPING SETS, ROLLUP and CUBE are not supported by continuous aggregates

@@ -57,11 +57,11 @@ public final class AggregateColumns {
     if (before.table().column(definition.name()) != null) {
       throw ColumnErrors.exists(definition.name(), before.table().name());
     }
+    Expression value = value(definition);
+    AggregateQuery.refuseSubquery(value);
     var query =
         new AggregateQuery(
-            session,
-            before.query().with(value(definition), definition.name()),
-            before.entry().sourceOid());
+            session, before.query().with(value, definition.name()), before.entry().sourceOid());
     ColumnEntry column = column(before.table(), definition, query);
     if (!before.query().hasWindow()) {
       new AggregateCreation(session).checkWindows(query);

@@ -17,6 +17,7 @@ import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.ColumnNames;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.QueryBody.GroupingElement;
@@ -78,6 +79,7 @@ final class AggregateQuery {
    */
   static AggregateQuery ofWritten(SessionAccess session, SelectStatement query) {
     QueryBody.Select cast = checked(query);
+    cast.targets().forEach(target -> refuseSubquery(target.expression()));
     UnaryOperator<Expression> uncast = each -> withoutIdleCast(session, each, cast);
     QueryBody.Select written = mapped(cast, uncast);
     List<SortItem> order =
@@ -161,6 +163,13 @@ final class AggregateQuery {
         "continuous aggregate view must include a valid time bucket function");
   }
 
+  /** Checks a new column. Stored queries are not checked: earlier builds missed some subqueries. */
+  static void refuseSubquery(Expression column) {
+    if (Operands.anyMatch(column, each -> Operands.subquery(each) != null)) {
+      throw invalid("CTEs and sub-queries are not supported by continuous aggregates.");
+    }
+  }
+
   private static QueryBody.Select checked(SelectStatement query) {
     if (query.with() != null) {
       throw invalid("CTEs and sub-queries are not supported by continuous aggregates.");
@@ -180,11 +189,6 @@ final class AggregateQuery {
     }
     if (body.distinct().isDistinct() || !body.distinct().on().isEmpty()) {
       throw invalid("DISTINCT / DISTINCT ON queries are not supported by continuous aggregates.");
-    }
-    for (TargetItem target : body.targets()) {
-      if (ExpressionSearch.hasSubquery(target.expression())) {
-        throw invalid("CTEs and sub-queries are not supported by continuous aggregates.");
-      }
     }
     if (body.groupBy() == null) {
       throw OrreryException.notSupported(INVALID_QUERY)
@@ -272,7 +276,11 @@ final class AggregateQuery {
   /** Whether it has window functions, whose results depend on which buckets are refreshed. */
   boolean hasWindow() {
     return body.targets().stream()
-        .anyMatch(target -> ExpressionSearch.hasWindow(target.expression()));
+        .anyMatch(target -> Operands.anyMatch(target.expression(), AggregateQuery::isWindowCall));
+  }
+
+  private static boolean isWindowCall(Expression expression) {
+    return expression instanceof Expression.FunctionCall call && call.over() != null;
   }
 
   /** The relations in FROM. */

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
@@ -66,7 +67,9 @@ final class Buckets {
       SessionAccess session, Expression.FunctionCall call, int timeArgument, SqlType time) {
     var arguments = new ArrayList<>(call.arguments());
     Expression.Argument old = arguments.remove(timeArgument);
-    if (arguments.stream().anyMatch(each -> ExpressionSearch.hasColumn(each.value()))) {
+    if (arguments.stream()
+        .anyMatch(
+            each -> Operands.anyMatch(each.value(), Expression.ColumnRef.class::isInstance))) {
       throw notConstant();
     }
     arguments.add(

@@ -2,6 +2,7 @@ package org.orrery.sql.parser.ast;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,13 @@ import org.jspecify.annotations.Nullable;
 public final class Operands {
 
   private Operands() {}
+
+  /**
+   * Whether an expression or a part of it at any depth passes a test; subqueries are not entered.
+   */
+  public static boolean anyMatch(Expression expression, Predicate<Expression> test) {
+    return test.test(expression) || of(expression).stream().anyMatch(each -> anyMatch(each, test));
+  }
 
   /** The expressions that an expression is made of, in the order of the text; not its subquery. */
   public static List<Expression> of(Expression expression) {
