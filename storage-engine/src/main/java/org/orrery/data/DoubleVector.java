@@ -1,13 +1,14 @@
 package org.orrery.data;
 
+import java.util.Objects;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Floating-point numbers: see {@link PhysicalKind#DOUBLE}. Values from a segment may still be
  * decimals, whose sums and extremes need no conversion; {@link #values} converts them for good.
- * Values may also stay undecoded until they are needed, which a sum that is known already avoids:
- * see {@link Late}.
+ * Values may also stay undecoded until they are needed, which a known sum or extreme avoids: see
+ * {@link Late}.
  */
 public final class DoubleVector extends Vector {
 
@@ -40,6 +41,9 @@ public final class DoubleVector extends Vector {
 
     /** Whether a block has NULLs; if so, it is not to be read later. */
     boolean hasNulls(int block);
+
+    /** The greatest or the least value of a block without NULLs. NaN is above all numbers. */
+    double extreme(int block, boolean isMax);
 
     /** Replaces the content of {@code target} with a block, or with its wanted rows. */
     void read(int block, @Nullable RowSelection wanted, DoubleVector target);
@@ -88,6 +92,16 @@ public final class DoubleVector extends Vector {
     block = newBlock;
     wanted = rows;
     isAwaited = true;
+  }
+
+  /** Whether the values are still to be decoded; then {@link #blockExtreme} is known. */
+  public boolean isAwaited() {
+    return isAwaited;
+  }
+
+  /** The greatest or the least value of the awaited block, of wanted and other rows. */
+  public double blockExtreme(boolean isMax) {
+    return Objects.requireNonNull(late).extreme(block, isMax);
   }
 
   private void read() {

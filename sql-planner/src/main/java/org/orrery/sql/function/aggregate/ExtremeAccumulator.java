@@ -135,6 +135,9 @@ public final class ExtremeAccumulator {
     @Override
     void addRows(Vector[] arguments, int @Nullable [] selection, int count, int[] groups) {
       var input = (DoubleVector) arguments[0];
+      if (input.isAwaited() && !improvesAny(input.blockExtreme(isMax), groups, count)) {
+        return;
+      }
       for (int i = 0; i < count; i++) {
         int group = groups[i];
         double value = input.getDouble(selection == null ? i : selection[i]);
@@ -143,9 +146,31 @@ public final class ExtremeAccumulator {
       }
     }
 
+    private boolean improvesAny(double value, int[] groups, int count) {
+      for (int i = 0; i < count; i++) {
+        if ((i == 0 || groups[i] != groups[i - 1]) && improves(value, groups[i])) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    /** Whether a block need not be decoded for a group, which has a value as good as any in it. */
+    private boolean isBeaten(DoubleVector input, int group) {
+      return input.isAwaited() && !improves(input.blockExtreme(isMax), group);
+    }
+
+    @Override
+    public boolean addRange(Vector[] arguments, int first, int count, int group) {
+      return isBeaten((DoubleVector) arguments[0], group);
+    }
+
     @Override
     void addRowsToGroup(Vector[] arguments, int @Nullable [] selection, int count, int group) {
       var vector = (DoubleVector) arguments[0];
+      if (isBeaten(vector, group)) {
+        return;
+      }
       int[] decimals = vector.mantissas();
       if (decimals != null && count > 0) {
         values[group] = better(values[group], vector.toDouble(extreme(decimals, selection, count)));
@@ -189,8 +214,12 @@ public final class ExtremeAccumulator {
 
     @Override
     public boolean isBetter(Object value, int group) {
+      return improves((Double) value, group);
+    }
+
+    private boolean improves(double value, int group) {
       double best = values[group];
-      return !isSet[group] || Double.compare(better(best, (Double) value), best) != 0;
+      return !isSet[group] || Double.compare(better(best, value), best) != 0;
     }
 
     @Override

@@ -281,6 +281,12 @@ final class SegmentRows implements SealedRows {
       return pageOf(columnId, block).nullCount(block % SegmentFormat.PAGE_BLOCKS_MAX) > 0;
     }
 
+    private double extreme(int columnId, int block, boolean isMax) {
+      ColumnStatistics page = pageOf(columnId, block);
+      var bounds = (DoubleVector) (isMax ? page.maxima() : page.minima());
+      return bounds.getDouble(block % SegmentFormat.PAGE_BLOCKS_MAX);
+    }
+
     @Override
     public DoubleVector.@Nullable Late late(int columnId) {
       requireSound();
@@ -306,13 +312,18 @@ final class SegmentRows implements SealedRows {
     }
   }
 
-  /** A column that is read when an operator needs more of it than known sums. */
+  /** A column that is read when an operator needs more of it than known sums and extremes. */
   private record LateColumn(BlockReader reader, int columnId, boolean mayHaveNulls, RunSums sums)
       implements DoubleVector.Late {
 
     @Override
     public boolean hasNulls(int block) {
       return mayHaveNulls && reader.hasNulls(columnId, block);
+    }
+
+    @Override
+    public double extreme(int block, boolean isMax) {
+      return reader.extreme(columnId, block, isMax);
     }
 
     @Override
