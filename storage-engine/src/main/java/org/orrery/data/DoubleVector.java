@@ -1,7 +1,7 @@
 package org.orrery.data;
 
-import java.util.Objects;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

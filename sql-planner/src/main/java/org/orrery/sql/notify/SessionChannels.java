@@ -103,6 +103,11 @@ public final class SessionChannels implements AutoCloseable {
     return new Mark(changes.size(), sent.size());
   }
 
+  /** Whether the transaction has asked for nothing. */
+  public boolean isBlank() {
+    return changes.isEmpty() && sent.isEmpty();
+  }
+
   /** Forgets what was asked for since. */
   public void rollbackTo(Mark mark) {
     if (changes.isEmpty() && sent.isEmpty()) {

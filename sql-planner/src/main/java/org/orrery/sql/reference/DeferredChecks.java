@@ -46,6 +46,12 @@ public final class DeferredChecks {
     return state;
   }
 
+  /** Whether the state is that of a transaction's beginning. */
+  @SuppressWarnings("ReferenceEquality") // Each change makes a new state.
+  public boolean isBlank() {
+    return state == NONE;
+  }
+
   /** Undoes what happened since {@link #state}. */
   public void restore(State earlier) {
     state = earlier;

@@ -32,14 +32,19 @@ public interface Attempt {
       try {
         return statement.apply(context);
       } catch (OrreryException e) {
-        Snapshot snapshot =
-            e.getCause() instanceof ConcurrentChange ? context.transaction().restart(0) : null;
-        if (snapshot == null) {
-          throw e;
-        }
-        forget(context.isUndone());
-        context = context.restarted(snapshot);
+        context = after(context, e);
       }
     }
+  }
+
+  /** The execution that follows a failed run; throws the error unless the statement may go on. */
+  default ExecutionContext after(ExecutionContext failed, OrreryException error) {
+    Snapshot snapshot =
+        error.getCause() instanceof ConcurrentChange ? failed.transaction().restart(0) : null;
+    if (snapshot == null) {
+      throw error;
+    }
+    forget(failed.isUndone());
+    return failed.restarted(snapshot);
   }
 }

@@ -54,7 +54,14 @@ public final class RerunOperator implements Operator {
       savepoint = context.transaction().savepoint();
     }
     try {
-      return SessionAccess.of(context).attempt().repeat(context, this::run);
+      Attempt attempt = SessionAccess.of(context).attempt();
+      while (true) {
+        try {
+          return run();
+        } catch (OrreryException e) {
+          context = attempt.after(context, e);
+        }
+      }
     } finally {
       if (savepoint > 0) {
         context.transaction().release(savepoint);
@@ -62,10 +69,9 @@ public final class RerunOperator implements Operator {
     }
   }
 
-  private @Nullable Batch run(ExecutionContext execution) {
-    context = execution;
+  private @Nullable Batch run() {
     try {
-      var factory = new OperatorFactory(execution);
+      var factory = new OperatorFactory(context);
       rows = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());
       if (!isCursor && planned.locksRows() && !planned.isWriting() && !locksFirst(planned.plan())) {
         keepAll(rows);
@@ -75,7 +81,7 @@ public final class RerunOperator implements Operator {
       if (e.getCause() instanceof ConcurrentChange) {
         close();
         if (savepoint > 0) {
-          execution.undo(savepoint);
+          context.undo(savepoint);
         } else if (!planned.isWriting() && Plans.callsWriter(planned.plan())) {
           throw forGood(e);
         }

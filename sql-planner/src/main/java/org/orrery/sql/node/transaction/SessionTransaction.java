@@ -54,16 +54,9 @@ public final class SessionTransaction {
     FAILED
   }
 
-  /** A savepoint; what came after it is undone by these numbers. */
+  /** A savepoint; what came after it is undone by these marks. */
   private record Savepoint(
-      String name,
-      int storage,
-      int changeCount,
-      int lockMark,
-      int portalMark,
-      DeferredChecks.State deferred,
-      SessionChannels.Mark channels,
-      boolean wasReadOnly) {}
+      String name, int storage, Attempt point, int lockMark, int portalMark, boolean wasReadOnly) {}
 
   /** The database's catalog at a {@link SharedCatalog#version} or later. */
   private record Committed(Object version, CatalogValue catalog) {}
@@ -91,6 +84,10 @@ public final class SessionTransaction {
   private final ChangedRanges changedRanges = new ChangedRanges();
   private final AlteredTables altered = new AlteredTables();
   private final List<Runnable> afterCommit = new ArrayList<>();
+
+  /** The point before any change of the catalog, deferred check or notification. */
+  private final Attempt beginning;
+
   private State state = State.NONE;
   private @Nullable Transaction transaction;
 
@@ -126,6 +123,7 @@ public final class SessionTransaction {
     this.shared = shared;
     this.database = database;
     this.settings = settings;
+    this.beginning = newAttempt();
   }
 
   public TransactionCounters counters() {
@@ -586,16 +584,8 @@ public final class SessionTransaction {
    * @param portalMark portals from this number on are newer
    */
   public void savepoint(String name, int portalMark) {
-    savepoints.add(
-        new Savepoint(
-            name,
-            storage().savepoint(),
-            changes.size(),
-            locks.mark(),
-            portalMark,
-            deferred.state(),
-            channels.mark(),
-            isReadOnly));
+    int stored = storage().savepoint();
+    savepoints.add(new Savepoint(name, stored, attempt(), locks.mark(), portalMark, isReadOnly));
     settings.push();
   }
 
@@ -641,13 +631,17 @@ public final class SessionTransaction {
   /** Undoes what came after a savepoint and lets its locks go. */
   private void undoTo(Savepoint savepoint) {
     storage().rollbackTo(savepoint.storage());
-    forget(savepoint.changeCount(), savepoint.deferred(), savepoint.channels());
+    savepoint.point().forget(true);
     locks.releaseTo(savepoint.lockMark());
     setReadOnly(savepoint.wasReadOnly());
   }
 
   /** The present point, for a statement that begins. */
   public Attempt attempt() {
+    return changes.isEmpty() && deferred.isBlank() && channels.isBlank() ? beginning : newAttempt();
+  }
+
+  private Attempt newAttempt() {
     int changeCount = changes.size();
     DeferredChecks.State checks = deferred.state();
     SessionChannels.Mark sent = channels.mark();
