@@ -266,6 +266,9 @@ SELECT uuid_version(_timescaledb_functions.generate_uuid());
 SELECT generate_uuidv7() IS NULL, to_uuidv7('2026-01-01') IS NULL;
 --> (?column? bool, ?column? bool)
 --> f | f
+SELECT locf(1), interpolate(1);
+--> (locf int4, interpolate int4)
+--> 1 | 1
 SELECT time_bucket_gapfill(5, a, 0, 5) FROM own.t GROUP BY 1;
 --> (time_bucket_gapfill int4)
 --> 0

@@ -56,3 +56,25 @@ SELECT DISTINCT time_bucket('19 min', t, 'Europe/Berlin') FROM generate_series(t
 --> 2024-03-31 00:16:00+00
 --> 2024-03-31 00:35:00+00
 --> 2024-03-31 00:54:00+00
+
+-- Where nothing is filled, locf and interpolate give their argument and the bucket is a plain one.
+SELECT time_bucket_gapfill(1, t, 0, 4), locf(sum(interpolate(v)))
+FROM (VALUES (0, 1), (1, 5), (2, NULL), (3, 2)) r(t, v) WHERE locf(t) <> 3 GROUP BY 1 HAVING interpolate(sum(v)) > 1;
+--> (time_bucket_gapfill int4, locf int8)
+--> 0 | null
+--> 1 | 5
+--> 2 | 5
+--> 3 | 5
+SELECT time_bucket_gapfill(1, t, 0, 2), locf(v) FROM (VALUES (0, 'a')) r(t, v) GROUP BY 1, 2;
+--> (time_bucket_gapfill int4, locf text)
+--> 0 | a
+--> 1 | a
+VALUES (time_bucket_gapfill(10, 25), locf(NULL::text), time_bucket_gapfill('1 month', date '2024-02-10'),
+        time_bucket_gapfill('1 day', timestamptz '2024-02-10 23:30Z', 'Europe/Berlin'), time_bucket_gapfill('1 h', NULL::timestamp));
+--> (column1 int4, column2 text, column3 date, column4 timestamptz, column5 timestamp)
+--> 20 | null | 2024-02-01 | 2024-02-10 23:00:00+00 | null
+SELECT t FROM generate_series(8, 21) t WHERE time_bucket_gapfill(10, nullif(t, 9)) <> 10;
+--> (t int4)
+--> 8
+--> 20
+--> 21

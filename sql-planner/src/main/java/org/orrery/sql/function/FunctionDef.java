@@ -144,8 +144,7 @@ public record FunctionDef(
     record Window(WindowFunction function) implements Implementation {}
 
     /**
-     * Replaced by the binder or planner, which know the function by its OID or name (gapfill's
-     * markers, for example); calling it elsewhere gives {@code message} as {@code 0A000}.
+     * A function that cannot be called by itself; a call gives {@code message} as {@code 0A000}.
      */
     record Planned(String message) implements Implementation {}
   }

@@ -1,5 +1,9 @@
 package org.orrery.sql.bind.query;
 
+import static org.orrery.sql.timeseries.bucket.GapFillFunctions.BUCKET;
+import static org.orrery.sql.timeseries.bucket.GapFillFunctions.INTERPOLATE;
+import static org.orrery.sql.timeseries.bucket.GapFillFunctions.LOCF;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +32,7 @@ import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.timeseries.bucket.GapFillFunctions;
 
 /**
  * Gap filling: a grouped query by {@code time_bucket_gapfill} gets a filling node on its groups,
@@ -35,10 +40,6 @@ import org.orrery.sql.function.FunctionDef;
  * interpolate} calls are made by that node; all others are computed above it.
  */
 final class GapFillBinder {
-
-  private static final String BUCKET = "time_bucket_gapfill";
-  private static final String LOCF = "locf";
-  private static final String INTERPOLATE = "interpolate";
 
   private final Scope scope;
   private final Analysis analysis;
@@ -130,7 +131,7 @@ final class GapFillBinder {
     return rex instanceof RexCall call
         && call.getOperator() instanceof PgOperator operator
         && operator.function().name().equals(name)
-        && operator.function().implementation() instanceof FunctionDef.Implementation.Planned;
+        && GapFillFunctions.isOne(operator.function());
   }
 
   private static int count(RexNode expression, String name) {
@@ -165,7 +166,7 @@ final class GapFillBinder {
         .rex();
   }
 
-  /** An expression of a query without filling. */
+  /** An expression of a query without filling, in the form that the planner knows more of. */
   static RexNode plain(Scope scope, RexNode expression) {
     return expression.accept(
         new RexShuttle() {

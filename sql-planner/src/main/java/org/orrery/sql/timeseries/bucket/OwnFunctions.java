@@ -58,15 +58,14 @@ public final class OwnFunctions {
         new Implementation.Scalar(kernel));
   }
 
-  /** A function that the planner replaces. */
-  public void planned(
+  /** A function that is not strict, and volatile so that the binder finds its calls as written. */
+  void unfolded(
       String name,
       List<SqlType> types,
       List<String> names,
       List<String> defaults,
       SqlType result,
-      Volatility volatility,
-      String message) {
+      ScalarKernel kernel) {
     add(
         name,
         types,
@@ -74,8 +73,8 @@ public final class OwnFunctions {
         defaults,
         result,
         false,
-        volatility,
-        new Implementation.Planned(message));
+        Volatility.VOLATILE,
+        new Implementation.Scalar(kernel));
   }
 
   /** An aggregate. */

@@ -143,7 +143,7 @@ public final class TimeBucketKernels {
   }
 
   /** Default origin; when all rows have the same fixed width, by runs of rows in one bucket. */
-  private static ScalarKernel plain() {
+  static ScalarKernel plain() {
     ScalarKernel general =
         Kernels.toLong((_, a, row) -> TimeBucket.bucket(width(a, row), longAt(a, 1, row)));
     return (context, arguments, selection, count, result) -> {
@@ -265,16 +265,7 @@ public final class TimeBucketKernels {
   private static void bindDates(OwnFunctions to) {
     SqlType width = BuiltinTypes.INTERVAL;
     SqlType date = BuiltinTypes.DATE;
-    to.strict(
-        "time_bucket",
-        List.of(width, date),
-        List.of("bucket_width", "ts"),
-        date,
-        Kernels.toLong(
-            (_, a, row) -> {
-              TimeBucket.Width w = width(a, row);
-              return TimeBucket.ofDate(w, longAt(a, 1, row), TimeBucket.defaultOriginDate(w));
-            }));
+    to.strict("time_bucket", List.of(width, date), List.of("bucket_width", "ts"), date, ofDates());
     to.strict(
         "time_bucket",
         List.of(width, date, date),
@@ -288,6 +279,14 @@ public final class TimeBucketKernels {
         List.of("bucket_width", "ts", "offset"),
         date,
         Kernels.toLong(TimeBucketKernels::dateWithOffset));
+  }
+
+  static ScalarKernel ofDates() {
+    return Kernels.toLong(
+        (_, a, row) -> {
+          TimeBucket.Width w = width(a, row);
+          return TimeBucket.ofDate(w, longAt(a, 1, row), TimeBucket.defaultOriginDate(w));
+        });
   }
 
   private static long dateWithOffset(EvaluationContext context, Vector[] a, int row) {
@@ -321,10 +320,7 @@ public final class TimeBucketKernels {
           }
           TimeBucket.Width width = width(a, row);
           ZoneOffsets zone = named.at(a, row);
-          long origin =
-              !a[3].isNull(row)
-                  ? Zones.toLocal(longAt(a, 3, row), zone)
-                  : width.isFixed() ? TimeBucket.DEFAULT_ORIGIN : Dates.POSTGRES_EPOCH_MICROS;
+          long origin = a[3].isNull(row) ? origin(width) : Zones.toLocal(longAt(a, 3, row), zone);
           Interval offset = a[4].isNull(row) ? NO_OFFSET : intervalAt(a, 4, row);
           long micros = time.apply(context, a, row);
           ((LongVector) result)
@@ -332,13 +328,23 @@ public final class TimeBucketKernels {
         });
   }
 
+  /** (width, time, timezone), from the default origin. */
+  static ScalarKernel inZone() {
+    return Kernels.toLong(
+        (context, a, row) -> {
+          TimeBucket.Width width = width(a, row);
+          ZoneOffsets zone = context.format().zone(Kernels.textAt(a, 2, row));
+          return TimeBucket.inZone(width, longAt(a, 1, row), zone, origin(width), NO_OFFSET);
+        });
+  }
+
+  private static long origin(TimeBucket.Width width) {
+    return width.isFixed() ? TimeBucket.DEFAULT_ORIGIN : Dates.POSTGRES_EPOCH_MICROS;
+  }
+
   private static void bindIntegers(OwnFunctions to, SqlType type, int bits) {
     to.strict(
-        "time_bucket",
-        List.of(type, type),
-        List.of("bucket_width", "ts"),
-        type,
-        Kernels.toLong((_, a, row) -> integer(longAt(a, 0, row), longAt(a, 1, row), 0, bits)));
+        "time_bucket", List.of(type, type), List.of("bucket_width", "ts"), type, ofIntegers(bits));
     to.strict(
         "time_bucket",
         List.of(type, type, type),
@@ -346,6 +352,10 @@ public final class TimeBucketKernels {
         type,
         Kernels.toLong(
             (_, a, row) -> integer(longAt(a, 0, row), longAt(a, 1, row), longAt(a, 2, row), bits)));
+  }
+
+  static ScalarKernel ofIntegers(int bits) {
+    return Kernels.toLong((_, a, row) -> integer(longAt(a, 0, row), longAt(a, 1, row), 0, bits));
   }
 
   private static long integer(long width, long value, long offset, int bits) {
