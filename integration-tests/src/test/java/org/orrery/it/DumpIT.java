@@ -59,6 +59,8 @@ class DumpIT {
       List.of(
           "SELECT * FROM metrics ORDER BY time",
           "SELECT * FROM heard",
+          "SELECT last_value FROM _timescaledb_catalog.hypertable_id_seq",
+          "SELECT last_value FROM _timescaledb_catalog.bgw_job_id_seq",
           "SELECT * FROM remarks",
           "SELECT * FROM days ORDER BY day",
           "SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'remarked'",

@@ -37,6 +37,7 @@ import org.orrery.sql.privilege.RequiredPrivileges;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
+import org.orrery.sql.timeseries.columnstore.EncodedNumbers;
 import org.orrery.sql.timeseries.hypertable.DumpedHypertable;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.SequenceStore;
@@ -289,6 +290,7 @@ public final class DumpLoading {
     }
     // As while other rows are loaded: what triggers did when they were written is in the dump.
     Runnable asBefore = session.settings().setWhile("session_replication_role", "replica");
+    Runnable restored = session.settings().setWhile(EncodedNumbers.RESTORING, "on");
     var gaps = new DumpGaps(session, loaded);
     Set<Long> made = new HashSet<>();
     try {
@@ -300,6 +302,7 @@ public final class DumpLoading {
         }
       }
     } finally {
+      restored.run();
       asBefore.run();
     }
     for (LoadedRow aggregate : loaded.aggregates()) {

@@ -16,6 +16,7 @@ import org.orrery.sql.job.policy.ColumnstorePolicy;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreOptions;
+import org.orrery.sql.timeseries.columnstore.EncodedNumbers;
 import org.orrery.sql.timeseries.hypertable.DimensionInfo;
 import org.orrery.sql.timeseries.hypertable.HypertableCreation;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
@@ -104,7 +105,7 @@ final class HypertableOptions {
 
   private void enableColumnstore(SessionAccess session, TableEntry table) {
     Columnstore settings = ColumnstoreOptions.ofNew(session, table, options);
-    ColumnstoreOptions.countEncoded(session);
+    EncodedNumbers.skipHypertable(session);
     session.put(
         table.withHypertable(Hypertables.of(table).withColumnstore(settings)).nextVersion());
     ColumnstorePolicy.addDefault(session.planning().evaluation(), table(session, table.oid()));

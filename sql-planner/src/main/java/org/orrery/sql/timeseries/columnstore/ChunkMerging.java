@@ -356,7 +356,7 @@ public final class ChunkMerging {
     if (converted != null) {
       keepConverted(earlier, converted.settings());
       keepConverted(later, converted.settings());
-      ColumnstoreFunctions.countEncoded(session);
+      EncodedNumbers.skipChunk(session);
     }
     return null;
   }

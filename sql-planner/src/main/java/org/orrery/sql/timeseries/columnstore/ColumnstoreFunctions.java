@@ -18,7 +18,6 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.CompressedChunkEntry;
-import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -189,17 +188,9 @@ public final class ColumnstoreFunctions {
             && (orderBy.isEmpty()
                 || orderBy.getFirst().column() == chunk.hypertable().timeColumn());
     if ((before == null || recompress) && !isAppended) {
-      countEncoded(session);
+      EncodedNumbers.skipChunk(session);
     }
     return Integer.toUnsignedLong(holder.oid());
-  }
-
-  /**
-   * Leaves out the number of the chunk that TimescaleDB keeps encoded rows in, so that names agree.
-   */
-  static void countEncoded(SessionAccess session) {
-    int _ =
-        ObjectNumbers.next(session.catalog(), session.tables().sequences(), ObjectNumbers.CHUNK);
   }
 
   /** Says when a chunk takes more than its values would without encoding. */

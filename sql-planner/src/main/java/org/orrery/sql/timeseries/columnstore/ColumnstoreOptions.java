@@ -15,7 +15,6 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.PgParser;
@@ -94,21 +93,11 @@ public final class ColumnstoreOptions {
       check(after, !command.reset() && before.isEnabled() && isAboutLayout(options));
     }
     if (after.isEnabled() && !before.isEnabled()) {
-      countEncoded(session);
+      EncodedNumbers.skipHypertable(session);
     }
     if (!changed.equals(hypertable)) {
       session.put(table.withHypertable(changed).nextVersion());
     }
-  }
-
-  /**
-   * Leaves out the number that TimescaleDB gives to the hypertable behind a new columnstore, so
-   * that later hypertables have the numbers that scripts know.
-   */
-  public static void countEncoded(SessionAccess session) {
-    int _ =
-        ObjectNumbers.next(
-            session.catalog(), session.tables().sequences(), ObjectNumbers.HYPERTABLE);
   }
 
   private static boolean isAboutColumnstore(TimescaleOptions options) {

@@ -107,7 +107,7 @@ public final class DirectConversion {
     }
     CompressedChunkEntry before = session.catalog().compressedChunk(chunk.oid());
     if (before == null) {
-      ColumnstoreFunctions.countEncoded(session);
+      EncodedNumbers.skipChunk(session);
     }
     Columnstore settings =
         before == null
