@@ -11,15 +11,15 @@ import org.orrery.sql.exec.RangeListener;
  * hypertable. A rollback to a savepoint leaves them: a range too many costs a computation, one too
  * few would leave a wrong row.
  */
-public final class ChangedRanges implements RangeListener {
+public final class ChangedRanges {
 
   /** Ranges of a table before they become one. */
   private static final int RANGES_MAX = 1_024;
 
   private final Map<Integer, TreeMap<Long, Range>> byTable = new HashMap<>();
 
-  @Override
-  public void changed(int tableOid, long width, long low, long high) {
+  /** See {@link RangeListener#changed}. */
+  void changed(int tableOid, long width, long low, long high) {
     TreeMap<Long, Range> ranges = byTable.computeIfAbsent(tableOid, _ -> new TreeMap<>());
     ranges.merge(Math.floorDiv(low, width), new Range(low, high), Range::span);
     if (ranges.size() > RANGES_MAX) {

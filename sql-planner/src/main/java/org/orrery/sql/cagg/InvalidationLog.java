@@ -8,6 +8,7 @@ import org.orrery.sql.catalog.AggregateTables;
 import org.orrery.sql.catalog.BucketFunction;
 import org.orrery.sql.catalog.ContinuousAggregateEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.job.JobConfig;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.SystemTable;
@@ -23,7 +24,9 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
  * ranges when it commits, under a lock that conflicts with moving a threshold. So either the writer
  * sees the moved threshold, or the refresh sees the writer's commit.
  */
-public final class InvalidationLog implements ChunkRemoval.Listener {
+public final class InvalidationLog implements RangeListener, ChunkRemoval.Listener {
+
+  private static final String SKIPPED = "timescaledb.skip_cagg_invalidation";
 
   private final SessionAccess session;
   private final ChangedRanges ranges;
@@ -32,6 +35,13 @@ public final class InvalidationLog implements ChunkRemoval.Listener {
   public InvalidationLog(SessionAccess session, ChangedRanges ranges) {
     this.session = session;
     this.ranges = ranges;
+  }
+
+  @Override
+  public void changed(int tableOid, long width, long low, long high) {
+    if (!session.settings().isOn(SKIPPED)) {
+      ranges.changed(tableOid, width, low, high);
+    }
   }
 
   /** Logs what the transaction has changed below thresholds. To be called before it commits. */

@@ -312,7 +312,7 @@ final class RunningSession implements SessionAccess {
 
   /** What changes of rows are collected for, until the transaction ends. */
   RangeListener changedRanges() {
-    return transaction.changedRanges();
+    return invalidations;
   }
 
   /** What must be done and hold before the transaction commits. */
