@@ -70,6 +70,11 @@ public final class Distribution {
     return all;
   }
 
+  /** The hypertable's number. */
+  public int id() {
+    return Hypertables.of(table).id();
+  }
+
   private DistributionEntry entry() {
     return DistributionEntry.of(session.catalog(), table);
   }
@@ -149,10 +154,12 @@ public final class Distribution {
     }
   }
 
-  public void detach(String node, boolean mayBeDetached, boolean isForced, boolean repartitions) {
+  /** Gives whether the node was attached. */
+  public boolean detach(
+      String node, boolean mayBeDetached, boolean isForced, boolean repartitions) {
     if (!has(node)) {
       skipOrRefuse(mayBeDetached, SqlState.UNDEFINED_OBJECT, node, "is not attached to");
-      return;
+      return false;
     }
     DistributionEntry entry = entry();
     List<String> rest = without(nodes.attached(entry), node);
@@ -163,6 +170,7 @@ public final class Distribution {
     if (repartitions) {
       repartition(Math::min);
     }
+    return true;
   }
 
   /** Forgets a node that is about to leave the cluster. */
