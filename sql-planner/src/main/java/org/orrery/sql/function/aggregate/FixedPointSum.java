@@ -1,10 +1,11 @@
 package org.orrery.sql.function.aggregate;
 
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 
 /**
  * The exact sum of any finite doubles, as a whole multiple of the least double. Only the range of
- * digits that values have touched takes memory: at most 70 longs.
+ * digits that values have touched takes memory: at most 70 longs for doubles, more for products.
  *
  * @see <a href="https://arxiv.org/abs/1505.05571">Neal, Fast exact summation using small and large
  *     superaccumulators</a>
@@ -30,9 +31,13 @@ final class FixedPointSum {
     // Subnormal numbers have the unit of the least normal ones, and no leading one.
     int shift = Math.max(0, (int) (bits >>> STORED_BITS) - 1);
     long mantissa = bits - ((long) shift << STORED_BITS);
-    long signed = value < 0 ? -mantissa : mantissa;
-    int place = shift / DIGIT_BITS;
-    int offset = shift % DIGIT_BITS;
+    add(value < 0 ? -mantissa : mantissa, shift);
+  }
+
+  /** Adds {@code signed × 2^shift} least doubles: up to 60 bits, also below the least double. */
+  void add(long signed, int shift) {
+    int place = Math.floorDiv(shift, DIGIT_BITS);
+    int offset = Math.floorMod(shift, DIGIT_BITS);
     addDigit(place, (signed << offset) & DIGIT_MASK);
     addDigit(place + 1, signed >> (DIGIT_BITS - offset));
   }
@@ -81,11 +86,30 @@ final class FixedPointSum {
 
   /** The sum as a number of least doubles. */
   BigInteger units() {
+    return exact().units().shiftLeft(first * DIGIT_BITS);
+  }
+
+  BinaryFraction exact() {
     BigInteger sum = BigInteger.ZERO;
     for (int i = digits.length - 1; i >= 0; i--) {
       sum = sum.shiftLeft(DIGIT_BITS).add(BigInteger.valueOf(digits[i]));
     }
-    return sum.shiftLeft(first * DIGIT_BITS);
+    return new BinaryFraction(sum, first * DIGIT_BITS - FRACTION_BITS);
+  }
+
+  byte[] state() {
+    ByteBuffer state = ByteBuffer.allocate((1 + digits.length) * Long.BYTES);
+    state.putInt(first).putInt(digits.length).asLongBuffer().put(digits);
+    return state.array();
+  }
+
+  /** Adds the sum that has written a {@link #state}. */
+  void addState(ByteBuffer state) {
+    int start = state.getInt();
+    int count = state.getInt();
+    for (int i = 0; i < count; i++) {
+      addDigit(start + i, state.getLong());
+    }
   }
 
   /** The sum, wrong by at most {@link #doubt}. */

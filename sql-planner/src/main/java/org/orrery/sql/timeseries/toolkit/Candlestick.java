@@ -7,12 +7,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.FunctionList.Parameter;
+import org.orrery.sql.function.aggregate.ExactSum;
 
 /** {@code candlestick_agg}: the first, greatest, least and last price, and how much was traded. */
 final class Candlestick implements Summary<Candlestick> {
@@ -38,10 +40,10 @@ final class Candlestick implements Summary<Candlestick> {
   private Price close;
 
   /** NaN once the volume of any trade is missing. */
-  private double volume;
+  private ExactSum volume;
 
   /** Prices times volumes. */
-  private double turnover;
+  private ExactSum turnover;
 
   private Candlestick(
       Price open, Price high, Price low, Price close, double volume, double turnover) {
@@ -49,12 +51,14 @@ final class Candlestick implements Summary<Candlestick> {
     this.high = high;
     this.low = low;
     this.close = close;
-    this.volume = volume;
-    this.turnover = turnover;
+    this.volume = ExactSum.of(volume);
+    this.turnover = ExactSum.of(turnover);
   }
 
   static void declare(FunctionList list) {
-    var functions = new SummaryFunctions<>(list, SummaryTypes.CANDLESTICK, Candlestick::decode);
+    var functions =
+        new SummaryFunctions<>(
+            list, SummaryTypes.CANDLESTICK, Candlestick::decode, Candlestick::resume);
     functions.aggregateWithOptional(
         "candlestick_agg",
         List.of(TIMESTAMPTZ, FLOAT8, FLOAT8),
@@ -78,15 +82,14 @@ final class Candlestick implements Summary<Candlestick> {
     functions.reader("high_time", TIMESTAMPTZ, candle -> candle.high.time());
     functions.reader("low_time", TIMESTAMPTZ, candle -> candle.low.time());
     functions.reader("close_time", TIMESTAMPTZ, candle -> candle.close.time());
-    functions.reader(
-        "volume", FLOAT8, candle -> Double.isNaN(candle.volume) ? null : candle.volume);
+    functions.reader("volume", FLOAT8, Candlestick::volume);
     functions.reader(
         "vwap",
         FLOAT8,
         candle ->
-            (candle.volume == 0 || Double.isNaN(candle.volume))
-                ? null
-                : candle.turnover / candle.volume);
+            candle.volume() instanceof Double volume && volume != 0
+                ? candle.turnover.value() / volume
+                : null);
     var parameters = new ArrayList<Parameter>();
     parameters.add(FunctionList.required("ts", TIMESTAMPTZ));
     for (String name : List.of("open", "high", "low", "close", "volume")) {
@@ -119,6 +122,11 @@ final class Candlestick implements Summary<Candlestick> {
         volume * (high + low + close) / 3);
   }
 
+  private @Nullable Object volume() {
+    double sum = volume.value();
+    return Double.isNaN(sum) ? null : sum;
+  }
+
   private void add(long time, double price, double more) {
     if (time < open.time()) {
       open = new Price(time, price);
@@ -132,8 +140,8 @@ final class Candlestick implements Summary<Candlestick> {
     if (time > close.time()) {
       close = new Price(time, price);
     }
-    volume += more;
-    turnover += price * more;
+    volume.add(more);
+    turnover.add(price * more);
   }
 
   @Override
@@ -142,8 +150,8 @@ final class Candlestick implements Summary<Candlestick> {
     high = high.yieldsTo(other.high.time(), other.high.value(), 1) ? other.high : high;
     low = low.yieldsTo(other.low.time(), other.low.value(), -1) ? other.low : low;
     close = other.close.time() > close.time() ? other.close : close;
-    volume += other.volume;
-    turnover += other.turnover;
+    volume.add(other.volume);
+    turnover.add(other.turnover);
   }
 
   private static Price price(ByteBuffer bytes) {
@@ -166,11 +174,23 @@ final class Candlestick implements Summary<Candlestick> {
     for (Price price : List.of(open, high, low, close)) {
       bytes.putLong(price.time()).putDouble(price.value());
     }
-    return bytes.putDouble(volume).putDouble(turnover).array();
+    return bytes.putDouble(volume.value()).putDouble(turnover.value()).array();
+  }
+
+  @Override
+  public byte[] state() {
+    return Summary.joined(encode(), volume.state(), turnover.state());
+  }
+
+  private static Candlestick resume(ByteBuffer state) {
+    Candlestick candle = decode(state);
+    candle.volume = ExactSum.read(state);
+    candle.turnover = ExactSum.read(state);
+    return candle;
   }
 
   @Override
   public long retainedBytes() {
-    return BYTES;
+    return BYTES + volume.retainedBytes() + turnover.retainedBytes();
   }
 }

@@ -1,5 +1,7 @@
 package org.orrery.sql.timeseries.toolkit;
 
+import java.io.ByteArrayOutputStream;
+
 /**
  * A summary of many values, small enough to be kept. Mutable; one thread.
  *
@@ -12,6 +14,20 @@ interface Summary<S> {
 
   /** The value of the summary's type. */
   byte[] encode();
+
+  /** What another node needs to go on with; more than the value if that is rounded. */
+  default byte[] state() {
+    return encode();
+  }
+
+  /** The parts of a state, one after the other. */
+  static byte[] joined(byte[]... parts) {
+    var all = new ByteArrayOutputStream();
+    for (byte[] part : parts) {
+      all.writeBytes(part);
+    }
+    return all.toByteArray();
+  }
 
   /** Bytes of heap held, roughly. */
   long retainedBytes();

@@ -96,17 +96,15 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
     return bytes + (long) groups.size() * EMPTY_BYTES;
   }
 
-  /**
-   * For summaries whose values can be merged in any order, so that they serve as partial states.
-   */
+  /** For summaries that can be merged in any order. */
   static final class Portable<S extends Summary<S>> extends SummaryAccumulator<S>
       implements PortableAccumulator {
 
-    private final Function<ByteBuffer, S> decode;
+    private final Function<ByteBuffer, S> resume;
 
-    Portable(Function<ByteBuffer, S> decode, Step<S> step) {
+    Portable(Function<ByteBuffer, S> resume, Step<S> step) {
       super(step);
-      this.decode = decode;
+      this.resume = resume;
     }
 
     @Override
@@ -114,12 +112,12 @@ sealed class SummaryAccumulator<S extends Summary<S>> implements RowAccumulator 
       var encoded = new @Nullable Object[states.groups()];
       for (int group = 0; group < encoded.length; group++) {
         S summary = super.groups.get(group);
-        encoded[group] = summary == null ? null : summary.encode();
+        encoded[group] = summary == null ? null : summary.state();
       }
       states.objects(encoded);
       for (int group = 0; states.isReading() && group < encoded.length; group++) {
         if (encoded[group] instanceof byte[] read) {
-          S summary = decode.apply(ByteBuffer.wrap(read));
+          S summary = resume.apply(ByteBuffer.wrap(read));
           super.groups.set(group, summary);
           super.bytes += summary.retainedBytes();
         }

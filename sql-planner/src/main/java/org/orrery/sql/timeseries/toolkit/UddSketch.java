@@ -16,6 +16,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.function.aggregate.ExactSum;
 
 /**
  * {@code uddsketch} and {@code percentile_agg}: counts of values in buckets each of which is wider
@@ -41,7 +42,7 @@ final class UddSketch implements Summary<UddSketch> {
   private double error;
   private double factorLog;
   private long count;
-  private double sum;
+  private ExactSum sum = new ExactSum();
 
   /** Buckets, ascending, with their counts. */
   private long[] buckets = new long[8];
@@ -60,7 +61,8 @@ final class UddSketch implements Summary<UddSketch> {
   }
 
   static void declare(FunctionList list) {
-    var functions = new SummaryFunctions<>(list, SummaryTypes.UDDSKETCH, UddSketch::decode);
+    var functions =
+        new SummaryFunctions<>(list, SummaryTypes.UDDSKETCH, UddSketch::decode, UddSketch::resume);
     functions.aggregate(
         "percentile_agg",
         List.of(FLOAT8),
@@ -73,8 +75,8 @@ final class UddSketch implements Summary<UddSketch> {
         (sketch, a, row) -> sketch.add(((DoubleVector) a[2]).getDouble(row)));
     functions.rollup();
     functions.reader("num_vals", FLOAT8, sketch -> (double) sketch.count);
-    functions.reader("total", FLOAT8, sketch -> sketch.sum);
-    functions.reader("mean", FLOAT8, sketch -> sketch.sum / sketch.count);
+    functions.reader("total", FLOAT8, sketch -> sketch.sum.value());
+    functions.reader("mean", FLOAT8, sketch -> sketch.sum.value() / sketch.count);
     functions.reader("error", FLOAT8, sketch -> sketch.error);
     functions.valueReader("approx_percentile", "approx_percentile", FLOAT8, UddSketch::percentile);
     functions.valueReader(
@@ -122,7 +124,7 @@ final class UddSketch implements Summary<UddSketch> {
     add(bucket(value), 1);
     shrink();
     count++;
-    sum += value;
+    sum.add(value);
   }
 
   private long bucket(double value) {
@@ -211,7 +213,7 @@ final class UddSketch implements Summary<UddSketch> {
     }
     shrink();
     count += other.count;
-    sum += other.sum;
+    sum.add(other.sum);
   }
 
   private Object percentile(Object fraction) {
@@ -245,7 +247,7 @@ final class UddSketch implements Summary<UddSketch> {
   private static UddSketch decode(ByteBuffer bytes) {
     var sketch = new UddSketch((int) bytes.getLong(), bytes.getDouble());
     sketch.count = bytes.getLong();
-    sketch.sum = bytes.getDouble();
+    sketch.sum.add(bytes.getDouble());
     int size = bytes.remaining() / (2 * Long.BYTES);
     sketch.buckets = new long[Math.max(1, size)];
     sketch.counts = new long[Math.max(1, size)];
@@ -264,7 +266,7 @@ final class UddSketch implements Summary<UddSketch> {
             .putLong(sizeMax)
             .putDouble(error)
             .putLong(count)
-            .putDouble(sum);
+            .putDouble(sum.value());
     for (int i = 0; i < size; i++) {
       bytes.putLong(buckets[i]).putLong(counts[i]);
     }
@@ -272,7 +274,19 @@ final class UddSketch implements Summary<UddSketch> {
   }
 
   @Override
+  public byte[] state() {
+    return Summary.joined(sum.state(), encode());
+  }
+
+  private static UddSketch resume(ByteBuffer state) {
+    ExactSum sum = ExactSum.read(state);
+    UddSketch sketch = decode(state);
+    sketch.sum = sum;
+    return sketch;
+  }
+
+  @Override
   public long retainedBytes() {
-    return HEAD_BYTES + 2L * Long.BYTES * buckets.length;
+    return HEAD_BYTES + sum.retainedBytes() + 2L * Long.BYTES * buckets.length;
   }
 }

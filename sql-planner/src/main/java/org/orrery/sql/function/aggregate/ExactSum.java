@@ -1,0 +1,77 @@
+package org.orrery.sql.function.aggregate;
+
+import java.nio.ByteBuffer;
+
+/**
+ * One sum of doubles and of their products, with all digits. So it does not depend on the order of
+ * its terms, or on how they are split and merged. One thread.
+ */
+public final class ExactSum {
+  private final FixedPointSum finite = new FixedPointSum();
+
+  /** The sum of the terms that are infinite or NaN; 0 without any. */
+  private double others;
+
+  /** A sum of one term. */
+  public static ExactSum of(double value) {
+    var sum = new ExactSum();
+    sum.add(value);
+    return sum;
+  }
+
+  public void add(double value) {
+    if (Double.isFinite(value)) {
+      finite.add(value);
+    } else {
+      others += value;
+    }
+  }
+
+  public void add(ExactProduct product) {
+    if (product.isFinite()) {
+      product.addTo(finite);
+    } else {
+      others = Double.NaN;
+    }
+  }
+
+  public void add(ExactSum other) {
+    finite.add(other.finite);
+    others += other.others;
+  }
+
+  /** Whether no term was infinite or NaN. */
+  public boolean isFinite() {
+    return others == 0;
+  }
+
+  /** The sum of the finite terms. */
+  public BinaryFraction exact() {
+    return finite.exact();
+  }
+
+  /** The sum, rounded once. */
+  public double value() {
+    // NaNs differ in their bits, and a sum of two has the first one's.
+    return isFinite() ? exact().over(1) : Double.isNaN(others) ? Double.NaN : others;
+  }
+
+  /** What {@link #read} takes on another node. */
+  public byte[] state() {
+    byte[] digits = finite.state();
+    return ByteBuffer.allocate(Double.BYTES + digits.length).putDouble(others).put(digits).array();
+  }
+
+  /** Reads a {@link #state}, and no further. */
+  public static ExactSum read(ByteBuffer state) {
+    var sum = new ExactSum();
+    sum.others = state.getDouble();
+    sum.finite.addState(state);
+    return sum;
+  }
+
+  /** Bytes of heap held, roughly. */
+  public long retainedBytes() {
+    return 24 + finite.retainedBytes();
+  }
+}
