@@ -66,6 +66,26 @@ final class Sequences implements SequenceStore {
   }
 
   @Override
+  public OptionalLong next(long sequenceId, Range range, int count) {
+    Block block = block(sequenceId);
+    block.lock.lock();
+    try {
+      OptionalLong first = next(sequenceId, range);
+      int missing = first.isEmpty() ? 0 : range.countFrom(first.getAsLong(), count) - 1;
+      while (missing > 0 && (block.left > 0 || take(sequenceId, range, block))) {
+        int taken = Math.min(missing, block.left);
+        missing -= taken;
+        block.left -= taken;
+        block.next += taken * range.increment();
+        block.last = new State(block.next - range.increment(), true);
+      }
+      return first;
+    } finally {
+      block.lock.unlock();
+    }
+  }
+
+  @Override
   public OptionalLong take(long sequenceId, Range range) {
     Block block = block(sequenceId);
     block.lock.lock();

@@ -47,7 +47,7 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
 
   private <T> Map<Integer, T> parts(Map<Integer, T> byColumn) {
     var moved = new HashMap<Integer, T>();
-    byColumn.forEach((number, value) -> moved.put(column(number), value));
+    byColumn.forEach((number, value) -> moved.put(number < 0 ? number : column(number), value));
     return moved;
   }
 

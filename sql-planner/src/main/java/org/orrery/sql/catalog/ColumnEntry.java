@@ -16,6 +16,7 @@ import org.orrery.data.type.SqlType;
  * @param missingText what rows older than the column hold, in the type's text form; null for NULL
  * @param domainOid the domain that it was declared with; 0 for none
  * @param collationOid its collation, which may be its domain's; 0 for the default one and for none
+ * @param dimensions the pairs of brackets behind its type, which limit nothing; 0 when not known
  */
 public record ColumnEntry(
     int number,
@@ -27,7 +28,8 @@ public record ColumnEntry(
     boolean isGenerated,
     @Nullable String missingText,
     int domainOid,
-    int collationOid) {
+    int collationOid,
+    int dimensions) {
 
   /** A column as it is declared; its type may be a domain. */
   public ColumnEntry(
@@ -49,6 +51,7 @@ public record ColumnEntry(
         isGenerated,
         missingText,
         isDomain(type) ? type.oid() : 0,
+        0,
         0);
   }
 
@@ -136,6 +139,13 @@ public record ColumnEntry(
     return copy.build();
   }
 
+  /** A copy whose type was written with so many pairs of brackets. */
+  public ColumnEntry withDimensions(int count) {
+    var copy = new Copy();
+    copy.dimensions = count;
+    return copy.build();
+  }
+
   /** A copy with another collation. */
   public ColumnEntry withCollation(int oid) {
     var copy = new Copy();
@@ -155,6 +165,7 @@ public record ColumnEntry(
     @Nullable String missingText = ColumnEntry.this.missingText;
     int domainOid = ColumnEntry.this.domainOid;
     int collationOid = ColumnEntry.this.collationOid;
+    int dimensions = ColumnEntry.this.dimensions;
 
     ColumnEntry build() {
       return new ColumnEntry(
@@ -167,7 +178,8 @@ public record ColumnEntry(
           isGenerated,
           missingText,
           domainOid,
-          collationOid);
+          collationOid,
+          dimensions);
     }
   }
 }

@@ -14,6 +14,7 @@ public sealed interface ObjectEntry extends CatalogEntry
         PublishedSchemaEntry,
         UserMappingEntry,
         CastEntry,
+        TransformEntry,
         ExtensionLinkEntry,
         ChunkEntry,
         OperatorEntry {

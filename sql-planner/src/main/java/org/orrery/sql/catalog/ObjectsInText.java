@@ -2,6 +2,7 @@ package org.orrery.sql.catalog;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
@@ -22,9 +23,15 @@ final class ObjectsInText {
     this.found = found;
   }
 
-  /** Notes the type of a cast, and the object that a constant of an OID type names. */
-  void cast(Expression.TypeCast cast) {
+  /**
+   * Notes the type of a cast, a user's cast that computes it, and the object that a constant of an
+   * OID type names.
+   *
+   * @param operand gives the operand's type, or null when the text does not tell it
+   */
+  void cast(Expression.TypeCast cast, Supplier<@Nullable SqlType> operand) {
     type(cast.type());
+    usersCasts(cast.type(), operand);
     TextObjects<?> sort = TextObjects.namedBy(cast.type().name());
     if (cast.operand() instanceof Expression.StringLiteral(String oid, int _)
         && cast.type().name().startsWith("reg")
@@ -42,6 +49,31 @@ final class ObjectsInText {
         }
       }
     }
+  }
+
+  /** The text names no function, so it needs the cast, which PostgreSQL's trees can do without. */
+  private void usersCasts(TypeName written, Supplier<@Nullable SqlType> operand) {
+    List<CastEntry> casts = List.copyOf(catalog.all(CastEntry.class));
+    SqlType source = casts.isEmpty() ? null : operand.get();
+    SqlType target = source == null ? null : TextTypes.named(catalog, written);
+    if (source == null || target == null) {
+      return;
+    }
+    for (CastEntry each : casts) {
+      if (converts(each, source, target.base())
+          || converts(each, source.element(), target.base().element())) {
+        found.add(ObjectAddress.function(each.function()));
+        found.add(ObjectAddress.of(each));
+      }
+    }
+  }
+
+  private static boolean converts(
+      CastEntry cast, @Nullable SqlType source, @Nullable SqlType target) {
+    return source != null
+        && target != null
+        && cast.source() == source.oid()
+        && cast.target() == target.oid();
   }
 
   /** Notes a type; null is none. */

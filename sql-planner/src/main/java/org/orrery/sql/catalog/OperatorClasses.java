@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
@@ -74,6 +75,11 @@ public final class OperatorClasses {
   /** OID of an access method, 0 when there is none of that name. */
   public int method(String name) {
     return methods.getOrDefault(name, 0);
+  }
+
+  /** The names of the access methods. */
+  public Set<String> methods() {
+    return Set.copyOf(methods.keySet());
   }
 
   /** Whether an access method has an operator class of a name, whatever its type. */

@@ -121,6 +121,8 @@ public sealed interface OperatorGroupEntry extends NamedEntry {
 
     @Override
     public void declare(Edges edges) {
+      int methodOid = AccessMethodEntry.oidOf(edges.catalog(), method);
+      edges.on(ObjectAddress.of(SystemClasses.PG_AM, methodOid), Kind.AUTOMATIC);
       for (Member member : members) {
         edges
             .object(member.address())

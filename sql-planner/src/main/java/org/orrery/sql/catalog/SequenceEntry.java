@@ -11,7 +11,7 @@ import org.orrery.storage.api.SequenceStore;
  * @param type int2, int4 or int8
  * @param start its START value
  * @param first the first value it gives, or where it was restarted
- * @param cache its CACHE, which is shown only: a node takes values in blocks of its own
+ * @param cache how many values a session takes at once
  * @param storageId under which its position is kept; a restart gives a new one
  * @param tableOid the table whose column owns it; 0 for none
  * @param column attribute number of the owning column

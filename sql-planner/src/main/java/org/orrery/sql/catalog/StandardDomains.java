@@ -76,7 +76,8 @@ final class StandardDomains {
         false,
         null,
         List.of(),
-        base.category() == 'S' ? CollationEntry.C_OID : 0);
+        base.category() == 'S' ? CollationEntry.C_OID : 0,
+        0);
   }
 
   private static TypeEntry.Domain checked(

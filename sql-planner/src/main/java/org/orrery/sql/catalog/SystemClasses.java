@@ -70,6 +70,9 @@ public final class SystemClasses {
   /** Extensions. */
   public static final int PG_EXTENSION = 3079;
 
+  /** {@code pg_transform}. */
+  public static final int PG_TRANSFORM = 3576;
+
   /** {@code pg_cast}. */
   public static final int PG_CAST = 2605;
 

@@ -595,7 +595,7 @@ public final class TextReferences {
           use(selection, TextColumn.named(fields, selection.field()));
         }
       }
-      case Expression.TypeCast cast -> objects.cast(cast);
+      case Expression.TypeCast cast -> objects.cast(cast, () -> type(cast.operand(), scope));
       case Expression.Collate collate ->
           found.add(TextObjects.COLLATIONS.address(StoredFunction.oid(collate.collation())));
       case Expression.FunctionCall call -> {

@@ -11,10 +11,12 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
+import org.orrery.sql.parser.ast.TypeName;
 
 /**
  * Tells the types of values in stored text as far as {@link TextReferences} needs them: to know
- * whose field a name is. Types are without their domains; null stands for an unknown type.
+ * whose field a name is, and which cast converts a value. Types are without their domains; null
+ * stands for an unknown type.
  */
 final class TextTypes {
 
@@ -42,7 +44,8 @@ final class TextTypes {
           case Expression.OperatorCall call -> result(call);
           case Expression.Subscript(Expression array, List<Expression.Index> indexes, int _) ->
               indexes.stream().anyMatch(Expression.Index::slice) ? of(array) : elementOf(of(array));
-          case Expression.TypeCast cast -> TextReferences.typeNamed(catalog, cast.type());
+          case Expression.TypeCast cast -> named(catalog, cast.type());
+          case Expression.IntegerLiteral _ -> BuiltinTypes.INT4;
           case Expression.Coalesce coalesce -> common(coalesce.arguments());
           case Expression.MinMax extreme -> common(extreme.arguments());
           case Expression.NullIf test -> of(test.left());
@@ -56,6 +59,16 @@ final class TextTypes {
           default -> null;
         };
     return type == null ? null : type.base();
+  }
+
+  /** The type of a name in stored text, where a name without a schema is built in. */
+  static @Nullable SqlType named(Catalog catalog, TypeName name) {
+    SqlType type = TextReferences.typeNamed(catalog, name);
+    if (type != null) {
+      return type;
+    }
+    SqlType builtIn = catalog.type("pg_catalog", name.name());
+    return name.arrayBounds().isEmpty() ? builtIn : arrayOf(builtIn);
   }
 
   private @Nullable SqlType common(List<Expression> values) {

@@ -42,6 +42,7 @@ public record TypeEntry(
    * @param defaultSql its DEFAULT; null for none
    * @param checks conditions over {@code VALUE}
    * @param collationOid its collation; 0 for the default one and for none
+   * @param dimensions the pairs of brackets behind its type, which limit nothing
    */
   public record Domain(
       int overOid,
@@ -49,7 +50,8 @@ public record TypeEntry(
       boolean isNotNull,
       @Nullable String defaultSql,
       List<TableEntry.CheckEntry> checks,
-      int collationOid)
+      int collationOid,
+      int dimensions)
       implements Definition {
     public Domain {
       checks = List.copyOf(checks);
@@ -57,17 +59,18 @@ public record TypeEntry(
 
     /** A copy with or without NOT NULL. */
     public Domain withNotNull(boolean newNotNull) {
-      return new Domain(overOid, typmod, newNotNull, defaultSql, checks, collationOid);
+      return new Domain(overOid, typmod, newNotNull, defaultSql, checks, collationOid, dimensions);
     }
 
     /** A copy with another default; null for none. */
     public Domain withDefault(@Nullable String sql) {
-      return new Domain(overOid, typmod, isNotNull, sql, checks, collationOid);
+      return new Domain(overOid, typmod, isNotNull, sql, checks, collationOid, dimensions);
     }
 
     /** A copy with other conditions. */
     public Domain withChecks(List<TableEntry.CheckEntry> newChecks) {
-      return new Domain(overOid, typmod, isNotNull, defaultSql, newChecks, collationOid);
+      return new Domain(
+          overOid, typmod, isNotNull, defaultSql, newChecks, collationOid, dimensions);
     }
   }
 

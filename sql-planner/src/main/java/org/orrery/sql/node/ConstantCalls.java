@@ -9,8 +9,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.session.PlanningAccess;
 
 /**
@@ -41,7 +39,7 @@ final class ConstantCalls {
   static List<Expr> ofLiterals(PhysicalPlan plan) {
     var found = new ArrayList<Expr>();
     Plans.visit(plan, node -> Plans.expressions(node).forEach(each -> collect(each, true, found)));
-    found.removeIf(call -> isConstant(call, false));
+    found.removeIf(call -> Exprs.isConstant(call, false));
     return found;
   }
 
@@ -49,27 +47,11 @@ final class ConstantCalls {
     if (!(expression instanceof Expr.Call || expression instanceof Expr.TextCast)) {
       return;
     }
-    if (isConstant(expression, withParameters)) {
+    if (Exprs.isConstant(expression, withParameters)) {
       found.add(expression);
     } else {
       Exprs.children(expression).forEach(child -> collect(child, withParameters, found));
     }
-  }
-
-  private static boolean isConstant(Expr expression, boolean withParameters) {
-    return switch (expression) {
-      case Expr.Constant _ -> true;
-      case Expr.Parameter _ -> withParameters;
-      case Expr.Relabel relabel -> isConstant(relabel.operand(), withParameters);
-      case Expr.TextCast cast ->
-          !cast.type().isDefined() && isConstant(cast.operand(), withParameters);
-      case Expr.Call call ->
-          call.function().volatility() == Volatility.IMMUTABLE
-              && !call.function().runsStatements()
-              && call.function().implementation() instanceof FunctionDef.Implementation.Scalar
-              && call.arguments().stream().allMatch(each -> isConstant(each, withParameters));
-      default -> false;
-    };
   }
 
   /** Computes the calls of a plan, for their errors. */

@@ -14,7 +14,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.SearchConfigurationEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.RandomNumbers;
@@ -108,13 +107,14 @@ final class SettingCommands {
   }
 
   private void requireTableMethod(String setting, String name) {
-    if (OperatorClasses.BUILT_IN.method(name) != 0) {
+    AccessMethodEntry method = AccessMethodEntry.find(session.access().catalog(), name);
+    if (method != null && method.indexMethod() != null) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "access method \"%s\" is not of type TABLE",
           name);
     }
-    if (!name.isEmpty() && AccessMethodEntry.find(session.access().catalog(), name) == null) {
+    if (!name.isEmpty() && method == null) {
       throw OrreryException.of(
               SqlState.INVALID_PARAMETER_VALUE,
               "invalid value for parameter \"%s\": \"%s\"",

@@ -52,9 +52,10 @@ final class DdlParser {
       case CONSTRAINT -> parser.routines.trigger(orReplace, position);
       case TRUSTED, PROCEDURAL, LANGUAGE -> parser.objects.createLanguage(orReplace, position);
       case RULE -> parser.rules.rule(orReplace, position);
+      case TRANSFORM -> parser.objects.createTransform(orReplace, position);
       case VIEW -> parser.relations.view(persistence, orReplace, position);
       default -> {
-        if (orReplace && !cursor.is(TRANSFORM)) {
+        if (orReplace) {
           throw cursor.syntaxError();
         }
         yield createObject(position);

@@ -151,7 +151,7 @@ final class ObjectParser {
       }
       case CAST -> dropCast(position);
       case USER_MAPPING -> parser.foreignData.dropUserMapping(position);
-      case TRANSFORM -> unsupported("DROP " + kind.sql(), position);
+
       case COLUMN, CONSTRAINT, LARGE_OBJECT, PARAMETER -> {
         cursor.reset(cursor.mark() - 1);
         throw cursor.syntaxError();
@@ -163,8 +163,8 @@ final class ObjectParser {
   private Statement dropCast(int position) {
     boolean ifExists = cursor.acceptIfExists();
     List<TypeName> types = castTypes();
-    boolean _ = cursor.acceptCascade();
-    return new DdlStatement.DropCast(types.getFirst(), types.getLast(), ifExists, position);
+    return new DdlStatement.DropCast(
+        types.getFirst(), types.getLast(), ifExists, cursor.acceptCascade(), position);
   }
 
   /** {@code (source AS target)}. */
@@ -217,6 +217,32 @@ final class ObjectParser {
         name, orReplace, isTrusted, handler, inline, validator, position);
   }
 
+  /** CREATE TRANSFORM, from behind OR REPLACE. */
+  Statement createTransform(boolean orReplace, int position) {
+    cursor.expect(PgKeyword.TRANSFORM);
+    ObjectReference transform = reference(ObjectKind.TRANSFORM);
+    ObjectReference fromSql = null;
+    ObjectReference toSql = null;
+    cursor.expect('(');
+    do {
+      if (fromSql == null && cursor.accept(PgKeyword.FROM)) {
+        fromSql = transformFunction();
+      } else if (toSql == null && cursor.accept(PgKeyword.TO)) {
+        toSql = transformFunction();
+      } else {
+        throw cursor.syntaxError();
+      }
+    } while (cursor.accept(','));
+    cursor.expect(')');
+    return new ObjectStatement.CreateTransform(transform, orReplace, fromSql, toSql, position);
+  }
+
+  private ObjectReference transformFunction() {
+    cursor.expect(PgKeyword.SQL);
+    cursor.expect(WITH, FUNCTION);
+    return reference(ObjectKind.FUNCTION);
+  }
+
   /** CREATE CAST. */
   Statement createCast(int position) {
     cursor.expect(CAST);
@@ -245,12 +271,15 @@ final class ObjectParser {
   private Statement dropObjects(ObjectKind kind, int position) {
     boolean concurrently = kind == ObjectKind.INDEX && cursor.accept(CONCURRENTLY);
     boolean ifExists = cursor.acceptIfExists();
-    boolean isOfTable =
-        kind == ObjectKind.RULE || kind == ObjectKind.TRIGGER || kind == ObjectKind.POLICY;
+    boolean isSingle =
+        kind == ObjectKind.RULE
+            || kind == ObjectKind.TRIGGER
+            || kind == ObjectKind.POLICY
+            || kind == ObjectKind.TRANSFORM;
     var objects = new ArrayList<ObjectReference>();
     do {
       objects.add(reference(kind));
-    } while (!isOfTable && cursor.accept(','));
+    } while (!isSingle && cursor.accept(','));
     boolean cascade = cursor.acceptCascade();
     return new DdlStatement.Drop(
         kind, List.copyOf(objects), concurrently, ifExists, cascade, position);
@@ -291,6 +320,13 @@ final class ObjectParser {
         yield ObjectReference.of(new QualifiedName(List.of(number), position));
       }
       case OPERATOR -> operator(position);
+      case TRANSFORM -> {
+        cursor.expect(PgKeyword.FOR);
+        TypeName type = parser.types.typeName();
+        cursor.expect(LANGUAGE);
+        yield new ObjectReference(
+            new QualifiedName(List.of(cursor.colId()), position), List.of(type), null, position);
+      }
       case CAST ->
           new ObjectReference(
               new QualifiedName(List.of("cast"), position), castTypes(), null, position);
@@ -378,9 +414,7 @@ final class ObjectParser {
   Statement comment(int position) {
     cursor.expect(COMMENT, ON);
     ObjectKind kind = kind();
-    if (kind == ObjectKind.TRANSFORM) {
-      return unsupported("COMMENT ON " + kind.sql(), position);
-    }
+
     ObjectReference object;
     if (kind == ObjectKind.CONSTRAINT) {
       int start = cursor.position();

@@ -3,16 +3,71 @@ package org.orrery.sql.pgcatalog;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Wire;
+import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.storage.api.SequenceStore;
 
-/** The values that {@code nextval} gave a session, for {@code currval}. Thread: the session's. */
+/**
+ * The values that {@code nextval} gave a session, for {@code currval}, and the values that CACHE
+ * has it take ahead. Thread: the session's.
+ */
 public final class SequenceValues {
 
+  /** Values that a session takes ahead at most, whatever CACHE says: taking them costs time. */
+  private static final int CACHED_MAX = 100_000;
+
+  private final Map<Integer, Cached> cached = new HashMap<>();
   private final Map<Integer, Long> values = new HashMap<>();
   private int lastSequence;
   private long changeCount;
+
+  /** Values that the session has taken ahead; they hold while the sequence is not altered. */
+  private static final class Cached {
+    final SequenceEntry sequence;
+    long last;
+    int left;
+
+    Cached(SequenceEntry sequence, long last, int left) {
+      this.sequence = sequence;
+      this.last = last;
+      this.left = left;
+    }
+
+    boolean isOf(SequenceEntry now) {
+      return now.storageId() == sequence.storageId()
+          && now.cache() == sequence.cache()
+          && now.range().equals(sequence.range());
+    }
+  }
+
+  /** The next value of a sequence, from the session's cache if it has one; empty at its end. */
+  public OptionalLong next(SequenceEntry sequence, SequenceStore store) {
+    if (sequence.cache() == 1) {
+      return store.next(sequence.storageId(), sequence.range());
+    }
+    Cached own = cached.get(sequence.oid());
+    if (own != null && own.left > 0 && own.isOf(sequence)) {
+      own.left--;
+      own.last += sequence.increment();
+      return OptionalLong.of(own.last);
+    }
+    int wanted = (int) Math.min(sequence.cache(), CACHED_MAX);
+    OptionalLong first = store.next(sequence.storageId(), sequence.range(), wanted);
+    first.ifPresent(
+        value ->
+            cached.put(
+                sequence.oid(),
+                new Cached(sequence, value, sequence.range().countFrom(value, wanted) - 1)));
+    return first;
+  }
+
+  /** Forgets the values that were taken ahead from a sequence. */
+  public void dropCached(int sequenceOid) {
+    cached.remove(sequenceOid);
+  }
 
   /** Remembers a value of a sequence; {@code isNext} when it is the session's last one too. */
   public void put(int sequenceOid, long value, boolean isNext) {
@@ -32,6 +87,7 @@ public final class SequenceValues {
   public void clear() {
     changeCount++;
     values.clear();
+    cached.clear();
     lastSequence = 0;
   }
 

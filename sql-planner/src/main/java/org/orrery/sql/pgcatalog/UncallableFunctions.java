@@ -1,8 +1,10 @@
 package org.orrery.sql.pgcatalog;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +24,17 @@ public final class UncallableFunctions {
   private static final Map<Integer, String> BY_OID = new HashMap<>();
   private static final Map<Integer, Integer> RESULTS = new HashMap<>();
 
+  private static final Set<Integer> VOLATILE = new HashSet<>();
+
   static {
     for (String[] row : Resources.rows("internal_proc.tsv")) {
       BY_NAME.put(row[1], Integer.valueOf(row[0]));
       BY_OID.put(Integer.valueOf(row[0]), row[1]);
       RESULTS.put(Integer.valueOf(row[0]), Integer.valueOf(row[2]));
       ARGUMENTS.put(Integer.valueOf(row[0]), row[3]);
+      if (row[4].equals("v")) {
+        VOLATILE.add(Integer.valueOf(row[0]));
+      }
     }
   }
 
@@ -54,6 +61,11 @@ public final class UncallableFunctions {
   /** The OID of the type of a function's result; 0 for an unknown function. */
   public static int resultType(int oid) {
     return RESULTS.getOrDefault(oid, 0);
+  }
+
+  /** Whether a function is volatile. */
+  public static boolean isVolatile(int oid) {
+    return VOLATILE.contains(oid);
   }
 
   /** The OIDs of a function's argument types; none for an unknown function. */

@@ -40,6 +40,10 @@ SELECT 'type', schema, name, identity, ARRAY[identity], '{}'::text[] FROM types 
 SELECT 'cast', NULL, NULL, '(' || s.identity || ' AS ' || t.identity || ')', ARRAY[s.identity], ARRAY[t.identity]
 FROM pg_cast JOIN types s ON s.id = castsource JOIN types t ON t.id = casttarget WHERE oid = $1
 
+-- name: pg_transform
+SELECT 'transform', NULL, NULL, 'for ' || identity || ' on language ' || lanname, ARRAY[identity], ARRAY[lanname::text]
+FROM pg_transform t JOIN types ON id = trftype JOIN pg_language l ON l.oid = trflang WHERE t.oid = $1
+
 -- name: pg_constraint
 SELECT 'table constraint', schema, NULL, quote_ident(conname) || ' on ' || identity, ARRAY[schema, name, conname::text], '{}'::text[]
 FROM pg_constraint JOIN relations ON id = conrelid WHERE oid = $1

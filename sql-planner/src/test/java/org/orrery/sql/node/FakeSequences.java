@@ -20,6 +20,13 @@ final class FakeSequences implements SequenceStore {
   }
 
   @Override
+  public OptionalLong next(long sequenceId, Range range, int count) {
+    OptionalLong first = next(sequenceId, range);
+    states.put(sequenceId, new State(first.getAsLong() + (count - 1) * range.increment(), true));
+    return first;
+  }
+
+  @Override
   public OptionalLong take(long sequenceId, Range range) {
     return next(sequenceId, range);
   }

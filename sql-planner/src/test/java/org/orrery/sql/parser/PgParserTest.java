@@ -217,10 +217,10 @@ public class PgParserTest {
 
   @Test
   void whatIsKnownButNotModelledIsUnsupportedAtItsPlace() {
-    Statement statement = PgParser.parse("SELECT 1; CREATE TRANSFORM p").getLast().statement();
+    Statement statement = PgParser.parse("SELECT 1; ALTER TRANSFORM p").getLast().statement();
 
     assertThat(statement)
-        .isEqualTo(new UtilityStatement.UnsupportedStatement("CREATE TRANSFORM", 10));
+        .isEqualTo(new UtilityStatement.UnsupportedStatement("ALTER TRANSFORM", 10));
   }
 
   private static Statement statement(String sql) {

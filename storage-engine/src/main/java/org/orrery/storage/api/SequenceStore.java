@@ -18,7 +18,17 @@ public interface SequenceStore {
    * @param max the greatest value
    * @param isCycling whether it starts over behind its last value
    */
-  record Range(long start, long increment, long min, long max, boolean isCycling) {}
+  record Range(long start, long increment, long min, long max, boolean isCycling) {
+
+    /** How many of {@code wanted} values from {@code first} on come before the range ends. */
+    public int countFrom(long first, int wanted) {
+      long further =
+          increment > 0
+              ? Long.divideUnsigned(max - first, increment)
+              : Long.divideUnsigned(first - min, -increment);
+      return Long.compareUnsigned(further, wanted) < 0 ? (int) further + 1 : wanted;
+    }
+  }
 
   /**
    * Where a sequence is.
@@ -34,6 +44,12 @@ public interface SequenceStore {
    * @param sequenceId a storage id
    */
   OptionalLong next(long sequenceId, Range range);
+
+  /**
+   * The first of up to {@code count} values in a row, durably taken; empty when there is none left.
+   * {@link Range#countFrom} says how many they are.
+   */
+  OptionalLong next(long sequenceId, Range range, int count);
 
   /** Takes a value without taking further values ahead, so that not even a kill leaves a gap. */
   OptionalLong take(long sequenceId, Range range);

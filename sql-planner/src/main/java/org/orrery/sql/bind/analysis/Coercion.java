@@ -12,6 +12,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.catalog.CastEntry;
 import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypedTableEntry;
@@ -359,6 +360,12 @@ public final class Coercion {
       return value;
     }
     Path path = path(value.type(), target, context);
+    if (analysis.storedNames != null && context == Context.IMPLICIT) {
+      CastDef cast = analysis.functions.cast(value.type(), target);
+      if (cast != null && analysis.catalog.find(CastEntry.class, cast.oid()) != null) {
+        analysis.storedNames.types.noteUsersCast(value, target);
+      }
+    }
     return switch (path) {
       case Path.Relabel _ ->
           new Bound.Value(

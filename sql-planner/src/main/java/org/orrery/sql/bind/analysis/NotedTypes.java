@@ -23,6 +23,8 @@ public final class NotedTypes {
    */
   private final Map<Integer, SqlType> literals = new HashMap<>();
 
+  private final IdentityHashMap<Bound, SqlType> usersCasts = new IdentityHashMap<>();
+
   /** The composite types that rows are converted to without a cast, by place. */
   private final Map<Integer, SqlType> rows = new HashMap<>();
 
@@ -67,6 +69,16 @@ public final class NotedTypes {
                 each.typmod() >= 0
                     || DomainRules.declared(analysis, each).isConstrained()
                     || hasModifiers(each.type()));
+  }
+
+  /** Notes that a user's cast converts a value. */
+  void noteUsersCast(Bound.Value value, SqlType target) {
+    usersCasts.put(value, target);
+  }
+
+  /** The type to which a user's cast converts an expression; null for none. */
+  @Nullable SqlType usersCast(Expression expression) {
+    return usersCasts.get(values.get(expression));
   }
 
   /** The type that a row is converted to; null for a row that stays a record. */

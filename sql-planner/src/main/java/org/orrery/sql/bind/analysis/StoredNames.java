@@ -71,6 +71,9 @@ public final class StoredNames implements NamesInQuery {
   /** Rows that have a cast. */
   private final Set<Expression> castRows = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** Expressions whose conversion by a user's cast is written out. */
+  private final Set<Expression> converted = Collections.newSetFromMap(new IdentityHashMap<>());
+
   /** Whether the names stand in a query, not in a table's expression. */
   private boolean isOfQuery;
 
@@ -284,6 +287,11 @@ public final class StoredNames implements NamesInQuery {
 
   @Override
   public Expression expression(Expression written) {
+    SqlType wanted = types.usersCast(written);
+    if (wanted != null && converted.add(written)) {
+      // Written out, the conversion shows that the text needs the user's cast.
+      return new StoredConstants(analysis).cast(written, wanted);
+    }
     if (columnCalls.containsKey(written)) {
       return columnCalls.get(written);
     }

@@ -53,7 +53,7 @@ public final class XminColumn {
   }
 
   /** The transaction that has written a row. */
-  static RexNode of(Analysis analysis, RexNode chunk, RexNode row) {
+  public static RexNode of(Analysis analysis, RexNode chunk, RexNode row) {
     return analysis.call(OF_ROW, BuiltinTypes.XID, List.of(chunk, row));
   }
 

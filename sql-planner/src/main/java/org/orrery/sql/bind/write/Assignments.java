@@ -199,6 +199,9 @@ final class Assignments {
    */
   private RexNode defaultOf(int index) {
     ViewTarget view = target.view();
+    if (view != null && view.hasDefault(index)) {
+      target.checkUpdatable(index);
+    }
     return view == null || view.hasDefault(index)
         ? target.defaultOf(index)
         : target.assign(index, new Bound.Literal(null, OrreryException.NO_POSITION));

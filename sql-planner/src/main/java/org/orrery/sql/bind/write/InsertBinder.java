@@ -208,6 +208,7 @@ final class InsertBinder {
     List<Integer> given = columns.subList(0, width);
     var others = new ArrayList<>(IntStream.range(0, target.columns().size()).boxed().toList());
     others.removeAll(given);
+
     var plain = new BitSet();
     given.forEach(column -> plain.set(column, takesAnyValue(target, column)));
     RelayedRows relayed = values.rows() instanceof RelayedRows some ? some : null;
@@ -243,7 +244,7 @@ final class InsertBinder {
         }
       }
       for (int column : others) {
-        rows.set(row, column, target.defaultOf(column));
+        rows.set(row, column, defaultOf(target, column));
       }
     }
     if (relayed != null
@@ -312,7 +313,7 @@ final class InsertBinder {
       PartAssignment.refuseDefault(written.get(index), value);
     }
     if (value instanceof Expression.SetToDefault) {
-      return target.defaultOf(columns.get(index));
+      return defaultOf(target, columns.get(index));
     }
     Bound bound = binder.bind(value);
     return isPart
@@ -344,10 +345,20 @@ final class InsertBinder {
 
   /** A value that is given for a column; what identity columns take depends on OVERRIDING. */
   private RexNode given(WriteTarget target, int column, Bound value) {
+    return given(target, column, target.assign(column, value));
+  }
+
+  private RexNode defaultOf(WriteTarget target, int column) {
+    RexNode value = target.defaultOf(column);
+    return target.hasDefaultOfView(column) && target.identity(column) != SequenceEntry.NO_IDENTITY
+        ? given(target, column, value)
+        : value;
+  }
+
+  private RexNode given(WriteTarget target, int column, RexNode assigned) {
     char identity = target.identity(column);
-    RexNode assigned = target.assign(column, value);
     if (identity != SequenceEntry.NO_IDENTITY && overriding == InsertStatement.Overriding.USER) {
-      return target.defaultOf(column);
+      return target.nextOfIdentity(column);
     }
     ColumnEntry entry = target.columns().get(column);
     if (identity == 'a' && overriding != InsertStatement.Overriding.SYSTEM) {
@@ -418,11 +429,11 @@ final class InsertBinder {
   }
 
   /** A whole row: given values in their places, defaults elsewhere. */
-  private static List<RexNode> row(WriteTarget target, List<Integer> columns, List<RexNode> given) {
+  private List<RexNode> row(WriteTarget target, List<Integer> columns, List<RexNode> given) {
     var row = new ArrayList<RexNode>();
     for (int i = 0; i < target.columns().size(); i++) {
       int at = columns.lastIndexOf(i);
-      row.add(at < 0 ? target.defaultOf(i) : given.get(at));
+      row.add(at < 0 ? defaultOf(target, i) : given.get(at));
     }
     return row;
   }

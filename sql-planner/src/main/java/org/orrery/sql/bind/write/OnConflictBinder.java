@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.ConflictRule;
 import org.orrery.sql.algebra.Rels;
@@ -26,6 +28,7 @@ import org.orrery.sql.bind.analysis.Namespace;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.query.RelationBinder;
+import org.orrery.sql.bind.query.XminColumn;
 import org.orrery.sql.bind.stored.StoredExpressions;
 import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.IndexEntry;
@@ -34,6 +37,7 @@ import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
@@ -157,9 +161,29 @@ final class OnConflictBinder {
         types.add(field.getType());
       }
     }
+    names.addAll(List.of(Rels.CHUNK_COLUMN, Rels.ROW_COLUMN, "$table"));
+    Stream.of(BuiltinTypes.INT8, BuiltinTypes.INT8, BuiltinTypes.OID)
+        .forEach(type -> types.add(analysis.relType(type)));
     RelDataType rowType = Rels.rowType(analysis.types, names, types);
-    scope.setItems(List.of(present, excluded), rowType);
+    scope.setItems(List.of(withPlace(present, rowType), excluded), rowType);
     return rowType;
+  }
+
+  /** The row that is there with its system columns, which follow both rows. */
+  private Namespace.Item withPlace(Namespace.Item present, RelDataType rowType) {
+    if (target.view() != null) {
+      return present;
+    }
+    int behind = 2 * target.columns().size();
+    RexNode chunk = RexInputRef.of(behind + Modify.CHUNK_AT, rowType);
+    RexNode row = RexInputRef.of(behind + Modify.ROW_AT, rowType);
+    TableEntry table = target.table();
+    if (TableTree.isPartitioned(analysis.catalog, table)) {
+      return present.withNames(RexInputRef.of(behind + Modify.TABLE_AT, rowType), row);
+    }
+    return present
+        .withNames(table.hypertable() == null ? null : chunk, row)
+        .withWriter(table.hasWriters() ? XminColumn.of(analysis, chunk, row) : null);
   }
 
   private List<UniqueKey> arbiters(ConflictTarget written) {

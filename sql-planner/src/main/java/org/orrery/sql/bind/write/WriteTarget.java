@@ -333,6 +333,17 @@ public final class WriteTarget {
     return sequence == null ? SequenceEntry.NO_IDENTITY : sequence.identity();
   }
 
+  /** Whether a column's default comes from a view, so that the table takes it for a given value. */
+  boolean hasDefaultOfView(int index) {
+    return view != null && view.defaultOf(index) != null;
+  }
+
+  /** The next value of an identity column. */
+  RexNode nextOfIdentity(int index) {
+    SequenceEntry sequence = analysis.catalog.identity(table.oid(), columns().get(index).number());
+    return assign(index, TableExpressionBinder.nextOf(analysis, requireNonNull(sequence)));
+  }
+
   /** A column's DEFAULT, or the next value of its identity, or NULL; the same for each row. */
   RexNode defaultOf(int index) {
     RexNode known = defaults.get(index);
@@ -349,9 +360,8 @@ public final class WriteTarget {
     if (ofView != null) {
       return assign(index, CatalogExpressions.bindDefault(analysis, ofView));
     }
-    SequenceEntry sequence = analysis.catalog.identity(table.oid(), column.number());
-    if (sequence != null) {
-      return assign(index, TableExpressionBinder.nextOf(analysis, sequence));
+    if (identity(index) != SequenceEntry.NO_IDENTITY) {
+      return nextOfIdentity(index);
     }
     String sql = DomainRules.defaultOf(analysis.catalog, column);
     if (sql == null || column.isGenerated()) {

@@ -19,7 +19,6 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.NamedEntry;
-import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
 import org.orrery.sql.catalog.PublicationEntry;
 import org.orrery.sql.catalog.PublishedSchemaEntry;
@@ -93,12 +92,7 @@ final class NamedObjects {
     return switch (kind) {
       case TABLESPACE -> TablespaceEntry.find(session.catalog(), name);
       case LANGUAGE -> LanguageEntry.find(session.catalog(), name);
-      case ACCESS_METHOD -> {
-        int ofIndexes = OperatorClasses.BUILT_IN.method(name);
-        yield ofIndexes == 0
-            ? AccessMethodEntry.find(session.catalog(), name)
-            : new AccessMethodEntry(ofIndexes, name);
-      }
+      case ACCESS_METHOD -> AccessMethodEntry.find(session.catalog(), name);
       default -> session.catalog().find(sort(kind), 0, name);
     };
   }

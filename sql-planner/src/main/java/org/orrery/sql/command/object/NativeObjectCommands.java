@@ -59,8 +59,7 @@ final class NativeObjectCommands {
     String name = create.name();
     named.requireSuperuser(
         "create access method", name, "Must be superuser to create an access method.");
-    if (AccessMethodEntry.find(session.catalog(), name) != null
-        || OperatorClasses.BUILT_IN.method(name) != 0) {
+    if (AccessMethodEntry.find(session.catalog(), name) != null) {
       throw OrreryException.of(
           SqlState.DUPLICATE_OBJECT, "access method \"%s\" already exists", name);
     }
@@ -74,10 +73,14 @@ final class NativeObjectCommands {
           create.handler().name(),
           wanted);
     }
-    if (!create.isForTables()) {
-      throw OrreryException.notSupported("access methods for indexes are not supported");
-    }
-    named.put(new AccessMethodEntry(named.newOid(), name));
+    String indexMethod =
+        OperatorClasses.BUILT_IN.methods().stream()
+            .filter(
+                each ->
+                    new AccessMethodEntry(0, each, each).handler().equals(create.handler().name()))
+            .findAny()
+            .orElse(null);
+    named.put(new AccessMethodEntry(named.newOid(), name, indexMethod));
   }
 
   void create(ObjectStatement.CreateConversion create) {

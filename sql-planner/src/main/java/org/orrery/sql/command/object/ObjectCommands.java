@@ -29,6 +29,7 @@ public final class ObjectCommands {
           ObjectKind.TABLESPACE,
           ObjectKind.ACCESS_METHOD,
           ObjectKind.LANGUAGE,
+          ObjectKind.TRANSFORM,
           ObjectKind.OPERATOR_CLASS,
           ObjectKind.OPERATOR_FAMILY);
 
@@ -63,6 +64,8 @@ public final class ObjectCommands {
           new RuleCommands(session).drop(drop);
       case AlterStatement.RenameObject rename when rename.kind() == ObjectKind.RULE ->
           new RuleCommands(session).rename(rename);
+      case DdlStatement.Drop drop when drop.kind() == ObjectKind.TRANSFORM ->
+          new TransformCommands(session).drop(drop);
       case DdlStatement.Drop drop -> named.drop(drop);
       case AlterStatement.RenameObject rename -> named.rename(rename);
       case AlterStatement.ChangeOwner change -> named.changeOwner(change);
@@ -74,9 +77,11 @@ public final class ObjectCommands {
 
   /** The address of an object that the current role owns, for COMMENT. */
   public ObjectAddress owned(ObjectKind kind, ObjectReference reference) {
-    return kind == ObjectKind.RULE
-        ? new RuleCommands(session).owned(reference, LockMode.SHARE_UPDATE_EXCLUSIVE)
-        : ObjectAddress.of(named.owned(kind, reference));
+    return switch (kind) {
+      case RULE -> new RuleCommands(session).owned(reference, LockMode.SHARE_UPDATE_EXCLUSIVE);
+      case TRANSFORM -> ObjectAddress.of(new TransformCommands(session).owned(reference));
+      default -> ObjectAddress.of(named.owned(kind, reference));
+    };
   }
 
   /** A database's collation has no version. */
@@ -103,6 +108,7 @@ public final class ObjectCommands {
       case ObjectStatement.CreateAccessMethod create ->
           new NativeObjectCommands(session).create(create);
       case ObjectStatement.CreateLanguage create -> new LanguageCommands(session).create(create);
+      case ObjectStatement.CreateTransform create -> new TransformCommands(session).create(create);
       case ObjectStatement.CreateConversion create ->
           new NativeObjectCommands(session).create(create);
       case ObjectStatement.RefreshCollation refresh ->

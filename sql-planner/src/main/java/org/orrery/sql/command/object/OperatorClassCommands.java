@@ -12,6 +12,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.OperatorClasses;
@@ -48,15 +49,13 @@ final class OperatorClassCommands {
     this.named = new NamedObjects(session);
   }
 
-  private static void requireMethod(String method) {
-    if (BUILT_IN.method(method) == 0) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT, "access method \"%s\" does not exist", method);
-    }
+  /** The built-in method whose rules hold for a method, which must exist. */
+  private String like(String method) {
+    return AccessMethodEntry.builtInOf(session.catalog(), method);
   }
 
   private @Nullable OperatorGroupEntry find(ObjectKind kind, QualifiedName name, String method) {
-    requireMethod(method);
+    String _ = like(method);
     String schema = name.schema();
     Names.requireUsage(session, schema);
     Class<? extends OperatorGroupEntry> sort =
@@ -143,7 +142,7 @@ final class OperatorClassCommands {
   private SchemaEntry schema(QualifiedName name, String method) {
     SchemaEntry schema =
         Names.creationSchema(session, new QualifiedName(name.parts(), OrreryException.NO_POSITION));
-    requireMethod(method);
+    String _ = like(method);
     return schema;
   }
 
@@ -217,6 +216,7 @@ final class OperatorClassCommands {
     }
     // Keys, arrays and rows would go on comparing the type's values as before.
     if (hasFixedStrategies(method)
+        && like(method).equals(method)
         && (BUILT_IN.find("btree", null, type) != 0
             || BUILT_IN.find("hash", null, type) != 0
             || type.variety() != SqlType.Variety.BASE)) {
@@ -316,13 +316,13 @@ final class OperatorClassCommands {
     return OrreryException.of(SqlState.INVALID_OBJECT_DEFINITION, "%s", message);
   }
 
-  private static boolean hasFixedStrategies(String method) {
-    return method.equals("btree") || method.equals("hash");
+  private boolean hasFixedStrategies(String method) {
+    return like(method).equals("btree") || like(method).equals("hash");
   }
 
-  private static void checkNumber(FamilyMember member, String method) {
+  private void checkNumber(FamilyMember member, String method) {
     int most =
-        switch (method) {
+        switch (like(method)) {
           case "btree" -> 5;
           case "hash" -> member.isOperator() ? 1 : 3;
           case "gist" -> member.isOperator() ? Short.MAX_VALUE : 11;
@@ -404,7 +404,7 @@ final class OperatorClassCommands {
     }
     QualifiedName order = written.sortFamily();
     int sortFamily = order == null ? 0 : familyOid(order, "btree");
-    if (order != null && !method.equals("gist") && !method.equals("spgist")) {
+    if (order != null && !like(method).equals("gist") && !like(method).equals("spgist")) {
       throw invalid("access method \"" + method + "\" does not support ordering operators");
     }
     if (order == null && operator.function().returnType() != BuiltinTypes.BOOL) {

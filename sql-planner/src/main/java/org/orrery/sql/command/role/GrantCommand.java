@@ -23,6 +23,8 @@ import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.SystemColumn;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.ast.RoleName;
 import org.orrery.sql.parser.ast.RoleStatement;
 import org.orrery.sql.parser.ast.RoleStatement.GrantPrivileges;
@@ -337,7 +339,8 @@ final class GrantCommand {
 
   private static String name(Relation relation, int number) {
     ColumnEntry column = relation.columnNumbered(number);
-    return column == null ? relation.name() : column.name();
+    SystemColumn system = SystemColumn.numbered(number);
+    return column != null ? column.name() : system != null ? system.sqlName() : relation.name();
   }
 
   private static int number(Relation relation, String name) {
@@ -346,7 +349,11 @@ final class GrantCommand {
         return column.number();
       }
     }
-    throw ColumnErrors.undefined(name, relation.name());
+    SystemColumn system = relation instanceof TableEntry ? SystemColumn.named(name) : null;
+    if (system == null) {
+      throw ColumnErrors.undefined(name, relation.name());
+    }
+    return system.number();
   }
 
   private void put(SecuredObject object, Map<Integer, Acl> lists) {

@@ -148,7 +148,12 @@ final class ColumnTypeChange {
       throw notCastable(column, type, using != null);
     }
     return new Change(
-        column, column.withType(type.type(), type.typmod()).withCollation(collation), using);
+        column,
+        column
+            .withType(type.type(), type.typmod())
+            .withCollation(collation)
+            .withDimensions(alter.type().arrayBounds().size()),
+        using);
   }
 
   private int collation(AlterColumnType alter, SqlType type) {

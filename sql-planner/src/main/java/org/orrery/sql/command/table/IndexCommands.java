@@ -8,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.cagg.AggregateChanges;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -169,7 +170,10 @@ public final class IndexCommands {
             0,
             null,
             StorageParameters.set(
-                List.of(), create.options(), StorageParameters.ofIndex(definition.method())));
+                List.of(),
+                create.options(),
+                StorageParameters.ofIndex(
+                    AccessMethodEntry.builtInOf(session.catalog(), definition.method()))));
     if (create.concurrently() && chunk == null) {
       buildOrLeaveInvalid(table, index, mode);
     } else {
@@ -458,7 +462,10 @@ public final class IndexCommands {
         oids.next(),
         new RowExclusion(operators, key.isDeferrable(), key.isDeferred()),
         StorageParameters.set(
-            List.of(), key.parameters(), StorageParameters.ofIndex(definition.method())));
+            List.of(),
+            key.parameters(),
+            StorageParameters.ofIndex(
+                AccessMethodEntry.builtInOf(session.catalog(), definition.method()))));
   }
 
   /**

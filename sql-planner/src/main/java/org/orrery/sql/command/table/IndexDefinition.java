@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -56,6 +57,9 @@ final class IndexDefinition {
   private final TableEntry table;
   private final String method;
 
+  /** The built-in method whose abilities {@link #method} has. */
+  private final String builtIn;
+
   IndexDefinition(PlanningAccess session, CreateIndex create, TableEntry table) {
     this.session = session;
     this.create = create;
@@ -68,6 +72,7 @@ final class IndexDefinition {
           Notice.notice("substituting access method \"gist\" for obsolete method \"rtree\""));
     }
 
+    this.builtIn = AccessMethodEntry.builtInOf(session.catalog(), method);
     checkSupported();
   }
 
@@ -80,16 +85,13 @@ final class IndexDefinition {
       throw OrreryException.of(
           SqlState.TOO_MANY_COLUMNS, "cannot use more than %d columns in an index", COLUMNS_MAX);
     }
-    if (CLASSES.method(method) == 0) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT, "access method \"%s\" does not exist", method);
-    }
+
     String missing = null;
     if (create.unique() && !method.equals(IndexEntry.BTREE)) {
       missing = "unique indexes";
-    } else if (!create.include().isEmpty() && !INCLUDING.contains(method)) {
+    } else if (!create.include().isEmpty() && !INCLUDING.contains(builtIn)) {
       missing = "included columns";
-    } else if (create.elements().size() > 1 && !MULTICOLUMN.contains(method)) {
+    } else if (create.elements().size() > 1 && !MULTICOLUMN.contains(builtIn)) {
       missing = "multicolumn indexes";
     }
     if (missing != null) {
@@ -153,13 +155,13 @@ final class IndexDefinition {
                 List.of(),
                 element.operatorClassOptions(),
                 StorageParameters.ofClass(method, named.name()));
-    int builtIn = operatorClass == null ? 0 : CLASSES.find(method, operatorClass, type);
-    if (options.isEmpty() && builtIn == CLASSES.find(method, null, type)) {
+    int ownClass = operatorClass == null ? 0 : CLASSES.find(method, operatorClass, type);
+    if (options.isEmpty() && ownClass == CLASSES.find(method, null, type)) {
       operatorClass = null; // The type's own class gives way to another when the type changes.
-    } else if (AvailableExtension.ofBuiltIn(builtIn) != null) {
-      classOid = builtIn;
+    } else if (AvailableExtension.ofBuiltIn(ownClass) != null) {
+      classOid = ownClass;
     }
-    boolean isOrdered = method.equals(IndexEntry.BTREE);
+    boolean isOrdered = builtIn.equals(IndexEntry.BTREE);
     if (!isOrdered && element.direction() != SortItem.Direction.DEFAULT) {
       throw unsupported("ASC/DESC options");
     }

@@ -10,6 +10,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
@@ -420,7 +421,11 @@ final class InheritedKeys {
   /** Refuses a unique index that could have equal keys in two partitions. */
   static void check(CatalogValue catalog, TableEntry table, IndexEntry index) {
     PartitionKey key = catalog.partitionKey(table.oid());
-    for (int column : key == null || !index.isUnique() ? List.<Integer>of() : key.columns()) {
+    if (key == null || !index.isUnique()) {
+      return;
+    }
+    for (PartitionKey.Part part : key.parts(table)) {
+      int column = part.column();
       if (column == 0) {
         String kind = index.isPrimary() ? "PRIMARY KEY" : "UNIQUE";
         throw OrreryException.notSupported(
@@ -428,7 +433,13 @@ final class InheritedKeys {
             .withDetail(
                 kind + " constraints cannot be used when partition keys include expressions.");
       }
-      if (!index.columns().contains(column)) {
+      // Values that a nondeterministic collation holds equal may lie in different partitions.
+      if (index.keys().stream()
+          .noneMatch(
+              each ->
+                  each.column() == column
+                      && ColumnCollations.entry(catalog, each.collationOid(catalog, table))
+                          .isDeterministic())) {
         throw OrreryException.notSupported(
                 "unique constraint on partitioned table must include all partitioning columns")
             .withDetail(

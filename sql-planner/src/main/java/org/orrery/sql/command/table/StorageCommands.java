@@ -199,7 +199,7 @@ public final class StorageCommands {
   /** An index that rows can be ordered by. */
   private IndexEntry clusterable(TableEntry table, String name) {
     IndexEntry index = index(table, name);
-    if (!CLUSTERABLE.contains(index.method())) {
+    if (!CLUSTERABLE.contains(AccessMethodEntry.builtInOf(session.catalog(), index.method()))) {
       throw OrreryException.notSupported(
           "cannot cluster on index \"%s\" because access method does not support clustering", name);
     } else if (index.predicateSql() != null || index.isInvalid()) {
@@ -256,8 +256,8 @@ public final class StorageCommands {
     String name =
         written == null ? session.settings().text("default_table_access_method") : written;
     AccessMethodEntry method = AccessMethodEntry.find(session.catalog(), name);
-    if (method == null) {
-      throw IndexDefinition.CLASSES.method(name) == 0
+    if (method == null || method.indexMethod() != null) {
+      throw method == null
           ? undefined("access method \"%s\" does not exist".formatted(name))
           : OrreryException.of(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -341,7 +341,10 @@ public final class StorageCommands {
         command.reset()
             ? StorageParameters.reset(index.parameters(), command.options())
             : StorageParameters.set(
-                index.parameters(), command.options(), StorageParameters.ofIndex(index.method()));
+                index.parameters(),
+                command.options(),
+                StorageParameters.ofIndex(
+                    AccessMethodEntry.builtInOf(session.catalog(), index.method())));
     session.put(index.withParameters(parameters));
   }
 

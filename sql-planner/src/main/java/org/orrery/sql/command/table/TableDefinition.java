@@ -310,6 +310,7 @@ final class TableDefinition {
                 defaultSql,
                 isGenerated,
                 null)
+            .withDimensions(typeName == null ? 0 : typeName.arrayBounds().size())
             .withCollation(
                 typeName == null
                     ? 0

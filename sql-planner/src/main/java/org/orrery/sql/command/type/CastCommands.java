@@ -227,7 +227,7 @@ public final class CastCommands {
     if (!isUsers(cast)) {
       throw Cascade.builtIn(shown(source, target).replace("type ", ""));
     }
-    new Drops(session).dropEntries(List.of(CastEntry.of(cast)), false);
+    new Drops(session).dropEntries(List.of(CastEntry.of(cast)), drop.cascade());
     return "DROP CAST";
   }
 

@@ -73,7 +73,14 @@ public final class DomainCommands {
             ? inner.defaultSql()
             : null;
     var domain =
-        new Domain(over.type().oid(), over.typmod(), false, inherited, List.of(), collation);
+        new Domain(
+            over.type().oid(),
+            over.typmod(),
+            false,
+            inherited,
+            List.of(),
+            collation,
+            create.type().arrayBounds().size());
     boolean hasNull = false;
     boolean hasDefault = false;
     for (Constraint constraint : create.constraints()) {

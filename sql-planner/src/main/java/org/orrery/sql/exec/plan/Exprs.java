@@ -250,4 +250,21 @@ public final class Exprs {
   public static boolean isRepeatable(Expr expression) {
     return !isVolatile(expression) && !hasSubquery(expression);
   }
+
+  /** Whether an expression is made of constants, or parameters too, and immutable calls. */
+  public static boolean isConstant(Expr expression, boolean withParameters) {
+    return switch (expression) {
+      case Expr.Constant _ -> true;
+      case Expr.Parameter _ -> withParameters;
+      case Expr.Relabel relabel -> isConstant(relabel.operand(), withParameters);
+      case Expr.TextCast cast ->
+          !cast.type().isDefined() && isConstant(cast.operand(), withParameters);
+      case Expr.Call call ->
+          call.function().volatility() == FunctionDef.Volatility.IMMUTABLE
+              && !call.function().runsStatements()
+              && call.function().implementation() instanceof FunctionDef.Implementation.Scalar
+              && call.arguments().stream().allMatch(each -> isConstant(each, withParameters));
+      default -> false;
+    };
+  }
 }

@@ -14,6 +14,7 @@ import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.KeyListener;
 import org.orrery.sql.exec.eval.Evaluator;
+import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
@@ -86,6 +87,12 @@ final class Upsert implements AutoCloseable {
     this.context = write.context();
     this.memory = context.memory().share("ON CONFLICT");
     this.assignments = write.compiler().compileAll(conflict.assignments());
+    for (int i = 0; i < assignments.size(); i++) {
+      if (conflict.assignments().get(i) instanceof Expr.Call call && Exprs.isConstant(call, true)) {
+        // A value that does not fit its column is an error whether or not a row is in the way.
+        Object _ = ExpressionCompiler.evaluateOnce(assignments.get(i));
+      }
+    }
     this.where = conflict.where() == null ? null : write.compiler().compile(conflict.where());
     this.keepsKeys = !table.hasBefore(Kind.UPDATE) && keepsKeys();
     this.formerColumns = formerColumns();
@@ -369,8 +376,8 @@ final class Upsert implements AutoCloseable {
   }
 
   /**
-   * The blocking rows, then the proposed rows, then the ids of the blocking rows. SET and WHERE
-   * read them by the columns of the table that the statement names.
+   * The blocking rows, then the proposed rows, then the ids and the table of the blocking rows. SET
+   * and WHERE read them by the columns of the table that the statement names.
    */
   private Batch bothRows(Batch rows) {
     Batch former =
@@ -378,7 +385,12 @@ final class Upsert implements AutoCloseable {
             .layout()
             .named(FormerRows.of(target, context.transaction(), rows, width, formerColumns));
     Batch proposed = table.layout().named(rows);
-    Vector[] columns = Arrays.copyOf(former.columns(), 2 * width + 2);
+    Vector[] columns = Arrays.copyOf(former.columns(), 2 * width + 3);
+    var tables = new LongVector(proposed.size());
+    for (int i = 0; i < proposed.size(); i++) {
+      tables.setLong(i, Integer.toUnsignedLong(target.schema().tableOid()));
+    }
+    columns[2 * width + Modify.TABLE_AT] = tables;
     for (int i = 0; i < width + 2; i++) {
       Vector values = proposed.column(i);
       if (proposed.size() < proposed.rowCount()) {

@@ -190,7 +190,7 @@ public sealed interface DdlStatement extends Definition {
       implements DdlStatement {}
 
   /** DROP CAST. */
-  record DropCast(TypeName source, TypeName target, boolean ifExists, int position)
+  record DropCast(TypeName source, TypeName target, boolean ifExists, boolean cascade, int position)
       implements DdlStatement {}
 
   /** CREATE STATISTICS; without {@code kinds} all of them. */

@@ -258,6 +258,15 @@ public sealed interface ObjectStatement extends Definition {
   record CreateAccessMethod(String name, boolean isForTables, QualifiedName handler, int position)
       implements ObjectStatement {}
 
+  /** CREATE TRANSFORM; at least one of the functions is there. */
+  record CreateTransform(
+      ObjectReference transform,
+      boolean orReplace,
+      @Nullable ObjectReference fromSql,
+      @Nullable ObjectReference toSql,
+      int position)
+      implements ObjectStatement {}
+
   /** CREATE LANGUAGE with a handler. */
   record CreateLanguage(
       String name,
@@ -296,6 +305,7 @@ public sealed interface ObjectStatement extends Definition {
       case MoveAll move -> "ALTER " + move.kind().sql();
       case CreateTextObject create -> "CREATE " + create.kind().sql();
       case CreateAccessMethod _ -> "CREATE ACCESS METHOD";
+      case CreateTransform _ -> "CREATE TRANSFORM";
       case CreateLanguage _ -> "CREATE LANGUAGE";
       case CreateConversion _ -> "CREATE CONVERSION";
       case RefreshCollation _ -> "ALTER COLLATION";

@@ -96,7 +96,7 @@ public final class SequenceFunctions {
 
   private static long next(EvaluationContext context, SequenceEntry sequence) {
     checkWritable(context, sequence, "nextval()");
-    OptionalLong value = store(context).next(sequence.storageId(), sequence.range());
+    OptionalLong value = values(context).next(sequence, store(context));
     if (value.isEmpty()) {
       boolean isUp = sequence.increment() > 0;
       throw OrreryException.of(
@@ -166,6 +166,7 @@ public final class SequenceFunctions {
           sequence.max());
     }
     store(context).set(sequence.storageId(), new SequenceStore.State(value, isCalled));
+    values(context).dropCached(oid);
     if (isCalled) {
       values(context).put(oid, value, false);
     }

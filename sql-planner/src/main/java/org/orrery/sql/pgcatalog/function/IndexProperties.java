@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.function.EvaluationContext;
@@ -36,18 +37,20 @@ final class IndexProperties {
   static void addTo(Contributions to) {
     to.answer(
         "pg_indexam_has_property(oid,text)",
-        (_, a, row) -> ofMethod(intAt(a, 0, row), property(a, 1, row)));
+        (context, a, row) -> ofMethod(builtIn(context, intAt(a, 0, row)), property(a, 1, row)));
     to.answer(
         "pg_index_has_property(regclass,text)",
         (context, a, row) -> {
           IndexEntry index = index(context, intAt(a, 0, row));
-          return index == null ? null : ofIndex(index.method(), property(a, 1, row));
+          return index == null ? null : ofIndex(builtIn(context, index), property(a, 1, row));
         });
     to.answer(
         "pg_index_column_has_property(regclass,int4,text)",
         (context, a, row) -> {
           IndexEntry index = index(context, intAt(a, 0, row));
-          return index == null ? null : ofColumn(index, intAt(a, 1, row), property(a, 2, row));
+          return index == null
+              ? null
+              : ofColumn(index, builtIn(context, index), intAt(a, 1, row), property(a, 2, row));
         });
   }
 
@@ -58,6 +61,19 @@ final class IndexProperties {
   private static @Nullable IndexEntry index(EvaluationContext context, int oid) {
     Catalog catalog = SessionInfo.of(context).catalog();
     return catalog.index(oid);
+  }
+
+  /** The built-in method whose abilities an index has. */
+  private static String builtIn(EvaluationContext context, IndexEntry index) {
+    return AccessMethodEntry.builtInOf(SessionInfo.of(context).catalog(), index.method());
+  }
+
+  /** The OID of the built-in method whose abilities a method has. */
+  private static int builtIn(EvaluationContext context, int methodOid) {
+    Catalog catalog = SessionInfo.of(context).catalog();
+    AccessMethodEntry made = catalog.find(AccessMethodEntry.class, methodOid);
+    String like = made == null ? null : made.indexMethod();
+    return like == null ? methodOid : AccessMethodEntry.oidOf(catalog, like);
   }
 
   private static @Nullable Boolean ofMethod(int oid, String property) {
@@ -78,12 +94,13 @@ final class IndexProperties {
     };
   }
 
-  private static @Nullable Boolean ofColumn(IndexEntry index, int number, String property) {
+  private static @Nullable Boolean ofColumn(
+      IndexEntry index, String method, int number, String property) {
     if (number < 1 || number > index.keys().size()) {
       return null;
     }
     IndexEntry.Key key = index.keys().get(number - 1);
-    boolean isOrdered = index.method().equals(IndexEntry.BTREE);
+    boolean isOrdered = method.equals(IndexEntry.BTREE);
     return switch (property) {
       case "asc" -> isOrdered && !key.isDescending();
       case "desc" -> isOrdered && key.isDescending();

@@ -16,8 +16,11 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.ObjectAddress;
+import org.orrery.sql.catalog.TransformEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.parser.deparse.Deparser;
@@ -469,15 +472,15 @@ final class ObjectAddresses {
             oid));
   }
 
-  /** There are no transforms. */
   private ObjectAddress transform() {
     String type = only(names, "name");
     String language = only(arguments, "argument");
-    throw OrreryException.of(
-        SqlState.UNDEFINED_OBJECT,
-        "transform for type %s language \"%s\" does not exist",
-        typeName(type(type)),
-        language);
+    Catalog catalog = SessionInfo.of(context).catalog();
+    return ObjectAddress.of(
+        TransformEntry.require(
+            catalog,
+            Objects.requireNonNull(catalog.type(type(type))),
+            LanguageEntry.require(catalog, language)));
   }
 
   /** An object that has a name, and maybe a schema. */

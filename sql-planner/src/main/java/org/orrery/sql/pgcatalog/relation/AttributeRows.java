@@ -19,6 +19,7 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.SystemColumn;
 import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.pgcatalog.Fillers;
@@ -27,18 +28,6 @@ import org.orrery.sql.pgcatalog.text.IndexColumns;
 
 /** {@code pg_attribute} and {@code pg_attrdef}. */
 final class AttributeRows {
-
-  /** Columns that PostgreSQL gives every table, with their numbers from -6 up. */
-  private record SystemColumn(String name, SqlType type) {}
-
-  private static final List<SystemColumn> SYSTEM_COLUMNS =
-      List.of(
-          new SystemColumn("tableoid", BuiltinTypes.OID),
-          new SystemColumn("cmax", BuiltinTypes.CID),
-          new SystemColumn("xmax", BuiltinTypes.XID),
-          new SystemColumn("cmin", BuiltinTypes.CID),
-          new SystemColumn("xmin", BuiltinTypes.XID),
-          new SystemColumn("ctid", BuiltinTypes.TID));
 
   private final TypeFacts types;
 
@@ -59,13 +48,14 @@ final class AttributeRows {
       boolean isSystem = relation instanceof SystemRelation;
       char kind = ClassRows.kind(catalog, relation);
       boolean isTable = kind == 'r' || kind == 'm' || kind == 'p';
-      for (int i = 0; isTable && i < SYSTEM_COLUMNS.size(); i++) {
-        SystemColumn column = SYSTEM_COLUMNS.get(i);
-        attribute(rows, relation.oid(), i - 6, column.name(), column.type(), -1)
-            .set("attstattarget", 0)
-            .set("attnotnull", true);
-      }
       AclEntry lists = ChunkPrivileges.lists(catalog, SystemClasses.PG_CLASS, relation.oid());
+      for (SystemColumn column : isTable ? SystemColumn.values() : new SystemColumn[0]) {
+        attribute(rows, relation.oid(), column.number(), column.sqlName(), column.type(), -1)
+            .set("attstattarget", 0)
+            .set("attnotnull", true)
+            .set(
+                "attacl", AclColumns.of(lists == null ? null : lists.lists().get(column.number())));
+      }
       int last = 0;
       for (ColumnEntry column : relation.columns()) {
         dropped(rows, relation.oid(), last + 1, column.number() - 1);
@@ -88,7 +78,11 @@ final class AttributeRows {
             .set("attacl", AclColumns.of(lists == null ? null : lists.lists().get(column.number())))
             .set("atthasmissing", column.missingText() != null)
             .set("attmissingval", missing(column.missingText()))
-            .set("attndims", isTable && column.type().isArray() && column.domainOid() == 0 ? 1 : 0)
+            .set(
+                "attndims",
+                isTable && column.type().isArray() && column.domainOid() == 0
+                    ? Math.max(1, column.dimensions())
+                    : 0)
             .set("attcollation", types.collation(column.type(), isSystem, column.collationOid()));
         storage(catalog, rows, relation.oid(), column.number());
       }

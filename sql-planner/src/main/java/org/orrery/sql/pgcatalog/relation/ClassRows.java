@@ -3,13 +3,13 @@ package org.orrery.sql.pgcatalog.relation;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.MaterializedViewEntry;
-import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.PartitionBound;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationStorageEntry;
@@ -42,8 +42,6 @@ final class ClassRows {
   /** Catalogs that all databases share. */
   private static final Set<Integer> SHARED =
       Set.of(1213, 1214, 1260, 1261, 1262, 2396, 2964, 3592, 6000, 6100, 6243);
-
-  private static final OperatorClasses CLASSES = new OperatorClasses();
 
   private ClassRows() {}
 
@@ -132,7 +130,7 @@ final class ClassRows {
               RelationStorageEntry.persistence(catalog, index.schemaOid(), index.tableOid()))
           .set("relhassubclass", !catalog.children(index.oid()).isEmpty())
           .set("relispartition", catalog.inheritance(index.oid()) != null)
-          .set("relam", CLASSES.method(index.method()))
+          .set("relam", AccessMethodEntry.oidOf(catalog, index.method()))
           .set("relnatts", IndexColumns.count(index))
           .set("relpages", analysis(catalog, index.tableOid()).pages())
           .set("reltuples", (float) Math.max(0, analysis(catalog, index.tableOid()).rows()))

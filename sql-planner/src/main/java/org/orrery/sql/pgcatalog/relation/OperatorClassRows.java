@@ -1,6 +1,7 @@
 package org.orrery.sql.pgcatalog.relation;
 
 import org.orrery.data.type.Oids;
+import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.OperatorGroupEntry;
@@ -17,12 +18,12 @@ final class OperatorClassRows {
   static void families(Catalog catalog, RowWriter rows) {
     catalog.all(OperatorFamily.class).stream()
         .filter(each -> !Oids.isBuiltIn(each.oid()))
-        .forEach(each -> row(each, "opf", rows));
+        .forEach(each -> row(catalog, each, "opf", rows));
   }
 
   static void classes(Catalog catalog, RowWriter rows) {
     for (OperatorClass each : catalog.all(OperatorClass.class)) {
-      row(each, "opc", rows);
+      row(catalog, each, "opc", rows);
       rows.set("opcfamily", each.familyOid())
           .set("opcintype", each.typeOid())
           .set("opcdefault", each.isDefault())
@@ -30,10 +31,11 @@ final class OperatorClassRows {
     }
   }
 
-  private static void row(OperatorGroupEntry group, String prefix, RowWriter rows) {
+  private static void row(
+      Catalog catalog, OperatorGroupEntry group, String prefix, RowWriter rows) {
     rows.row()
         .set("oid", group.oid())
-        .set(prefix + "method", new OperatorClasses().method(group.method()))
+        .set(prefix + "method", AccessMethodEntry.oidOf(catalog, group.method()))
         .set(prefix + "name", group.name())
         .set(prefix + "namespace", group.schemaOid())
         .set(prefix + "owner", group.ownerOid());
@@ -43,7 +45,7 @@ final class OperatorClassRows {
   static void members(Catalog catalog, boolean areOperators, RowWriter rows) {
     String prefix = areOperators ? "amop" : "amproc";
     for (OperatorGroupEntry group : OperatorClasses.made(catalog)) {
-      int method = new OperatorClasses().method(group.method());
+      int method = AccessMethodEntry.oidOf(catalog, group.method());
       for (Member member : group.members()) {
         if (member.isOperator() != areOperators) {
           continue;

@@ -8,6 +8,7 @@ import org.orrery.sql.catalog.LanguageEntry;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
+import org.orrery.sql.catalog.TransformEntry;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.UncallableFunctions;
@@ -49,6 +50,18 @@ final class StaticRows {
         });
     to.pg("pg_language", StaticRows::languages);
     to.pg("pg_tablespace", StaticRows::tablespaces);
+    to.pg("pg_transform", StaticRows::transforms);
+  }
+
+  private static void transforms(Catalog catalog, RowWriter rows) {
+    for (TransformEntry each : catalog.all(TransformEntry.class)) {
+      rows.row()
+          .set("oid", each.oid())
+          .set("trftype", each.typeOid())
+          .set("trflang", each.languageOid())
+          .set("trffromsql", each.fromSqlOid())
+          .set("trftosql", each.toSqlOid());
+    }
   }
 
   private static void methods(Catalog catalog, RowWriter rows) {
@@ -57,8 +70,8 @@ final class StaticRows {
       rows.row()
           .set("oid", each.oid())
           .set("amname", each.name())
-          .set("amhandler", UncallableFunctions.oid("heap_tableam_handler"))
-          .set("amtype", 't');
+          .set("amhandler", UncallableFunctions.oid(each.handler()))
+          .set("amtype", each.indexMethod() == null ? 't' : 'i');
     }
   }
 

@@ -122,6 +122,7 @@ final class TypeRows {
         case TypeEntry.Domain domain ->
             rows.set("typbasetype", domain.overOid())
                 .set("typtypmod", domain.typmod())
+                .set("typndims", domain.dimensions())
                 .set("typnotnull", domain.isNotNull())
                 .set("typdefault", shownDefault(catalog, domain))
                 .set("typdefaultbin", domain.defaultSql());

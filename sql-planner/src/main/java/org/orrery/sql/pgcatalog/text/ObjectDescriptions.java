@@ -26,8 +26,10 @@ import org.orrery.sql.catalog.SearchDictionaryEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemClasses;
+import org.orrery.sql.catalog.SystemColumn;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.catalog.TransformEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.catalog.ViewEntry;
@@ -139,6 +141,11 @@ public final class ObjectDescriptions implements ObjectNaming {
               + type(catalog.type(cast.source()))
               + " to "
               + type(catalog.type(cast.target()));
+      case TransformEntry transform ->
+          "transform for "
+              + type(catalog.type(transform.typeOid()))
+              + " "
+              + of(ObjectAddress.of(SystemClasses.PG_LANGUAGE, transform.languageOid()));
       case DefaultAclEntry defaults -> defaults(defaults);
       case ObjectEntry entry -> entry.describe(object, this);
       default -> holder.name();
@@ -206,7 +213,9 @@ public final class ObjectDescriptions implements ObjectNaming {
       String name =
           words(
               relation == null ? null : relation.columnNumbered(object.part()), ColumnEntry::name);
-      if (holder instanceof TypeEntry type
+      if (object.part() < 0) {
+        name = words(SystemColumn.numbered(object.part()), SystemColumn::sqlName);
+      } else if (holder instanceof TypeEntry type
           && type.definition() instanceof TypeEntry.Composite composite) {
         for (TypeEntry.Field field : composite.fields()) {
           name = field.number() == object.part() ? field.name() : name;
