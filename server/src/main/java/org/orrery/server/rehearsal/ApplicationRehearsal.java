@@ -56,7 +56,10 @@ final class ApplicationRehearsal {
           "INSERT INTO rehearsal.owners VALUES (%1$d, 'new %1$d') ON CONFLICT (id) DO UPDATE SET"
               + " visits = owners.visits + 1",
           "DELETE FROM rehearsal.owners WHERE id = %1$d",
-          "COMMIT");
+          "COMMIT",
+          "BEGIN",
+          "ALTER TABLE rehearsal.events ADD COLUMN a%1$d int DEFAULT 7",
+          "ROLLBACK");
 
   private static final List<String> LONG =
       List.of(
