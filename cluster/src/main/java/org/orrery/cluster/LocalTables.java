@@ -301,6 +301,11 @@ final class LocalTables implements TableAccess {
         inTime.removeIf(place -> !hasTimeIn(place.info(), times));
       }
     }
+    List<ScanRequest.Branch> oneOf = request.lookups().oneOf();
+    if (!oneOf.isEmpty()) {
+      inTime.removeIf(
+          place -> oneOf.stream().allMatch(each -> excludes(each, timeColumn, place.info())));
+    }
     for (TableSchema.Dimension dimension : partitioning.further()) {
       int column = schema.indexOf(dimension.columnId());
       for (ScanRequest.ColumnRange range : request.ranges()) {
@@ -312,6 +317,19 @@ final class LocalTables implements TableAccess {
       }
     }
     return inTime;
+  }
+
+  /** Whether a branch of an OR wants no time in a chunk's range. */
+  private static boolean excludes(ScanRequest.Branch branch, int timeColumn, ChunkInfo chunk) {
+    boolean isOpen = chunk.rangeEnd() == Long.MAX_VALUE;
+    for (ScanRequest.ColumnRange range : branch.ranges()) {
+      if (range.column() == timeColumn
+          && ((range.high() instanceof Long high && high < chunk.rangeStart())
+              || (range.low() instanceof Long low && low >= chunk.rangeEnd() && !isOpen))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether one of the times, which ascend, is in a chunk's range. */

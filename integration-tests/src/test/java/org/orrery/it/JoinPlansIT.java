@@ -25,6 +25,15 @@ class JoinPlansIT extends HypertableSession {
   }
 
   @Test
+  void aStrictFunctionOfAPaddedColumnMakesAnOuterJoinInner() throws SQLException {
+    assertThat(
+            rows("EXPLAIN SELECT * FROM events LEFT JOIN spans ON id = low WHERE abs(high) = 3")
+                .toString())
+        .contains("Hash Join")
+        .doesNotContain("Left", "Right");
+  }
+
+  @Test
   void aBranchOfAUnionThatIsNoScanRunsOnce() throws SQLException {
     assertThat(callsIn("SELECT id, 0 AS n FROM events UNION ALL SELECT 1, nextval('calls')"))
         .isEqualTo("1");

@@ -16,6 +16,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -23,6 +24,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
@@ -88,7 +90,38 @@ final class AggregateLowering {
       return withGroupings(aggregate, lowered);
     }
     PhysicalPlan keyed = keyed(aggregate, lowered);
-    return keyed == null ? distinctFirst(lowered) : keyed;
+    return keyed == null ? distinctFirst(overFoldedEdges(lowered)) : keyed;
+  }
+
+  /**
+   * {@code min} and {@code max} of {@code citext} columns over the first rows in the order of their
+   * lower case, where indexes have that order.
+   */
+  private PhysicalPlan.HashAggregate overFoldedEdges(PhysicalPlan.HashAggregate plan) {
+    PhysicalPlan input = plan.input();
+    if (!plan.keys().isEmpty() || plan.calls().isEmpty() || !Pipelines.mayReadAgain(input)) {
+      return plan;
+    }
+    var edges = new ArrayList<PhysicalPlan>();
+    for (var call : plan.calls()) {
+      if (call.type() != BuiltinTypes.CITEXT
+          || call.filter() >= 0
+          || !Oids.isBuiltIn(call.function().oid())
+          || !OF_EDGES.contains(call.function().name())) {
+        return plan;
+      }
+      Expr folded = context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
+      KeyColumns keyed = KeyColumns.of(input, List.of(folded));
+      int key = keyed.keys().getFirst();
+      if (Pipelines.keptColumn(keyed.plan(), key) < 0) {
+        return plan;
+      }
+      FunctionDef lessThan = context.comparison("<", folded.type(), folded.type());
+      var order = new SortKey(key, lessThan, call.function().name().equals("max"), false);
+      edges.add(Plans.first(new PhysicalPlan.Sort(keyed.plan(), List.of(order)), 1));
+    }
+    var rows = new PhysicalPlan.Append(edges, edges.getFirst().types(), null);
+    return new PhysicalPlan.HashAggregate(rows, plan.keys(), plan.groupingSets(), plan.calls());
   }
 
   /**
@@ -251,7 +284,15 @@ final class AggregateLowering {
     if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)) {
       return new PhysicalPlan.Project(inOrderOfIndex(input, count), outputs);
     }
-    if (!(plan instanceof PhysicalPlan.HashAggregate groups) || groups.keys().isEmpty()) {
+    PhysicalPlan below =
+        plan instanceof PhysicalPlan.Filter(PhysicalPlan input, Expr having)
+                && Exprs.isSteady(having)
+                && !Exprs.hasEffects(having)
+            ? input
+            : plan;
+    if (!(below instanceof PhysicalPlan.HashAggregate groups)
+        || groups.keys().isEmpty()
+        || Plans.isDistinctScan(plan)) {
       return plan;
     }
     for (int key = 0; key < groups.keys().size(); key++) {

@@ -196,6 +196,11 @@ final class PlanLowering {
     };
   }
 
+  /** Any one row of a plan. */
+  PhysicalPlan anyRow(PhysicalPlan plan) {
+    return Plans.first(aggregates.inOrderOfIndex(plan, 1), 1);
+  }
+
   /** A join of all pairs that satisfy a condition, by an index where one answers it. */
   PhysicalPlan loop(JoinKind kind, PhysicalPlan left, PhysicalPlan right, @Nullable Expr when) {
     return loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when));
@@ -605,8 +610,7 @@ final class PlanLowering {
   /** Distinct rows, by all columns. */
   static PhysicalPlan distinct(PhysicalPlan input) {
     if (input.types().isEmpty()) {
-      return new PhysicalPlan.Limit(
-          input, null, new Expr.Constant(1L, BuiltinTypes.INT8), List.of());
+      return Plans.first(input, 1);
     }
     List<Integer> keys = IntStream.range(0, input.types().size()).boxed().toList();
     return new PhysicalPlan.HashAggregate(input, keys, List.of(keys), List.of());

@@ -247,11 +247,13 @@ final class RexLowering {
     } else if (subquery.kind() == Expr.Subquery.Kind.ANY && subquery.correlation() < 0) {
       plan = deciding(plan, subquery.operators().getFirst());
     } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
-        && ((subquery.correlation() < 0 && isJoin(plan))
-            || Plans.hasExpression(plan, Exprs::changesState))) {
-      // A limit lets a join look up the partners of its first rows, and saves calls with effects.
-      plan =
-          new PhysicalPlan.Limit(plan, null, new Expr.Constant(1L, BuiltinTypes.INT8), List.of());
+        && Plans.hasExpression(plan, Exprs::changesState)) {
+      // A limit saves calls with effects.
+      plan = Plans.first(plan, 1);
+    } else if (subquery.kind() == Expr.Subquery.Kind.EXISTS
+        && subquery.correlation() < 0
+        && isJoinedOrGrouped(plan)) {
+      plan = plans.anyRow(plan);
     }
     List<Expr> captures = operands.subList(subquery.firstCaptured(), operands.size());
     if (plan instanceof PhysicalPlan.KeyedRows keyed) {
@@ -271,10 +273,13 @@ final class RexLowering {
         type);
   }
 
-  private static boolean isJoin(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.Project project
-        ? isJoin(project.input())
-        : plan instanceof PhysicalPlan.HashJoin;
+  /** Whether a limit saves work in a plan: a join or HAVING then makes only its first rows. */
+  private static boolean isJoinedOrGrouped(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> isJoinedOrGrouped(project.input());
+      case PhysicalPlan.Filter filter -> filter.input() instanceof PhysicalPlan.HashAggregate;
+      default -> plan instanceof PhysicalPlan.HashJoin;
+    };
   }
 
   /**

@@ -38,6 +38,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.plan.bounds.Alternatives;
 import org.orrery.sql.plan.bounds.BranchBounds;
 import org.orrery.sql.plan.bounds.ConditionBounds;
 import org.orrery.sql.plan.bounds.ExcludedValues;
@@ -223,27 +224,14 @@ final class ScanLowering {
                 Map.of(),
                 new ScanIndexes.Asked(
                     terms,
-                    nullColumns(scan, all),
+                    all == null ? List.of() : derived.nullColumns(Exprs.conjuncts(all)),
                     ExcludedValues.of(scan, all, context),
+                    Alternatives.of(scan, bounds, all, derived),
                     tids(scan, condition)),
                 optional,
                 expressions,
                 scan.indexes().widths(),
                 null)));
-  }
-
-  /** The positions in the schema of the columns that a scan's filter wants to be NULL. */
-  private static List<Integer> nullColumns(PhysicalPlan.TableScan scan, @Nullable Expr filter) {
-    var columns = new ArrayList<Integer>();
-    for (Expr conjunct : filter == null ? List.<Expr>of() : Exprs.conjuncts(filter)) {
-      if (conjunct instanceof Expr.IsNull(Expr.Input(int index, SqlType type), boolean isNegated)
-          && !isNegated
-          && index < scan.columns().size()
-          && ScanOrder.isFound(type)) {
-        columns.add(scan.columns().get(index));
-      }
-    }
-    return columns;
   }
 
   /**

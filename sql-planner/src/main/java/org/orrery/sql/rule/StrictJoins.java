@@ -1,8 +1,7 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
-import java.util.List;
-import org.apache.calcite.plan.RelOptUtil;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
@@ -12,14 +11,16 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.Reevaluation;
 
 /**
- * Makes an outer join an inner one when a join above it compares a column that the outer join pads
- * with NULL, and so drops all padded rows. The tables can then be joined in any order.
+ * Makes an outer join an inner one when a filter or a join above it cannot hold while a column is
+ * NULL that the outer join pads, and so drops all padded rows. The tables can then be joined in any
+ * order.
  */
 final class StrictJoins {
   private StrictJoins() {}
@@ -42,10 +43,7 @@ final class StrictJoins {
       below = compared.union(compared(filter.getCondition()));
     } else if (node instanceof LogicalProject project && Reevaluation.isRepeatable(project)) {
       for (int column : compared) {
-        below =
-            project.getProjects().get(column) instanceof RexInputRef input
-                ? below.set(input.getIndex())
-                : below;
+        below = below.union(nulling(project.getProjects().get(column)));
       }
     }
     var inputs = new ArrayList<RelNode>(node.getInputs().size());
@@ -95,43 +93,57 @@ final class StrictJoins {
             type);
   }
 
-  /** The columns that must not be NULL for the strict calls among some conjuncts to hold. */
+  /** The columns that must not be NULL for a condition to be true. */
   private static ImmutableBitSet compared(RexNode condition) {
-    ImmutableBitSet columns = ImmutableBitSet.of();
-    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
-      if (conjunct instanceof RexCall call) {
-        for (RexNode operand : strictOperands(call)) {
-          columns =
-              unlabelled(operand) instanceof RexInputRef input
-                  ? columns.set(input.getIndex())
-                  : columns;
-        }
-      }
+    if (!(condition instanceof RexCall call)) {
+      return nulling(condition);
     }
-    return columns;
+    Stream<RexNode> operands = call.getOperands().stream();
+    return switch (call.getKind()) {
+      case AND -> ImmutableBitSet.union(operands.map(StrictJoins::compared).toList());
+      case OR -> common(operands.map(StrictJoins::compared));
+      case IS_TRUE -> compared(call.getOperands().getFirst());
+      case IS_NOT_NULL, IS_FALSE -> nulling(call.getOperands().getFirst());
+      // ANY of no elements is false for a NULL, and ALL of none is true.
+      default ->
+          call.getOperator() instanceof PgForm special
+                  && special.form() instanceof PgForm.Quantified(var operator, var isAll)
+                  && operator.isStrict()
+                  && !isAll
+              ? ImmutableBitSet.union(operands.map(StrictJoins::nulling).toList())
+              : nulling(call);
+    };
   }
 
-  /** The operands that must not be NULL for a call to be true. ALL of no elements takes a NULL. */
-  private static List<RexNode> strictOperands(RexCall call) {
-    boolean isStrict =
-        switch (call.getOperator()) {
-          case PgOperator operator -> operator.function().isStrict();
-          case PgForm special when special.form() instanceof PgForm.In(var equality) ->
-              equality.isStrict();
-          case PgForm special
-              when special.form() instanceof PgForm.Quantified(var operator, var isAll) ->
-              operator.isStrict() && !isAll;
-          default -> false;
-        };
-    // The listed values of IN are constants, so none of them is a column.
-    return isStrict ? call.getOperands() : List.of();
+  /** The columns of which one NULL makes a value NULL. */
+  private static ImmutableBitSet nulling(RexNode value) {
+    if (!(value instanceof RexCall call)) {
+      return value instanceof RexInputRef input
+          ? ImmutableBitSet.of(input.getIndex())
+          : ImmutableBitSet.of();
+    }
+    Stream<ImmutableBitSet> ofOperands = call.getOperands().stream().map(StrictJoins::nulling);
+    return switch (call.getKind()) {
+      case AND, OR -> common(ofOperands);
+      default -> isStrict(call) ? ImmutableBitSet.union(ofOperands.toList()) : ImmutableBitSet.of();
+    };
   }
 
-  private static RexNode unlabelled(RexNode value) {
-    return value instanceof RexCall call
-            && call.getOperator() instanceof PgForm special
-            && special.form() instanceof PgForm.Relabel
-        ? call.getOperands().getFirst()
-        : value;
+  private static ImmutableBitSet common(Stream<ImmutableBitSet> columns) {
+    return columns.reduce(ImmutableBitSet::intersect).orElse(ImmutableBitSet.of());
+  }
+
+  /** Whether a call is NULL when an operand is. The listed values of IN read no column. */
+  private static boolean isStrict(RexCall call) {
+    return switch (call.getOperator()) {
+      case PgOperator operator -> operator.function().isStrict();
+      case PgForm special ->
+          switch (special.form()) {
+            case PgForm.In(var equality) -> equality.isStrict();
+            case PgForm.Relabel _, PgForm.TextCast _ -> true;
+            default -> false;
+          };
+      default -> call.getKind() == SqlKind.NOT;
+    };
   }
 }

@@ -44,13 +44,13 @@ public record ScanRequest(
    *
    * @param terms the conditions that an index by terms may answer
    * @param nullColumns positions in {@link TableSchema#columns()} of columns that are NULL
-   * @param oneOf ranges of one column, in one of which the row is; none when it may be anywhere
+   * @param oneOf the row satisfies one of these; none when that is not known
    * @param rowIds the row has one of these ids, which ascend; null when it may have any
    */
   public record Lookups(
       List<TermCondition> terms,
       List<Integer> nullColumns,
-      List<ColumnRange> oneOf,
+      List<Branch> oneOf,
       @Nullable List<Object> rowIds) {
     private static final Lookups NONE = new Lookups(List.of(), List.of(), List.of(), null);
 
@@ -58,6 +58,25 @@ public record ScanRequest(
       terms = List.copyOf(terms);
       nullColumns = List.copyOf(nullColumns);
       oneOf = List.copyOf(oneOf);
+    }
+  }
+
+  /**
+   * What the rows of one branch of an OR satisfy.
+   *
+   * @param nullColumns positions in {@link TableSchema#columns()} of columns that are NULL
+   */
+  public record Branch(List<ColumnRange> ranges, List<Integer> nullColumns) {
+    public Branch {
+      ranges = List.copyOf(ranges);
+      nullColumns = List.copyOf(nullColumns);
+    }
+
+    /** The positions of the columns that it names. */
+    public IntStream columns() {
+      return IntStream.concat(
+          ranges.stream().mapToInt(ColumnRange::column),
+          nullColumns.stream().mapToInt(Integer::intValue));
     }
   }
 
@@ -97,8 +116,8 @@ public record ScanRequest(
     this(schema, columns, snapshot, ranges, chunkIds, lookups, null);
   }
 
-  /** This request for rows that are in one of some ranges of a column. */
-  public ScanRequest inOneOf(List<ColumnRange> oneOf) {
+  /** This request for rows that satisfy one of some branches. */
+  public ScanRequest inOneOf(List<Branch> oneOf) {
     var more = new Lookups(lookups.terms, lookups.nullColumns, oneOf, lookups.rowIds);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
@@ -107,7 +126,8 @@ public record ScanRequest(
   public IntStream namedColumns() {
     return Stream.of(
             Arrays.stream(columns),
-            Stream.concat(ranges.stream(), lookups.oneOf.stream()).mapToInt(ColumnRange::column),
+            ranges.stream().mapToInt(ColumnRange::column),
+            lookups.oneOf.stream().flatMapToInt(Branch::columns),
             lookups.terms.stream().mapToInt(TermCondition::column),
             lookups.nullColumns.stream().mapToInt(Integer::intValue))
         .flatMapToInt(each -> each);

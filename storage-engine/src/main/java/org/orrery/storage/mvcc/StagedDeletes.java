@@ -3,6 +3,7 @@ package org.orrery.storage.mvcc;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.kernel.SortKernels;
@@ -18,7 +19,7 @@ import org.roaringbitmap.RoaringBitmap;
 public final class StagedDeletes {
 
   /** None. */
-  public static final StagedDeletes EMPTY = new StagedDeletes(new Layer[0]);
+  public static final StagedDeletes EMPTY = new StagedDeletes(new Layer[0], Mark.first());
 
   /**
    * Rows of one key.
@@ -77,15 +78,49 @@ public final class StagedDeletes {
     }
   }
 
-  private final Layer[] layers;
+  /**
+   * A place in a line of sets, each of which has all rows of the sets before it.
+   *
+   * @param line the number of the line's last set
+   */
+  public record Mark(AtomicLong line, long number) {
+    /** Whether both are of one line. */
+    @SuppressWarnings("ReferenceEquality") // The counter is the line's identity.
+    public boolean isOfLine(@Nullable Mark other) {
+      return other != null && line == other.line;
+    }
 
-  private StagedDeletes(Layer[] layers) {
+    /** Whether this mark's set is known to have all rows of another's. */
+    public boolean covers(Mark other) {
+      return isOfLine(other) && number >= other.number;
+    }
+
+    /** The mark of a larger set; it begins a line if this one has a successor already. */
+    private Mark next() {
+      return line.compareAndSet(number, number + 1) ? new Mark(line, number + 1) : first();
+    }
+
+    private static Mark first() {
+      return new Mark(new AtomicLong(), 0);
+    }
+  }
+
+  private final Layer[] layers;
+  private final Mark mark;
+
+  private StagedDeletes(Layer[] layers, Mark mark) {
     this.layers = layers;
+    this.mark = mark;
+  }
+
+  /** Names these rows without holding them. */
+  public Mark mark() {
+    return mark;
   }
 
   /** The deletes in these layers, oldest first. */
   public static StagedDeletes of(List<Layer> layers) {
-    return layers.isEmpty() ? EMPTY : new StagedDeletes(layers.toArray(Layer[]::new));
+    return layers.isEmpty() ? EMPTY : new StagedDeletes(layers.toArray(Layer[]::new), Mark.first());
   }
 
   /** The layers, oldest first. */
@@ -105,7 +140,7 @@ public final class StagedDeletes {
     }
     Layer[] next = Arrays.copyOf(layers, kept + 1);
     next[kept] = added;
-    return new StagedDeletes(next);
+    return new StagedDeletes(next, isEmpty() ? Mark.first() : mark.next());
   }
 
   private static List<Part> parts(long[] rowIds) {
@@ -137,10 +172,11 @@ public final class StagedDeletes {
    * {@code index}.
    */
   StagedDeletes hide(int firstSub, long index) {
-    return of(
+    List<Layer> left =
         Arrays.stream(layers)
             .filter(layer -> layer.sub < firstSub || layer.index >= index)
-            .toList());
+            .toList();
+    return left.size() == layers.length ? this : of(left);
   }
 
   /** Gives {@code sub} the deletes that later sub-transactions staged before {@code index}. */
@@ -156,7 +192,7 @@ public final class StagedDeletes {
       }
       next.add(added);
     }
-    return of(next);
+    return next.isEmpty() ? EMPTY : new StagedDeletes(next.toArray(Layer[]::new), mark);
   }
 
   /** Gives rows their new ids. */

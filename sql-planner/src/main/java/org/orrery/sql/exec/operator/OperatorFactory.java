@@ -369,11 +369,17 @@ public final class OperatorFactory implements Operators {
     return context.measures() == null && NeededRows.matter(plan);
   }
 
-  /** The rows that a limit needs of a sorted DISTINCT ON; null for other plans and many rows. */
+  /**
+   * The rows that a limit needs of DISTINCT or a sorted DISTINCT ON; null for other plans and many
+   * rows.
+   */
   private @Nullable Operator firstDistinct(PhysicalPlan plan, PhysicalPlan.Limit limit) {
     if (plan instanceof PhysicalPlan.Project project && !NeededRows.matter(plan)) {
       Operator input = firstDistinct(project.input(), limit);
       return input == null ? null : new ProjectOperator(input, project.expressions(), expressions);
+    }
+    if (plan instanceof PhysicalPlan.HashAggregate groups && FirstDistinctRows.suits(groups)) {
+      return FirstDistinctRows.of(groups, LimitOperator.rowsNeeded(limit, expressions), this);
     }
     if (!(plan instanceof PhysicalPlan.DistinctOn(PhysicalPlan.Sort sort, var _))) {
       return null;

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
@@ -405,5 +406,28 @@ public final class Plans {
             plan,
             node ->
                 node instanceof Expr.Outer outer && !correlations.contains(outer.correlation()));
+  }
+
+  /** The first rows of a plan. */
+  public static PhysicalPlan first(PhysicalPlan plan, long count) {
+    return new PhysicalPlan.Limit(
+        plan, null, new Expr.Constant(count, BuiltinTypes.INT8), List.of());
+  }
+
+  /** Whether a plan gives the different values of some columns of one table's rows. */
+  public static boolean isDistinctScan(PhysicalPlan plan) {
+    if (!(plan instanceof PhysicalPlan.HashAggregate groups)
+        || groups.keys().isEmpty()
+        || !groups.calls().isEmpty()
+        || groups.groupingSets().size() != 1) {
+      return false;
+    }
+    return !has(
+        groups.input(),
+        node ->
+            !(node instanceof PhysicalPlan.TableScan
+                || node instanceof PhysicalPlan.Filter
+                || node instanceof PhysicalPlan.Project
+                || node instanceof PhysicalPlan.Append));
   }
 }

@@ -42,7 +42,7 @@ public record ScanIndexes(
 
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept, Map<Integer, Integer> widths) {
-    var nothing = new Asked(List.of(), List.of(), List.of(), null);
+    var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null);
     return new ScanIndexes(0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
@@ -52,6 +52,7 @@ public record ScanIndexes(
    * @param terms what indexes by terms are asked
    * @param nullColumns positions in the schema of columns that are NULL
    * @param excluded equalities of one column that do not hold, while it is not NULL
+   * @param oneOf the branches of an OR; none when there is no such condition
    * @param tids a tid or an array of tids, known at the start, that has the row's {@code ctid};
    *     null for none
    */
@@ -59,11 +60,29 @@ public record ScanIndexes(
       List<TermBound> terms,
       List<Integer> nullColumns,
       List<PhysicalPlan.TableScan.Bound> excluded,
+      List<Branch> oneOf,
       @Nullable Expr tids) {
     public Asked {
       terms = List.copyOf(terms);
       nullColumns = List.copyOf(nullColumns);
       excluded = List.copyOf(excluded);
+      oneOf = List.copyOf(oneOf);
+    }
+  }
+
+  /**
+   * What the rows of one branch of an OR satisfy.
+   *
+   * @param switches conditions that read no row. Unless all are true, the branch has no rows, and
+   *     its bounds are not computed
+   * @param nullColumns positions in the schema of columns that are NULL
+   */
+  public record Branch(
+      List<Expr> switches, List<PhysicalPlan.TableScan.Bound> bounds, List<Integer> nullColumns) {
+    public Branch {
+      switches = List.copyOf(switches);
+      bounds = List.copyOf(bounds);
+      nullColumns = List.copyOf(nullColumns);
     }
   }
 
@@ -87,7 +106,7 @@ public record ScanIndexes(
   public ScanIndexes with(TermBound further) {
     var terms = new ArrayList<>(asked.terms);
     terms.add(further);
-    var more = new Asked(terms, asked.nullColumns, asked.excluded, asked.tids);
+    var more = new Asked(terms, asked.nullColumns, asked.excluded, asked.oneOf, asked.tids);
     return new ScanIndexes(ofBounds, byFirstColumn, more, optional, kept, widths, firstOf);
   }
 

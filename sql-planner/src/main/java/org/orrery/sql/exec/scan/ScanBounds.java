@@ -20,6 +20,7 @@ import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.Branch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 
 /** Turns the bounds of a scan into ranges when execution starts. */
@@ -30,8 +31,37 @@ public final class ScanBounds {
 
   private ScanBounds() {}
 
+  /**
+   * The branches, one of which each row satisfies; none when nothing is known, null for no rows.
+   */
+  static @Nullable List<Branch> oneOf(ScanIndexes.Asked asked, ExpressionCompiler expressions) {
+    if (asked.oneOf().isEmpty()) {
+      return asked.excluded().isEmpty()
+          ? List.of()
+          : around(asked.excluded(), expressions).stream()
+              .map(range -> new Branch(List.of(range), List.of()))
+              .toList();
+    }
+    var branches = new ArrayList<Branch>();
+    for (ScanIndexes.Branch each : asked.oneOf()) {
+      boolean isOn = each.switches().stream().allMatch(test -> isTrue(test, expressions));
+      List<ColumnRange> ranges = isOn ? ranges(each.bounds(), expressions) : null;
+      if (ranges != null && ranges.isEmpty() && each.nullColumns().isEmpty()) {
+        return List.of();
+      }
+      if (ranges != null) {
+        branches.add(new Branch(ranges, each.nullColumns()));
+      }
+    }
+    return branches.isEmpty() ? null : branches;
+  }
+
+  private static boolean isTrue(Expr condition, ExpressionCompiler expressions) {
+    return Long.valueOf(1).equals(ExpressionCompiler.evaluateOnce(expressions.compile(condition)));
+  }
+
   /** The ranges around the values that a column does not have; none when nothing is known. */
-  static List<ColumnRange> around(List<Bound> excluded, ExpressionCompiler expressions) {
+  private static List<ColumnRange> around(List<Bound> excluded, ExpressionCompiler expressions) {
     var values = new TreeSet<Object>(PlainOrder::compare);
     for (Bound bound : excluded) {
       Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
@@ -67,8 +97,7 @@ public final class ScanBounds {
       PhysicalPlan.TableScan scan, ExpressionCompiler expressions) {
     List<Bound> bounds = scan.bounds();
     for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
-      if (!Long.valueOf(1)
-          .equals(ExpressionCompiler.evaluateOnce(expressions.compile(each.unless())))) {
+      if (!isTrue(each.unless(), expressions)) {
         bounds = new ArrayList<>(bounds);
         bounds.addAll(each.bounds());
       }

@@ -103,7 +103,9 @@ public final class TableScanOperator implements Operator {
     ScanSplits.Reads reads = reads(scan, factory.context(), further);
     List<ScanRequest.TermCondition> terms =
         TermConditions.of(scan.indexes().asked().terms(), factory);
-    if (ranges == null || terms == null) {
+    List<ScanRequest.Branch> oneOf =
+        ranges == null ? null : ScanBounds.oneOf(scan.indexes().asked(), factory.expressions());
+    if (ranges == null || terms == null || oneOf == null) {
       return new ScanSplits(null, List.of(), null, reads);
     }
     var columns = new int[scan.columns().size()];
@@ -119,10 +121,8 @@ public final class TableScanOperator implements Operator {
             scan.chunks(),
             terms,
             scan.indexes().asked().nullColumns());
-    if (!scan.indexes().asked().excluded().isEmpty()) {
-      request =
-          request.inOneOf(
-              ScanBounds.around(scan.indexes().asked().excluded(), factory.expressions()));
+    if (!oneOf.isEmpty()) {
+      request = request.inOneOf(oneOf);
     }
     List<Split> splits = new ArrayList<>(factory.context().access().splits(request));
     FirstOf first = scan.indexes().firstOf();

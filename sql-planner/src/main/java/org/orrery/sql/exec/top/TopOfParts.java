@@ -13,7 +13,6 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
-import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -218,11 +217,7 @@ public final class TopOfParts {
   }
 
   private static PhysicalPlan first(PhysicalPlan part, PhysicalPlan.Sort sort, int rows) {
-    return new PhysicalPlan.Limit(
-        new PhysicalPlan.Sort(part, sort.keys()),
-        null,
-        new Expr.Constant((long) rows, BuiltinTypes.INT8),
-        List.of());
+    return Plans.first(new PhysicalPlan.Sort(part, sort.keys()), rows);
   }
 
   /** The first rows of each chunk of a scan; null when there are too many chunks. */

@@ -76,7 +76,8 @@ public final class ConditionBounds {
     }
   }
 
-  private static boolean isFixed(Expr condition) {
+  /** Whether a condition reads neither an outer row nor a subquery. */
+  static boolean isFixed(Expr condition) {
     return !Exprs.has(
         condition, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
   }
@@ -109,9 +110,43 @@ public final class ConditionBounds {
     }
   }
 
+  /** The positions in the schema of the columns that some conjuncts want to be NULL. */
+  public List<Integer> nullColumns(List<Expr> conjuncts) {
+    var found = new ArrayList<Integer>();
+    for (Expr conjunct : conjuncts) {
+      if (conjunct instanceof Expr.IsNull(Expr.Input(int index, SqlType type), boolean isNegated)
+          && !isNegated
+          && index < columns.size()
+          && ScanOrder.isFound(type)) {
+        found.add(columns.get(index));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * A condition that is true for the same rows, without IS TRUE around it, and with a NOT at its
+   * top moved one step in.
+   */
+  static Expr opened(Expr condition) {
+    return switch (condition) {
+      case Expr.IsBoolean(Expr operand, boolean value, boolean isNegated) when !isNegated ->
+          opened(value ? operand : new Expr.Not(operand));
+      case Expr.Not(Expr.Not(Expr operand)) -> opened(operand);
+      case Expr.Not(Expr.And(var operands)) -> new Expr.Or(negated(operands));
+      case Expr.Not(Expr.Or(var operands)) -> new Expr.And(negated(operands));
+      default -> condition;
+    };
+  }
+
+  private static List<Expr> negated(List<Expr> conditions) {
+    return conditions.stream().map(each -> opened(new Expr.Not(each))).toList();
+  }
+
   /** Adds the bounds that a conjunct implies. */
   public void addBounds(Expr conjunct, List<Bound> bounds) {
-    switch (conjunct) {
+    switch (opened(conjunct)) {
+      case Expr.And(List<Expr> operands) -> operands.forEach(each -> addBounds(each, bounds));
       case Expr.Call(FunctionDef function, List<Expr> operands, var _)
           when operands.size() == 2 -> {
         Comparison comparison = context.ordering(function);
@@ -143,7 +178,7 @@ public final class ConditionBounds {
         List<List<Bound>> branches = new ArrayList<>();
         for (Expr operand : operands) {
           List<Bound> ofBranch = new ArrayList<>();
-          Exprs.conjuncts(operand).forEach(each -> addBounds(each, ofBranch));
+          addBounds(operand, ofBranch);
           if (ofBranch.isEmpty()) {
             return;
           }

@@ -88,11 +88,23 @@ public abstract class SeenRows {
         && (row < ownFrom || row >= ownEnd)
         && isCommitted(row)
         && !isDeleted(row)
-        && (ownDeletes.isEmpty() || !isOwnDelete(row));
+        && !isOwnDelete(row);
   }
 
-  /** The jobs that a transaction has taken from a queue mostly lie one behind the other. */
-  private boolean isOwnDelete(int row) {
+  /** Names the rows that the reader's transaction has deleted. */
+  public final StagedDeletes.Mark ownMark() {
+    return ownDeletes.mark();
+  }
+
+  /** Whether the reader's transaction has deleted a row. */
+  public final boolean isOwnDelete(int row) {
+    if (ownDeletes.isEmpty() || row >= rowCount) {
+      return false;
+    }
+    // The jobs that a transaction has taken from a queue mostly lie one behind the other.
+    if (row >= ownFrom && row < ownEnd) {
+      return true;
+    }
     int count = ownDeletes.stretchFrom(name(row), rowCount - row);
     if (count > 0) {
       ownFrom = row;

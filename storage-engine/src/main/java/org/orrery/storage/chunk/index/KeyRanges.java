@@ -12,7 +12,6 @@ import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.segment.BlockPruner;
 
@@ -32,6 +31,7 @@ public record KeyRanges(
     List<BlockPruner> pruners) {
 
   private static final int LIST_WEIGHT = 4;
+  private static final ScanRequest.Branch NO_BRANCH = new ScanRequest.Branch(List.of(), List.of());
 
   /**
    * The ranges that a scan asks of each index, the longest usable prefixes first. Behind the best
@@ -74,14 +74,35 @@ public record KeyRanges(
     return null;
   }
 
-  /** What a range asks of the index that has only its column. */
-  public static KeyRanges of(TableSchema schema, ColumnRange range) {
-    ColumnSchema column = schema.columns().get(range.column());
-    return new KeyRanges(
-        List.of(column.columnId()),
-        List.of(column),
-        List.of(range),
-        List.of(BlockPruner.of(range, column.kind())));
+  /** What each branch of a scan's OR asks of its best index; none unless each branch has one. */
+  public static List<KeyRanges> ofBranches(ScanRequest request) {
+    if (request.lookups().oneOf().isEmpty()) {
+      return List.of();
+    }
+    var all = new ArrayList<KeyRanges>();
+    for (ScanRequest.Branch branch : request.lookups().oneOf()) {
+      KeyRanges best = null;
+      for (List<Integer> index : request.schema().indexes()) {
+        KeyRanges ranges = TermKind.of(index) == null ? of(request, index, branch) : null;
+        if (ranges != null
+            && ranges.asksOneOf(branch)
+            && (best == null || ranges.weight() > best.weight())) {
+          best = ranges;
+        }
+      }
+      if (best == null) {
+        return List.of();
+      }
+      all.add(best);
+    }
+    return all;
+  }
+
+  private boolean asksOneOf(ScanRequest.Branch branch) {
+    return ranges.stream()
+        .anyMatch(
+            range ->
+                branch.ranges().contains(range) || branch.nullColumns().contains(range.column()));
   }
 
   /** What a row of vectors asks of the index by their columns; NULL asks for NULL. */
@@ -116,12 +137,21 @@ public record KeyRanges(
   }
 
   private static @Nullable KeyRanges of(ScanRequest request, List<Integer> index) {
+    return of(request, index, NO_BRANCH);
+  }
+
+  /** What a scan asks of an index for the rows of one branch. */
+  private static @Nullable KeyRanges of(
+      ScanRequest request, List<Integer> index, ScanRequest.Branch branch) {
     var columns = new ArrayList<ColumnSchema>(index.size());
     var ranges = new ArrayList<ColumnRange>(index.size());
     var pruners = new ArrayList<BlockPruner>(index.size());
     for (int i = 0; i < index.size(); i++) {
       int position = request.schema().indexOf(index.get(i));
-      ColumnRange range = position < 0 ? null : rangeOf(request, position);
+      ColumnRange range = rangeOf(branch.ranges(), branch.nullColumns(), position);
+      if (range == null) {
+        range = rangeOf(request.ranges(), request.lookups().nullColumns(), position);
+      }
       if (range == null) {
         break;
       }
@@ -136,16 +166,15 @@ public record KeyRanges(
     return columns.isEmpty() ? null : new KeyRanges(index, columns, ranges, pruners);
   }
 
-  private static @Nullable ColumnRange rangeOf(ScanRequest request, int position) {
-    for (int i = 0; i < request.ranges().size(); i++) {
-      ColumnRange range = request.ranges().get(i);
+  private static @Nullable ColumnRange rangeOf(
+      List<ColumnRange> ranges, List<Integer> nullColumns, int position) {
+    for (int i = 0; i < ranges.size(); i++) {
+      ColumnRange range = ranges.get(i);
       if (range.column() == position && (range.low() != null || range.high() != null)) {
         return range;
       }
     }
-    return request.lookups().nullColumns().contains(position)
-        ? new ColumnRange(position, null, null)
-        : null;
+    return nullColumns.contains(position) ? new ColumnRange(position, null, null) : null;
   }
 
   private static boolean isNull(ColumnRange range) {

@@ -1,8 +1,8 @@
 package org.orrery.storage.chunk.index;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 
@@ -48,9 +48,9 @@ public final class WantedRows {
     return new WantedRows(both, count);
   }
 
-  /** The rows that are in either. */
-  public WantedRows or(WantedRows other) {
-    int[] all = IntStream.concat(Arrays.stream(rows), Arrays.stream(other.rows)).sorted().toArray();
+  /** The rows that are in any of the parts. */
+  public static WantedRows any(List<WantedRows> parts) {
+    int[] all = parts.stream().flatMapToInt(each -> Arrays.stream(each.rows)).sorted().toArray();
     int count = 0;
     for (int row : all) {
       if (count == 0 || all[count - 1] != row) {

@@ -186,16 +186,7 @@ public final class ChunkScan {
       long first = RowIds.sealed(piece.container(), 0);
       WantedRows found = lookup == null ? null : lookup.in(rows, reader, first);
       var source =
-          new SegmentSource(
-              rows,
-              null,
-              first,
-              reader,
-              Long.MAX_VALUE,
-              request.schema(),
-              request.ranges(),
-              hidden,
-              found);
+          new SegmentSource(rows, null, first, reader, Long.MAX_VALUE, request, hidden, found);
       return new ChunkCursor(
           request,
           List.of(source),
@@ -253,8 +244,7 @@ public final class ChunkScan {
         return FoundRowsSource.of(segment, reader, readTimestamp, left);
       }
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
-      return new SegmentSource(
-          segment, reader, readTimestamp, request.schema(), request.ranges(), hidden, found);
+      return new SegmentSource(segment, reader, readTimestamp, request, hidden, found);
     } catch (RuntimeException e) {
       reader.close();
       throw e;

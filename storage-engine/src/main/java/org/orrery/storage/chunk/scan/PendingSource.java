@@ -29,8 +29,7 @@ final class PendingSource extends SegmentSource {
         RowIds.staged(pending.first()),
         reader,
         request.snapshot().readTimestamp(),
-        request.schema(),
-        request.ranges(),
+        request,
         hidden,
         found);
     this.staged = staged;

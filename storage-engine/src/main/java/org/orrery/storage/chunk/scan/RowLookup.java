@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.scan;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.orrery.data.Batch;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
@@ -98,11 +98,7 @@ public final class RowLookup {
   public static @Nullable RowLookup of(ScanRequest request) {
     List<KeyRanges> keys = KeyRanges.of(request);
     List<TermLookup> terms = TermLookup.of(request.schema(), request.lookups().terms());
-    List<ColumnRange> ranges = request.lookups().oneOf();
-    List<KeyRanges> oneOf =
-        ranges.isEmpty()
-            ? List.of()
-            : ranges.stream().map(range -> KeyRanges.of(request.schema(), range)).toList();
+    List<KeyRanges> oneOf = KeyRanges.ofBranches(request);
     KeyRanges unindexed = KeyRanges.ofUnindexedKey(request);
     return keys.isEmpty()
             && unindexed == null
@@ -176,15 +172,15 @@ public final class RowLookup {
   }
 
   private @Nullable WantedRows inOneOf(Function<KeyRanges, @Nullable WantedRows> lookup) {
-    var all = new WantedRows(new int[0], 0);
+    var all = new ArrayList<WantedRows>(oneOf.size());
     for (KeyRanges each : oneOf) {
       WantedRows found = lookup.apply(each);
       if (found == null) {
         return null;
       }
-      all = all.or(found);
+      all.add(found);
     }
-    return all;
+    return WantedRows.any(all);
   }
 
   /** Candidates; {@code areScattered} says that statistics of blocks will seldom find the rows. */
@@ -198,7 +194,7 @@ public final class RowLookup {
     if (isSorted(rows, wanted)) {
       // A hypertable has many rows for each listed series.
       List<Object> listed = isPlain ? wanted.ranges().getLast().anyOf() : null;
-      return wanted.isOneKey() || listed != null
+      return (isPlain ? areScattered : wanted.isOneKey())
           ? SortedLookup.find(rows, reader, wanted, listed == null ? 1 : listed.size())
           : null;
     }

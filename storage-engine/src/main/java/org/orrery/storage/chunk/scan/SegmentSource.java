@@ -11,6 +11,7 @@ import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
@@ -31,7 +32,11 @@ class SegmentSource extends BlockSource {
   private final @Nullable RowVersions versions;
   private final long firstRowId;
   private final long readTimestamp;
-  private final List<Wanted> wanted = new ArrayList<>();
+  private final List<Wanted> wanted;
+
+  /** For each branch of an OR, what it wants. */
+  private final List<List<Wanted>> oneOf = new ArrayList<>(0);
+
   private final long[] candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
   private final SealedRows.Reader reader;
   private int prunedPage = -1;
@@ -44,8 +49,7 @@ class SegmentSource extends BlockSource {
       SegmentView segment,
       SealedRows.Reader reader,
       long readTimestamp,
-      TableSchema schema,
-      List<ColumnRange> ranges,
+      ScanRequest request,
       @Nullable DeletedRows hidden,
       @Nullable WantedRows found) {
     this(
@@ -54,8 +58,7 @@ class SegmentSource extends BlockSource {
         RowIds.sealed(segment.file().container(), 0),
         reader,
         readTimestamp,
-        schema,
-        ranges,
+        request,
         hidden,
         found);
   }
@@ -67,8 +70,7 @@ class SegmentSource extends BlockSource {
       long firstRowId,
       SealedRows.Reader reader,
       long readTimestamp,
-      TableSchema schema,
-      List<ColumnRange> ranges,
+      ScanRequest request,
       @Nullable DeletedRows hidden,
       @Nullable WantedRows found) {
     super(rows.rowCount(), hidden, found);
@@ -76,6 +78,16 @@ class SegmentSource extends BlockSource {
     this.versions = versions;
     this.firstRowId = firstRowId;
     this.readTimestamp = readTimestamp;
+    this.reader = reader;
+    this.wanted = wanted(rows, request.schema(), request.ranges(), List.of());
+    for (ScanRequest.Branch branch : request.lookups().oneOf()) {
+      oneOf.add(wanted(rows, request.schema(), branch.ranges(), branch.nullColumns()));
+    }
+  }
+
+  private static List<Wanted> wanted(
+      SealedRows rows, TableSchema schema, List<ColumnRange> ranges, List<Integer> nullColumns) {
+    var wanted = new ArrayList<Wanted>();
     for (ColumnRange range : ranges) {
       ColumnSchema column = schema.columns().get(range.column());
       if (rows.hasColumn(column.columnId())) {
@@ -84,7 +96,13 @@ class SegmentSource extends BlockSource {
         wanted.add(at, new Wanted(column.columnId(), BlockPruner.of(range, column.kind())));
       }
     }
-    this.reader = reader;
+    for (int position : nullColumns) {
+      ColumnSchema column = schema.columns().get(position);
+      if (rows.hasColumn(column.columnId())) {
+        wanted.add(new Wanted(column.columnId(), BlockPruner.ofNull(column.kind())));
+      }
+    }
+    return wanted;
   }
 
   private static boolean isSortedBy(SealedRows rows, ColumnSchema column) {
@@ -108,7 +126,7 @@ class SegmentSource extends BlockSource {
 
   @Override
   int nextUnpruned(int block) {
-    if (wanted.isEmpty()) {
+    if (wanted.isEmpty() && oneOf.isEmpty()) {
       return block;
     }
     int blocks = blockCount();
@@ -135,7 +153,25 @@ class SegmentSource extends BlockSource {
         rows.prune(each.columnId(), page, each.pruner(), candidates);
       }
     }
+    if (!oneOf.isEmpty() && candidate(0) >= 0) {
+      keepOfBranches(page);
+    }
     prunedPage = page;
+  }
+
+  /** Leaves the candidates that some branch may have rows in. */
+  private void keepOfBranches(int page) {
+    long[] before = candidates.clone();
+    Arrays.fill(candidates, 0);
+    for (List<Wanted> branch : oneOf) {
+      long[] ofBranch = before.clone();
+      for (Wanted each : branch) {
+        rows.prune(each.columnId(), page, each.pruner(), ofBranch);
+      }
+      for (int word = 0; word < candidates.length; word++) {
+        candidates[word] |= ofBranch[word];
+      }
+    }
   }
 
   /** The first candidate of the page from an entry on, or -1. */

@@ -14,8 +14,8 @@ import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.segment.SortColumn;
 
 /**
- * Finds the few rows with a key, or with one of a few, in a segment that is itself sorted by the
- * key's columns.
+ * Finds the few rows with a key, with one of a few, or in a short range of keys, in a segment that
+ * is itself sorted by the key's columns.
  */
 final class SortedLookup {
 

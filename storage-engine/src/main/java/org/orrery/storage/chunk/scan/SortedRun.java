@@ -1,9 +1,11 @@
 package org.orrery.storage.chunk.scan;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.storage.chunk.container.SeenRows;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.IndexPlace;
+import org.orrery.storage.mvcc.StagedDeletes;
 import org.orrery.storage.segment.StoredOrder;
 
 /**
@@ -52,27 +54,37 @@ abstract class SortedRun {
         return true;
       }
       if (unseen % STRETCH_MIN == 0 && seen.isDeleted(rowAt(position))) {
-        passDeleted();
+        passDeleted(null);
+      } else if (unseen % STRETCH_MIN == 0 && seen.isOwnDelete(rowAt(position))) {
+        passDeleted(seen.ownMark());
       }
     }
     return false;
   }
 
-  /** Goes from a deleted entry to the last of the deleted entries that follow it. */
-  private void passDeleted() {
+  /**
+   * Goes from a deleted entry to the last of the deleted entries that follow it.
+   *
+   * @param own the reader's deletes, which then count too
+   */
+  private void passDeleted(StagedDeletes.@Nullable Mark own) {
     DeletedStretches known = stretches();
     int start = position;
-    int passed = Math.min(left, known.length(position + step, step < 0, seen.readTimestamp()));
+    int passed = Math.min(left, known.length(position + step, step < 0, seen.readTimestamp(), own));
     left -= passed;
     position += step * passed;
     int walked = 0;
-    for (; left > 0 && seen.isDeleted(rowAt(position + step)); left--) {
+    for (; left > 0 && isDeleted(rowAt(position + step), own != null); left--) {
       position += step;
       walked++;
     }
     if (walked >= STRETCH_MIN) {
-      known.add(Math.min(start, position), Math.max(start, position), seen.readTimestamp());
+      known.add(Math.min(start, position), Math.max(start, position), seen.readTimestamp(), own);
     }
+  }
+
+  private boolean isDeleted(int row, boolean countsOwn) {
+    return (countsOwn && seen.isOwnDelete(row)) || seen.isDeleted(row);
   }
 
   /** What the readers of these entries have found deleted. */

@@ -1,0 +1,96 @@
+package org.orrery.sql.plan.bounds;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanIndexes.Branch;
+import org.orrery.storage.api.schema.TableSchema;
+
+/**
+ * The branches of an OR such as {@code id < $1 OR id > $2}, each of which names an indexed column.
+ * The planner cannot tell whether they leave few rows. So the scan stays one, and storage looks the
+ * branches up where that pays, and else leaves out the blocks and chunks that no branch wants.
+ */
+public final class Alternatives {
+
+  /** Each branch is computed when a scan starts, and tested against each page of statistics. */
+  private static final int BRANCHES_MAX = 256;
+
+  private Alternatives() {}
+
+  /**
+   * The branches of the first such OR in a scan's filter; none when it has none.
+   *
+   * @param bounds what holds for all wanted rows
+   */
+  public static List<Branch> of(
+      TableScan scan, List<Bound> bounds, @Nullable Expr filter, ConditionBounds derived) {
+    if (filter == null || isOneRow(scan.table(), bounds)) {
+      return List.of();
+    }
+    for (Expr conjunct : Exprs.conjuncts(filter)) {
+      if (ConditionBounds.opened(conjunct) instanceof Expr.Or or
+          && ConditionBounds.isFixed(or)
+          && !Exprs.isVolatile(or)) {
+        List<Branch> branches = of(scan.table(), disjuncts(or), derived);
+        if (!branches.isEmpty()) {
+          return branches;
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private static boolean isOneRow(TableSchema table, List<Bound> bounds) {
+    List<Integer> fixed =
+        bounds.stream()
+            .filter(bound -> bound.comparison() == Comparison.EQUAL)
+            .map(bound -> table.columns().get(bound.column()).columnId())
+            .toList();
+    return table.uniqueKeys().stream().anyMatch(key -> fixed.containsAll(key.columnIds()));
+  }
+
+  private static List<Expr> disjuncts(Expr condition) {
+    Expr opened = ConditionBounds.opened(condition);
+    return opened instanceof Expr.Or(List<Expr> operands)
+        ? operands.stream().flatMap(each -> disjuncts(each).stream()).toList()
+        : List.of(opened);
+  }
+
+  private static List<Branch> of(TableSchema table, List<Expr> disjuncts, ConditionBounds derived) {
+    // An OR that reads the row in one branch only has optional bounds.
+    if (disjuncts.size() > BRANCHES_MAX
+        || disjuncts.stream().filter(each -> !Exprs.isKnownAtStart(each)).count() < 2) {
+      return List.of();
+    }
+    var branches = new ArrayList<Branch>();
+    for (Expr disjunct : disjuncts) {
+      List<Expr> conjuncts = Exprs.conjuncts(disjunct);
+      List<Expr> switches = conjuncts.stream().filter(Exprs::isKnownAtStart).toList();
+      var bounds = new ArrayList<Bound>();
+      derived.addBounds(disjunct, bounds);
+      List<Integer> nulls = derived.nullColumns(conjuncts);
+      if (switches.size() < conjuncts.size()
+          && bounds.stream().noneMatch(bound -> isIndexed(table, bound.column()))
+          && nulls.stream().noneMatch(column -> isIndexed(table, column))) {
+        return List.of();
+      }
+      branches.add(new Branch(switches, bounds, nulls));
+    }
+    return branches;
+  }
+
+  /** Whether a column is in an index, or rows are sorted or cut into chunks by it. */
+  private static boolean isIndexed(TableSchema table, int column) {
+    int id = table.columns().get(column).columnId();
+    TableSchema.Partitioning partitioning = table.partitioning();
+    return table.sortColumnIds().contains(id)
+        || table.indexes().stream().anyMatch(index -> index.contains(id))
+        || (partitioning != null && partitioning.timeColumnId() == id);
+  }
+}
