@@ -28,13 +28,13 @@ RESET timescaledb.hypertable_replication_factor_default;
 SELECT count(*) FROM timescaledb_information.hypertables;
 --> (count int8)
 --> 0
-SELECT create_distributed_hypertable('m', 'time', 'device', chunk_time_interval => interval '1 day');
---> (create_distributed_hypertable record)
---> (1,multi_node,m,t)
-SELECT create_distributed_hypertable('m', 'time', if_not_exists => true, replication_factor => 9);
+SELECT table_name, created FROM create_distributed_hypertable('m', 'time', 'device', chunk_time_interval => interval '1 day');
+--> (table_name name, created bool)
+--> m | t
+SELECT table_name, created FROM create_distributed_hypertable('m', 'time', if_not_exists => true, replication_factor => 9);
 --> NOTICE | TS110 | table "m" is already a hypertable, skipping
---> (create_distributed_hypertable record)
---> (1,multi_node,m,f)
+--> (table_name name, created bool)
+--> m | f
 INSERT INTO m VALUES ('2024-01-01 00:00+00', 1, 1), ('2024-01-02 00:00+00', 2, 2);
 --> 2 rows
 CREATE TABLE plain (time timestamptz NOT NULL);
@@ -133,10 +133,10 @@ REVOKE USAGE ON FOREIGN SERVER local FROM PUBLIC;
 SELECT attach_data_node('dn1', 'm');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.
-SELECT attach_data_node('local', 'm');
+SELECT node_name FROM attach_data_node('local', 'm');
 --> NOTICE | 00000 | hypertable "m" uses all data nodes already
---> (attach_data_node record)
---> (1,1,local)
+--> (node_name name)
+--> local
 SELECT detach_data_node('local', 'm', force => true);
 --> ERROR | TS170 | insufficient number of data nodes for distributed hypertable "m"
 --> detail: It needs 1, and 0 would remain.
