@@ -13,8 +13,6 @@ import java.util.function.BiPredicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -24,6 +22,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
 
 /**
@@ -166,7 +165,7 @@ final class Cubes {
   private static double written(Cube cube, int number) {
     int count = cube.dimensions();
     if (number <= 0 || number > 2 * count) {
-      throw elementError("cube index " + number + " is out of bounds");
+      throw Errors.badSubscript("cube index " + number + " is out of bounds");
     }
     return number <= count ? cube.first(number - 1) : cube.second(number - 1 - count);
   }
@@ -174,7 +173,7 @@ final class Cubes {
   /** The low and the high bound of each dimension count in turn; a negative number negates. */
   private static double bound(Cube cube, int number) {
     if (number == 0) {
-      throw elementError("zero cube index is not defined");
+      throw Errors.badSubscript("zero cube index is not defined");
     }
     int index = number < 0 ? -(number + 1) : number - 1;
     double bound = index % 2 == 0 ? cube.low(index / 2) : cube.high(index / 2);
@@ -197,7 +196,7 @@ final class Cubes {
     ArrayValue first = list(FLOAT8, a[0], row);
     ArrayValue second = list(FLOAT8, a[a.length - 1], row);
     if (first.count() != second.count()) {
-      throw elementError("UR and LL arrays must be of same length");
+      throw Errors.badSubscript("UR and LL arrays must be of same length");
     }
     return Cube.of(
         first.count(),
@@ -212,7 +211,7 @@ final class Cubes {
     for (int i = 0; i < chosen.length; i++) {
       long number = ((LongVector) numbers.elements()).getLong(i);
       if (number <= 0 || number > cube.dimensions()) {
-        throw elementError("Index out of bounds");
+        throw Errors.badSubscript("Index out of bounds");
       }
       chosen[i] = (int) number - 1;
     }
@@ -223,7 +222,7 @@ final class Cubes {
   private static ArrayValue list(SqlType element, Vector arrays, int row) {
     ArrayValue array = ArrayValue.read(element, (BytesVector) arrays, row);
     if (IntStream.range(0, array.count()).anyMatch(array.elements()::isNull)) {
-      throw elementError("cannot work with arrays containing NULLs");
+      throw Errors.badSubscript("cannot work with arrays containing NULLs");
     } else if (array.count() > Cube.DIMENSIONS_MAX) {
       throw Cube.tooLarge("array is too long");
     }
@@ -255,9 +254,5 @@ final class Cubes {
       }
     }
     return new Cube(low, high);
-  }
-
-  private static OrreryException elementError(String message) {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);
   }
 }

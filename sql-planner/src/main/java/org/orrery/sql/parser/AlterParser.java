@@ -171,10 +171,8 @@ final class AlterParser {
     if (cursor.accept(SET)) {
       return new AlterStatement.SetTypeOptions(name, parser.aggregates.definition(), position);
     }
-    var commands = new ArrayList<AlterTableCommand>();
-    do {
-      commands.add(parser.alterTables.command(ObjectKind.TYPE));
-    } while (cursor.accept(','));
+    List<AlterTableCommand> commands =
+        cursor.list(() -> parser.alterTables.command(ObjectKind.TYPE));
     return new AlterStatement.AlterTable(
         ObjectKind.TYPE, name, false, false, List.copyOf(commands), position);
   }

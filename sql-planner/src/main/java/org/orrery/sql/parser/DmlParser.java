@@ -88,13 +88,7 @@ final class DmlParser {
 
   /** (target, …). */
   private List<AssignmentTarget> targets() {
-    cursor.expect('(');
-    var targets = new ArrayList<AssignmentTarget>();
-    do {
-      targets.add(target());
-    } while (cursor.accept(','));
-    cursor.expect(')');
-    return List.copyOf(targets);
+    return cursor.listInParentheses(this::target);
   }
 
   private AssignmentTarget target() {

@@ -2,7 +2,6 @@ package org.orrery.sql.parser;
 
 import static org.orrery.sql.parser.lexer.PgKeyword.*;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.IndexElement;
@@ -23,13 +22,7 @@ final class IndexElementParser {
 
   /** (element, …). */
   List<IndexElement> list() {
-    cursor.expect('(');
-    var elements = new ArrayList<IndexElement>();
-    do {
-      elements.add(element());
-    } while (cursor.accept(','));
-    cursor.expect(')');
-    return List.copyOf(elements);
+    return cursor.listInParentheses(this::element);
   }
 
   /** index_elem: a column, a function call, or an expression in parentheses. */

@@ -131,12 +131,6 @@ final class OperatorClassParser {
   }
 
   private List<TypeName> types() {
-    cursor.expect('(');
-    var types = new ArrayList<TypeName>();
-    do {
-      types.add(parser.types.typeName());
-    } while (cursor.accept(','));
-    cursor.expect(')');
-    return List.copyOf(types);
+    return cursor.listInParentheses(parser.types::typeName);
   }
 }

@@ -126,13 +126,8 @@ final class RuleParser {
   private EventFilter filter() {
     String variable = cursor.colId();
     cursor.expect(IN);
-    cursor.expect('(');
-    var values = new ArrayList<String>();
-    do {
-      values.add(cursor.expectString());
-    } while (cursor.accept(','));
-    cursor.expect(')');
-    return new EventFilter(variable, List.copyOf(values));
+    List<String> values = cursor.listInParentheses(cursor::expectString);
+    return new EventFilter(variable, values);
   }
 
   /** ALTER EVENT TRIGGER, from behind the name. */

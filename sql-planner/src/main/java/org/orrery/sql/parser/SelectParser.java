@@ -2,7 +2,6 @@ package org.orrery.sql.parser;
 
 import static org.orrery.sql.parser.lexer.PgKeyword.*;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -239,11 +238,7 @@ final class SelectParser {
 
   /** target_list. */
   private List<TargetItem> targetList() {
-    var targets = new ArrayList<TargetItem>();
-    do {
-      targets.add(target());
-    } while (cursor.accept(','));
-    return List.copyOf(targets);
+    return cursor.list(this::target);
   }
 
   private TargetItem target() {
@@ -294,11 +289,7 @@ final class SelectParser {
   }
 
   private List<GroupingElement> groupingElements() {
-    var elements = new ArrayList<GroupingElement>();
-    do {
-      elements.add(groupingElement());
-    } while (cursor.accept(','));
-    return List.copyOf(elements);
+    return cursor.list(this::groupingElement);
   }
 
   private GroupingElement groupingElement() {
@@ -340,11 +331,7 @@ final class SelectParser {
   /** ORDER BY list. */
   List<SortItem> orderBy() {
     cursor.expect(ORDER, BY);
-    var items = new ArrayList<SortItem>();
-    do {
-      items.add(sortItem());
-    } while (cursor.accept(','));
-    return List.copyOf(items);
+    return cursor.list(this::sortItem);
   }
 
   private SortItem sortItem() {
@@ -388,11 +375,8 @@ final class SelectParser {
       return null;
     }
     boolean recursive = cursor.accept(RECURSIVE);
-    var ctes = new ArrayList<CommonTableExpression>();
-    do {
-      ctes.add(commonTableExpression());
-    } while (cursor.accept(','));
-    return new WithClause(recursive, List.copyOf(ctes), position);
+    List<CommonTableExpression> ctes = cursor.list(this::commonTableExpression);
+    return new WithClause(recursive, ctes, position);
   }
 
   private CommonTableExpression commonTableExpression() {

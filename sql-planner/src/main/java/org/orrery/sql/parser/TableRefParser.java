@@ -34,11 +34,7 @@ final class TableRefParser {
 
   /** from_list. */
   List<TableRef> tableRefs() {
-    var list = new ArrayList<TableRef>();
-    do {
-      list.add(tableRef());
-    } while (cursor.accept(','));
-    return List.copyOf(list);
+    return cursor.list(this::tableRef);
   }
 
   /** table_ref: an item with the joins that follow. */

@@ -264,22 +264,14 @@ public final class RowStore implements AutoCloseable {
     if (pages.isEmpty()) {
       return 0;
     }
-    long last = bytes(page(pages.size() - 1));
+    long last = Vector.retainedBytes(page(pages.size() - 1));
     if (file != null) {
       return (1 + CACHED_PAGES) * last + (long) PAGE_BYTES * pages.size() + file.retainedBytes();
     }
     while (weighedPages < pages.size() - 1) {
-      weighedBytes += bytes(page(weighedPages++));
+      weighedBytes += Vector.retainedBytes(page(weighedPages++));
     }
     return weighedBytes + last;
-  }
-
-  private static long bytes(Vector[] page) {
-    long bytes = 0;
-    for (Vector vector : page) {
-      bytes += vector.retainedBytes();
-    }
-    return bytes;
   }
 
   /** Goes through the store batch by batch. */

@@ -11,6 +11,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.aggregate.StateAccumulator.State;
+import org.orrery.sql.function.kernel.Errors;
 
 /** {@code array_agg} of arrays of one shape, which gives an array of one more dimension. */
 public final class ArraysState implements State {
@@ -45,17 +46,13 @@ public final class ArraysState implements State {
     var source = (BytesVector) arguments[0];
     ArrayValue array = ArrayValue.read(elementType, source, row);
     if (arrays.isEmpty() && array.dimensions() == 0) {
-      throw mismatch("cannot accumulate empty arrays");
+      throw Errors.badSubscript("cannot accumulate empty arrays");
     }
     if (!arrays.isEmpty() && !Arrays.equals(arrays.getFirst().sizes(), array.sizes())) {
-      throw mismatch("cannot accumulate arrays of different dimensionality");
+      throw Errors.badSubscript("cannot accumulate arrays of different dimensionality");
     }
     arrays.add(array);
     retained += 64 + source.lengths()[row];
-  }
-
-  private static OrreryException mismatch(String message) {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);
   }
 
   @Override

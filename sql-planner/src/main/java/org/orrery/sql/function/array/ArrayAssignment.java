@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -41,10 +39,6 @@ public final class ArrayAssignment {
                               (BytesVector) result))));
 
   private ArrayAssignment() {}
-
-  private static OrreryException wrong(String message) {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);
-  }
 
   private static void store(SqlType element, Vector[] a, int row, BytesVector result) {
     boolean isOneElement = a.length == 3 && !a[0].isNull(row) && !a[2].isNull(row);
@@ -84,7 +78,7 @@ public final class ArrayAssignment {
     for (int i = 0; i < subscripts.length; i++) {
       int place = subscripts[i] - array.lowerBounds()[i];
       if (place < 0 || place >= array.sizes()[i]) {
-        throw wrong("array subscript out of range");
+        throw Errors.badSubscript("array subscript out of range");
       }
       at = at * array.sizes()[i] + place;
     }

@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
@@ -43,10 +41,6 @@ public final class SliceAssignment {
                             (BytesVector) result))));
   }
 
-  private static OrreryException wrong(String message) {
-    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);
-  }
-
   private static void put(
       SqlType element, Vector[] a, int row, List<Boolean> given, BytesVector result) {
     for (int i = 0; i < given.size(); i++) {
@@ -75,7 +69,7 @@ public final class SliceAssignment {
       boolean hasLow = d < written && given.get(2 * d);
       boolean hasHigh = d < written && given.get(2 * d + 1);
       if (array.dimensions() == 0 && !(hasLow && hasHigh)) {
-        throw wrong("array slice subscript must provide both boundaries")
+        throw Errors.badSubscript("array slice subscript must provide both boundaries")
             .withDetail(
                 "When assigning to a slice of an empty array value, slice boundaries must be fully"
                     + " specified.");
@@ -89,7 +83,7 @@ public final class SliceAssignment {
         array.store(result, row);
         return;
       } else if (lows[d] > highs[d]) {
-        throw wrong("upper bound cannot be less than lower bound");
+        throw Errors.badSubscript("upper bound cannot be less than lower bound");
       }
     }
     ArrayValue source = ArrayValue.read(element, (BytesVector) a[1], row);
@@ -109,7 +103,7 @@ public final class SliceAssignment {
       if (array.dimensions() > 0) {
         int end = array.lowerBounds()[d] + array.sizes()[d] - 1;
         if (dimensions > 1 && (lows[d] < array.lowerBounds()[d] || last > end)) {
-          throw wrong("array subscript out of range");
+          throw Errors.badSubscript("array subscript out of range");
         }
         first[d] = Math.min(first[d], array.lowerBounds()[d]);
         last = Math.max(last, end);
@@ -120,7 +114,7 @@ public final class SliceAssignment {
       sizes[d] = last - first[d] + 1;
     }
     if (source.size() < replaced) {
-      throw wrong("source array too small");
+      throw Errors.badSubscript("source array too small");
     }
     var elements = new ArrayList<@Nullable Object>(Collections.nCopies((int) count, null));
     int shift = array.dimensions() == 1 ? array.lowerBounds()[0] - first[0] : 0;

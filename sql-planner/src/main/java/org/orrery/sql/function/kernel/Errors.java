@@ -40,6 +40,11 @@ public final class Errors {
     return (int) value;
   }
 
+  /** {@code 2202E}: the subscripts or dimensions of an array do not fit. */
+  public static OrreryException badSubscript(String message) {
+    return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "%s", message);
+  }
+
   /** {@code 2202E}: an array has another number of dimensions than its use needs. */
   public static OrreryException wrongSubscripts() {
     return OrreryException.of(SqlState.ARRAY_SUBSCRIPT_ERROR, "wrong number of array subscripts");

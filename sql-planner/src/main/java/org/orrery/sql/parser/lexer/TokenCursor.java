@@ -2,6 +2,7 @@ package org.orrery.sql.parser.lexer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -357,13 +358,26 @@ public final class TokenCursor {
     return new QualifiedName(List.copyOf(parts), start);
   }
 
+  /** Reads one or more elements that commas separate. */
+  public <T> List<T> list(Supplier<T> element) {
+    var elements = new ArrayList<T>();
+    do {
+      elements.add(element.get());
+    } while (accept(','));
+    return List.copyOf(elements);
+  }
+
+  /** Reads a {@link #list} and the parentheses around it. */
+  public <T> List<T> listInParentheses(Supplier<T> element) {
+    expect('(');
+    List<T> elements = list(element);
+    expect(')');
+    return elements;
+  }
+
   /** ColId, ColId, …. */
   public List<String> nameList() {
-    var names = new ArrayList<String>();
-    do {
-      names.add(colId());
-    } while (accept(','));
-    return List.copyOf(names);
+    return list(this::colId);
   }
 
   /** (ColId, …), or an empty list when no parenthesis follows. */
@@ -378,11 +392,7 @@ public final class TokenCursor {
 
   /** qualified_name, qualified_name, …. */
   public List<QualifiedName> qualifiedNameList() {
-    var names = new ArrayList<QualifiedName>();
-    do {
-      names.add(qualifiedName());
-    } while (accept(','));
-    return List.copyOf(names);
+    return list(this::qualifiedName);
   }
 
   /** The operator in OPERATOR(schema.op) after the opening word, parentheses included. */
