@@ -20,6 +20,9 @@ final class Feed {
   private static final long WINDOW_ENTRIES = 2048;
   private static final int MESSAGE_BYTES = 128 << 10;
 
+  /** A longer message costs by its bytes, so nothing is saved by gathering more. */
+  private static final int GATHERED_BYTES_MAX = 32 << 10;
+
   /** Makes the messages; only the leadership knows all of their fields. */
   interface Appends {
     RaftMessage of(Stamp stamp, EntryId previous, List<JournalEntry> entries);
@@ -37,6 +40,13 @@ final class Feed {
   private Fitness fitness = Fitness.UNKNOWN;
   private long sentNanos;
   private long heardNanos;
+
+  /** When the node was last sent entries. */
+  private long fedNanos;
+
+  /** When {@link #durableIndex} last grew. */
+  private long reachedNanos;
+
   private boolean hasHungUp;
 
   /** When the latest message was sent that the node has answered. */
@@ -81,6 +91,19 @@ final class Feed {
     return !isProbing && sentIndex == seat.journal().last().index();
   }
 
+  /** Whether the node has entries that another lacks, or had the same entries sooner. */
+  boolean isAheadOf(Feed other) {
+    return !isProbing
+        && (durableIndex > other.durableIndex
+            || (durableIndex == other.durableIndex && reachedNanos < other.reachedNanos));
+  }
+
+  /** Whether the unsent entries are few, and the node has got others a moment ago. */
+  boolean canWait() {
+    return seat.now() - fedNanos < Timing.TICK_NANOS
+        && seat.journal().bytesAfter(sentIndex) < GATHERED_BYTES_MAX;
+  }
+
   /** Sends the entries that the node has not been sent, as far as it may have them. */
   void sendEntries() throws IOException {
     Journal journal = seat.journal();
@@ -94,6 +117,7 @@ final class Feed {
       List<JournalEntry> entries = journal.read(sentIndex, journal.last().index(), MESSAGE_BYTES);
       send(entries);
       sentIndex += entries.size();
+      fedNanos = sentNanos;
     }
   }
 
@@ -126,7 +150,7 @@ final class Feed {
     return hasHungUp || seat.now() - heardNanos > Timing.UNREACHABLE_NANOS;
   }
 
-  void answered(long senderIncarnation, Appended answer) throws IOException {
+  void answered(long senderIncarnation, Appended answer) {
     if (senderIncarnation != incarnation) {
       incarnation = senderIncarnation;
       durableIndex = 0;
@@ -137,6 +161,7 @@ final class Feed {
     confirmedNanos = Math.max(confirmedNanos, answer.stamp().sentNanos());
     fitness = answer.fitness();
     if (answer.outcome() == Outcome.TAKEN) {
+      reachedNanos = answer.index() > durableIndex ? heardNanos : reachedNanos;
       durableIndex = Math.max(durableIndex, answer.index());
       sentIndex = Math.max(sentIndex, durableIndex);
     }
@@ -149,10 +174,7 @@ final class Feed {
       durableIndex = Math.min(durableIndex, answer.index());
     }
     switch (outcome) {
-      case TAKEN -> {
-        isProbing = false;
-        sendEntries();
-      }
+      case TAKEN -> isProbing = false;
       case BEHIND -> {
         goBack(answer.index());
         sendHeartbeat();

@@ -37,6 +37,7 @@ final class Leadership {
   private long awakeNanos;
 
   private long progressNanos;
+  private long heldNanos;
   private long membersChangedNanos;
   private long sharedIndex;
   private boolean isServing;
@@ -104,10 +105,45 @@ final class Leadership {
     }
     var id = new EntryId(seat.term(), journal.last().index() + 1);
     journal.append(new JournalEntry(id, isMembers, body));
-    for (Feed feed : feeds.values()) {
-      feed.sendEntries();
-    }
+    sendEntries();
     return id.index();
+  }
+
+  /**
+   * Sends entries at once to the quickest followers that make a majority, and to the others in
+   * batches. A batch costs a node one message and one sync, as a single entry does. Its answer
+   * shows anew who is quickest.
+   */
+  void sendEntries() throws IOException {
+    boolean isUrgent = successor != null || hasWaited(Timing.PATIENCE_NANOS);
+    for (Feed feed : feeds.values()) {
+      if (!isUrgent && !feed.isSentAll() && feed.canWait() && isSpare(feed)) {
+        heldNanos = seat.now();
+      } else {
+        feed.sendEntries();
+      }
+    }
+  }
+
+  /** Whether this node and the voters that are ahead of a node make a majority. */
+  private boolean isSpare(Feed feed) {
+    int lead = 0;
+    for (Member member : journal.members().all()) {
+      if (member.votes()) {
+        lead += seat.isSelf(member) || feedOf(member).isAheadOf(feed) ? 1 : -1;
+      }
+    }
+    return lead > 0;
+  }
+
+  /** Whether entries were held back a moment ago, so that {@link #sendEntries} is due soon. */
+  boolean holdsBack() {
+    return seat.now() - heldNanos < Timing.TICK_NANOS;
+  }
+
+  /** Whether there are entries to commit, and none was committed for so long. */
+  private boolean hasWaited(long nanos) {
+    return seat.commitIndex() < journal.last().index() && seat.now() - progressNanos > nanos;
   }
 
   void sendHeartbeats() {
@@ -119,6 +155,7 @@ final class Leadership {
     if (feed != null) {
       feed.answered(incarnation, answer);
       commit();
+      sendEntries();
     }
   }
 
@@ -203,9 +240,7 @@ final class Leadership {
     if (now - Math.max(awakeNanos, ofMajority(now, Feed::confirmedNanos)) > Timing.ALONE_NANOS) {
       return "most nodes do not answer";
     }
-    boolean isStuck =
-        seat.commitIndex() < journal.last().index() && now - progressNanos > Timing.STUCK_NANOS;
-    return isStuck ? "most nodes take no changes" : null;
+    return hasWaited(Timing.STUCK_NANOS) ? "most nodes take no changes" : null;
   }
 
   /** One change at a time, and none before an entry of this term is committed. */
@@ -270,12 +305,13 @@ final class Leadership {
   }
 
   /** Prepares to hand over to a node, unless it fails to get all entries soon. */
-  void chooseSuccessor(Feed next, String why) {
+  void chooseSuccessor(Feed next, String why) throws IOException {
     if (successor == null) {
       LOG.info("cluster.hands_over term={} to={}: {}", seat.term(), next.peer().name(), why);
     }
     successor = next;
     successionEndNanos = seat.now() + Timing.FAREWELL_NANOS;
+    sendEntries();
   }
 
   /** The chosen successor, once it has been sent all entries. */

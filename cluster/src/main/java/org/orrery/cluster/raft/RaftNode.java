@@ -83,7 +83,12 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
   private final Set<String> strangers = new HashSet<>();
 
   private long appliedIndex;
+
+  /** Somebody waits until the entries up to this one are acted on. */
+  private long awaitedIndex;
+
   private long idleEndNanos;
+  private long nextTickNanos;
   private volatile boolean isStopped;
   private volatile RaftView view = RaftView.NONE;
 
@@ -147,21 +152,30 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
   private void keepTime(Clock clock) {
     try {
       while (!isStopped) {
-        run(this::tick);
-        clock.sleepUntil(clock.nanos() + Timing.TICK_NANOS);
+        long pauseNanos = ask(0L, this::keepPace);
+        clock.sleepUntil(clock.nanos() + pauseNanos);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private boolean tick() throws IOException {
-    consensus.tick();
-    // A follower acts on entries in batches: nobody waits for it.
-    if (appliedIndex < usableIndex() || seat.now() >= idleEndNanos) {
-      committed.signal();
+  /** Does what is due; returns the time until more may be. */
+  private long keepPace() throws IOException {
+    if (seat.now() >= nextTickNanos) {
+      nextTickNanos = seat.now() + Timing.TICK_NANOS;
+      consensus.tick();
+      // Entries that nobody waits for are acted on in batches.
+      if (appliedIndex < usableIndex() || seat.now() >= idleEndNanos) {
+        committed.signal();
+      }
     }
-    return true;
+    Leadership leadership = consensus.leadership();
+    if (leadership != null) {
+      leadership.sendEntries();
+    }
+    boolean isSoon = leadership != null && leadership.holdsBack();
+    return isSoon ? Timing.PATIENCE_NANOS : nextTickNanos - seat.now();
   }
 
   private void keepSyncing() {
@@ -217,7 +231,8 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
     if (journal.needsSync()) {
       written.signal();
     }
-    if (leadership != null && appliedIndex < usableIndex()) {
+    if (leadership != null
+        && appliedIndex < Math.min(usableIndex(), Math.max(awaitedIndex, leadership.firstIndex()))) {
       committed.signal();
     }
     if (leadership == null || view.term() != seat.term()) {
@@ -351,8 +366,9 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
    * Makes an entry. Entries are in the order of the calls.
    *
    * @param body not empty, and not changed afterwards
-   * @return true once the entry is committed and acted on here; false when the term ends before,
-   *     and the entry may or may not count. Completed under the node's lock.
+   * @return true once the entry is committed and acted on here, which without {@link #hurry} takes
+   *     until the next tick; false when the term ends before, and the entry may or may not count.
+   *     Completed under the node's lock.
    */
   public CompletableFuture<Boolean> propose(long term, byte[] body) {
     return lead(
@@ -362,6 +378,15 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
           var waiter = new Waiter(leadership.append(false, body), new CompletableFuture<>());
           proposals.add(waiter);
           return waiter.done();
+        });
+  }
+
+  /** Has all entries until now acted on as soon as they are committed. */
+  public void hurry() {
+    run(
+        () -> {
+          awaitedIndex = journal.last().index();
+          return true;
         });
   }
 

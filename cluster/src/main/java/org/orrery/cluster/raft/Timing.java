@@ -8,6 +8,12 @@ final class Timing {
   /** How often a node looks at its clock. */
   static final long TICK_NANOS = 25 * MILLI;
 
+  /**
+   * A commit that takes longer is sent to the followers that it was not to need. While a leader
+   * holds entries back, it looks at its clock this often.
+   */
+  static final long PATIENCE_NANOS = 3 * MILLI;
+
   /** A leader sends each follower something at least this often. */
   static final long HEARTBEAT_NANOS = 75 * MILLI;
 

@@ -14,6 +14,9 @@ interface Agreement {
    */
   CompletableFuture<?> propose(Change change);
 
+  /** Says that somebody waits for the proposals until now. Else the files here change in batches. */
+  void hurry();
+
   /**
    * Done when most replicas have all proposed changes for good. The files here may be behind. Fails
    * as a proposal does.

@@ -301,6 +301,11 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     @Override
+    public void hurry() {
+      raft.hurry();
+    }
+
+    @Override
     public CompletableFuture<?> whenDurable() {
       return orDeposed(raft.whenCommitted(term));
     }

@@ -48,7 +48,7 @@ final class ReplicatedFile implements StoredFile {
   @GuardedBy("lock")
   private long length;
 
-  /** Done when all that was proposed is. */
+  /** The latest proposal. It is done after the earlier ones, and fails if one of them has. */
   @GuardedBy("lock")
   private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
@@ -108,22 +108,15 @@ final class ReplicatedFile implements StoredFile {
     }
     if (isNamed) {
       ByteBuffer bytes = ByteBuffer.wrap(gathered, 0, count);
-      CompletableFuture<?> next = files.propose(new Change.Write(path, offset, bytes));
-      proposed = proposed.isDone() ? both(next) : CompletableFuture.allOf(proposed, next);
+      proposed = files.propose(new Change.Write(path, offset, bytes));
     }
     offset += count;
     count = 0;
   }
 
-  /** A change after one that has failed fails too. */
-  @GuardedBy("lock")
-  private CompletableFuture<?> both(CompletableFuture<?> next) {
-    return proposed.isCompletedExceptionally() ? proposed : next;
-  }
-
   /** Has all that was written made everywhere. */
   void settle() throws IOException {
-    ReplicatedFiles.await(proposeAll());
+    files.awaitMade(proposeAll());
   }
 
   private CompletableFuture<?> proposeAll() {
@@ -194,7 +187,7 @@ final class ReplicatedFile implements StoredFile {
   public void close() throws IOException {
     try {
       // Closing promises nothing, and an engine whose term is over must get all its files closed.
-      ReplicatedFiles.await(proposeAll().exceptionally(_ -> null));
+      files.awaitMade(proposeAll().exceptionally(_ -> null));
     } finally {
       lock.lock();
       try {

@@ -31,6 +31,9 @@ final class ReplicatedFiles implements FileStore {
    */
   static final int PIECES_UNDER_WAY_MAX = 8;
 
+  /** A longer write is made at once, because the next may wait for its room. */
+  private static final int BATCHED_BYTES_MAX = 16 << 10;
+
   /** What others of the machine may need until a change is made. */
   private static final long FREE_BYTES_MIN = 32 << 20;
 
@@ -184,7 +187,15 @@ final class ReplicatedFiles implements FileStore {
 
   /** Has a change made everywhere. */
   void agree(Change change) throws IOException {
-    await(agreement.propose(change));
+    awaitMade(agreement.propose(change));
+  }
+
+  /** Waits until a proposed change is made here too. */
+  void awaitMade(CompletableFuture<?> proposed) throws IOException {
+    if (!proposed.isDone()) {
+      agreement.hurry();
+    }
+    await(proposed);
   }
 
   /** As {@link Agreement#whenDurable}. */
@@ -206,6 +217,9 @@ final class ReplicatedFiles implements FileStore {
     } catch (RuntimeException e) {
       release(bytes, isPiece);
       throw e;
+    }
+    if (bytes > BATCHED_BYTES_MAX) {
+      agreement.hurry();
     }
     return proposed.whenComplete((_, _) -> release(bytes, isPiece));
   }

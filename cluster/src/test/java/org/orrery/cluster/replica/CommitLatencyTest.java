@@ -35,6 +35,12 @@ class CommitLatencyTest {
   private static final class SlowAgreement implements UndisputedAgreement {
     private final BlockingQueue<CompletableFuture<Boolean>> awaited = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> durable = new CompletableFuture<>();
+    private boolean isHurried;
+
+    @Override
+    public void hurry() {
+      isHurried = true;
+    }
 
     @Override
     public CompletableFuture<?> propose(Change change) {
@@ -89,6 +95,37 @@ class CommitLatencyTest {
     log.sync();
 
     assertThat(agreement.awaited).singleElement().matches(made -> !made.isDone());
+    assertThat(agreement.isHurried).isFalse();
+  }
+
+  @Test
+  void aReaderHurriesTheWritesThatItWaitsFor() throws IOException {
+    disk.open(LOG, FileStore.Mode.CREATE).close();
+    var agreement =
+        new UndisputedAgreement() {
+          private final CompletableFuture<Boolean> made = new CompletableFuture<>();
+
+          @Override
+          public CompletableFuture<?> propose(Change change) {
+            return made;
+          }
+
+          @Override
+          public void hurry() {
+            made.complete(true);
+          }
+
+          @Override
+          public CompletableFuture<?> whenDurable() {
+            return made;
+          }
+        };
+    StoredFile log = new ReplicatedFiles(disk, agreement).open(LOG, FileStore.Mode.WRITE);
+    log.write(0, ByteBuffer.allocate(100));
+
+    int _ = log.read(0, ByteBuffer.allocate(100));
+
+    assertThat(agreement.made).isDone();
   }
 
   @Test

@@ -5,6 +5,9 @@ import java.nio.file.Path;
 /** The other replicas for a test: they never elect another leader, and never lack room. */
 interface UndisputedAgreement extends Agreement {
   @Override
+  default void hurry() {}
+
+  @Override
   default void requireLeading() {}
 
   @Override
