@@ -77,6 +77,10 @@ final class Feed {
     return confirmedNanos;
   }
 
+  long heardNanos() {
+    return heardNanos;
+  }
+
   Fitness fitness() {
     return fitness;
   }

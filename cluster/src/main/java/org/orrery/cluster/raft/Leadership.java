@@ -237,7 +237,8 @@ final class Leadership {
   /** Why this node cannot lead any longer; null while it can. */
   @Nullable String reasonToEnd() {
     long now = seat.now();
-    if (now - Math.max(awakeNanos, ofMajority(now, Feed::confirmedNanos)) > Timing.ALONE_NANOS) {
+    // Not the lease's moment: a busy node answers all the time, but to old messages.
+    if (now - Math.max(awakeNanos, ofMajority(now, Feed::heardNanos)) > Timing.ALONE_NANOS) {
       return "most nodes do not answer";
     }
     return hasWaited(Timing.STUCK_NANOS) ? "most nodes take no changes" : null;

@@ -232,7 +232,8 @@ public final class RaftNode implements Transport.Receiver, AutoCloseable {
       written.signal();
     }
     if (leadership != null
-        && appliedIndex < Math.min(usableIndex(), Math.max(awaitedIndex, leadership.firstIndex()))) {
+        && appliedIndex
+            < Math.min(usableIndex(), Math.max(awaitedIndex, leadership.firstIndex()))) {
       committed.signal();
     }
     if (leadership == null || view.term() != seat.term()) {

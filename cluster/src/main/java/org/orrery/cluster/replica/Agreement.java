@@ -14,7 +14,9 @@ interface Agreement {
    */
   CompletableFuture<?> propose(Change change);
 
-  /** Says that somebody waits for the proposals until now. Else the files here change in batches. */
+  /**
+   * Says that somebody waits for the proposals until now. Else the files here change in batches.
+   */
   void hurry();
 
   /**

@@ -17,7 +17,7 @@ import org.orrery.cluster.raft.RaftMessage.Append;
 import org.orrery.cluster.raft.RaftMessage.Appended;
 import org.orrery.cluster.raft.RaftMessage.Outcome;
 
-/** Which followers a leader sends an entry at once. */
+/** Which followers a leader sends an entry at once, and when it gives up. */
 class LeadershipTest {
 
   private static final long INCARNATION = 7;
@@ -137,6 +137,21 @@ class LeadershipTest {
     answer(leader, "c", "b");
     clock.advance(Timing.TICK_NANOS);
     assertThat(append(leader, 100)).containsExactly("b", "c");
+  }
+
+  @Test
+  void lateAnswersKeepALeaderButRenewNoLease() throws IOException {
+    Leadership leader = lead("c", "b");
+    assertThat(append(leader, 64 << 10)).containsExactly("b", "c");
+    long confirmedNanos = leader.confirmedNanos();
+
+    clock.advance(Timing.ALONE_NANOS);
+    answer(leader, "c");
+
+    assertThat(leader.reasonToEnd()).isNull();
+    assertThat(leader.confirmedNanos() - confirmedNanos).isLessThan(Timing.LEASE_NANOS);
+    clock.advance(Timing.ALONE_NANOS + 1);
+    assertThat(leader.reasonToEnd()).isEqualTo("most nodes do not answer");
   }
 
   @Test
