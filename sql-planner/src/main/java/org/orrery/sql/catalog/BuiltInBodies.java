@@ -1,6 +1,9 @@
 package org.orrery.sql.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
@@ -17,6 +20,16 @@ import org.orrery.sql.function.scalar.RangeFunctions;
  * The body of a function in LANGUAGE internal or c: the built-in function that its source names.
  */
 public final class BuiltInBodies {
+  /** How the symbols of window functions begin. */
+  static final String WINDOW = "window_";
+
+  /** The symbols that are not their functions' names, by OID. */
+  private static final Map<Integer, String> SYMBOLS = new TreeMap<>();
+
+  static {
+    Resources.rows("proc_symbol.tsv").forEach(row -> SYMBOLS.put(Integer.valueOf(row[0]), row[1]));
+  }
+
   private BuiltInBodies() {}
 
   /**
@@ -27,8 +40,7 @@ public final class BuiltInBodies {
    */
   public static @Nullable FunctionDef find(FunctionRegistry functions, RoutineEntry routine) {
     boolean isOfExtension = routine.language().equals(RoutineEntry.C);
-    String name = isOfExtension ? sqlName(routine.source()) : routine.source();
-    for (FunctionDef function : functions.functions(name)) {
+    for (FunctionDef function : named(functions, routine)) {
       List<SqlType> declared = function.argumentTypes();
       List<SqlType> own = routine.inputTypes();
       boolean fits =
@@ -36,8 +48,10 @@ public final class BuiltInBodies {
                   ? AvailableExtension.ofBuiltIn(function.oid()) != null
                   : function.schema().equals("pg_catalog"))
               && Oids.isBuiltIn(function.oid())
-              && (function.implementation() instanceof Implementation.Scalar
-                  || function.returnsSet())
+              && (routine.isWindow()
+                  ? function.kind() == 'w'
+                  : function.implementation() instanceof Implementation.Scalar
+                      || function.returnsSet())
               && function.returnsSet() == routine.returnsSet()
               && (declared.size() == own.size() || omitsModifier(own, declared))
               && isAlike(routine.returnType(), function.returnType())
@@ -55,9 +69,27 @@ public final class BuiltInBodies {
         && declared.equals(List.of(BuiltinTypes.CSTRING, BuiltinTypes.OID, BuiltinTypes.INT4));
   }
 
-  /** The name in SQL of a symbol in an extension's library; most are the same. */
-  private static String sqlName(String symbol) {
-    return symbol.equals("unaccent_dict") ? "unaccent" : symbol.replaceFirst("^pg_", "");
+  /** The functions that a routine's source may mean, by their symbol or by their name in SQL. */
+  public static List<FunctionDef> named(FunctionRegistry functions, RoutineEntry routine) {
+    String symbol = routine.source();
+    if (routine.language().equals(RoutineEntry.C)) {
+      return functions.functions(
+          symbol.equals("unaccent_dict") ? "unaccent" : symbol.replaceFirst("^pg_", ""));
+    }
+    var named = new ArrayList<>(functions.functions(symbol));
+    SYMBOLS.forEach(
+        (oid, each) -> {
+          FunctionDef function = each.equals(symbol) ? functions.function(oid) : null;
+          if (function != null) {
+            named.add(function);
+          }
+        });
+    return named;
+  }
+
+  /** {@code pg_proc.prosrc} of a built-in function. */
+  public static String symbol(int oid, String name) {
+    return SYMBOLS.getOrDefault(oid, name);
   }
 
   /**

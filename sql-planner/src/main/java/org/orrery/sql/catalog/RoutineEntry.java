@@ -135,7 +135,7 @@ public record RoutineEntry(
 
   /** {@code pg_proc.prokind}. */
   public char kind() {
-    return aggregate != null ? 'a' : isProcedure ? 'p' : 'f';
+    return aggregate != null ? 'a' : isProcedure ? 'p' : isWindow() ? 'w' : 'f';
   }
 
   /** A copy with other objects for its types. */
@@ -228,6 +228,11 @@ public record RoutineEntry(
     return language.equals(INTERNAL)
         && source.contains("range_constructor")
         && returnType.isDefined();
+  }
+
+  /** Whether it is another name for a built-in window function. */
+  public boolean isWindow() {
+    return language.equals(INTERNAL) && source.startsWith(BuiltInBodies.WINDOW);
   }
 
   /** Whether event triggers alone call it. */

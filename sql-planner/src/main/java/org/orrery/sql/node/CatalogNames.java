@@ -193,7 +193,7 @@ final class CatalogNames implements ObjectNames {
       return procedureOid(catalog, name);
     }
     if (regType == BuiltinTypes.REGOPER || regType == BuiltinTypes.REGOPERATOR) {
-      return operatorOid(catalog, name);
+      return operatorOid(catalog, name, regType == BuiltinTypes.REGOPERATOR);
     }
     List<String> parts = split(name);
     if (parts.size() > 1
@@ -297,52 +297,60 @@ final class CatalogNames implements ObjectNames {
   }
 
   /** An operator by symbol, and by types where they are said: {@code +(integer,integer)}. */
-  private long operatorOid(Catalog catalog, String written) {
-    int open = written.indexOf('(');
-    String name = (open < 0 ? written : written.substring(0, open)).trim();
-    int dot = name.lastIndexOf('.');
-    String schema = dot < 0 ? null : split(name.substring(0, dot)).getLast();
+  private long operatorOid(Catalog catalog, String written, boolean hasTypes) {
+    List<String> listed = hasTypes ? listed(written) : null;
+    List<String> parts = split(hasTypes ? written.substring(0, written.indexOf('(')) : written);
+    requireSchemaOf(catalog, parts);
     List<@Nullable SqlType> types = null;
-    if (open >= 0) {
+    if (listed != null) {
       types = new ArrayList<>();
-      for (String type : arguments(written.substring(open + 1, written.lastIndexOf(')')))) {
+      for (String type : listed) {
         types.add(
             type.trim().equalsIgnoreCase("none")
                 ? null
-                : catalog.type((int) typeOid(catalog, type)));
+                : catalog.type(existingType(catalog, type)));
       }
       if (types.size() != 2) {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_PARAMETER,
-            types.size() < 2 ? "missing argument" : "too many arguments");
+        throw types.size() == 1
+            ? OrreryException.of(SqlState.UNDEFINED_PARAMETER, "missing argument")
+                .withHint("Use NONE to denote the missing argument of a unary operator.")
+            : OrreryException.of(SqlState.TOO_MANY_ARGUMENTS, "too many arguments")
+                .withHint("Provide two argument types for operator.");
       }
     }
-    OperatorDef found =
-        new OperatorText(catalog, paths.get()).find(schema, name.substring(dot + 1), types);
+    String schema = parts.size() == 1 ? null : parts.get(parts.size() - 2);
+    OperatorDef found = new OperatorText(catalog, paths.get()).find(schema, parts.getLast(), types);
     return found == null ? 0 : Integer.toUnsignedLong(found.oid());
   }
 
-  /** A function by name and argument types: {@code name(type, …)}. */
-  private long procedureOid(Catalog catalog, String signature) {
+  /** The names of the types in {@code name(type, …)}. */
+  private static List<String> listed(String signature) {
     int open = signature.indexOf('(');
-    String trimmed = signature.trim();
-    if (open < 0 || !trimmed.endsWith(")")) {
+    if (open < 0 || !signature.trim().endsWith(")")) {
       throw OrreryException.of(
           SqlState.INVALID_TEXT_REPRESENTATION,
           open < 0 ? "expected a left parenthesis" : "expected a right parenthesis");
     }
-    List<String> parts = split(signature.substring(0, open));
-    requireSchemaOf(catalog, parts);
-    String listed = signature.substring(open + 1, signature.lastIndexOf(')'));
-    var types = new ArrayList<Integer>();
-    for (String type : arguments(listed)) {
-      long oid = oidOf(BuiltinTypes.REGTYPE, type);
-      if (oid == 0) {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_OBJECT, "type \"%s\" does not exist", type.trim());
-      }
-      types.add((int) oid);
+    return arguments(signature.substring(open + 1, signature.lastIndexOf(')')));
+  }
+
+  private int existingType(Catalog catalog, String name) {
+    long oid = typeOid(catalog, name);
+    if (oid == 0) {
+      throw OrreryException.of(
+          SqlState.UNDEFINED_OBJECT,
+          "type \"%s\" does not exist",
+          String.join(".", parsed(name).names()));
     }
+    return (int) oid;
+  }
+
+  /** A function by name and argument types: {@code name(type, …)}. */
+  private long procedureOid(Catalog catalog, String signature) {
+    List<String> listed = listed(signature);
+    List<String> parts = split(signature.substring(0, signature.indexOf('(')));
+    requireSchemaOf(catalog, parts);
+    List<Integer> types = listed.stream().map(type -> existingType(catalog, type)).toList();
     for (FunctionDef function : named(catalog, parts)) {
       if (catalog.signature(function).stream().map(SqlType::oid).toList().equals(types)) {
         return Integer.toUnsignedLong(function.oid());
@@ -367,6 +375,9 @@ final class CatalogNames implements ObjectNames {
           start = i + 1;
         }
       }
+    }
+    if (isQuoted || depth != 0) {
+      throw OrreryException.of(SqlState.INVALID_TEXT_REPRESENTATION, "improper type name");
     }
     if (!listed.isBlank()) {
       types.add(listed.substring(start));

@@ -18,6 +18,7 @@ import org.orrery.sql.parser.ast.Expression.Row;
 import org.orrery.sql.parser.ast.Expression.StringLiteral;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TypeName;
 import org.orrery.sql.parser.ast.UtilityStatement.ResetVariable;
@@ -270,27 +271,23 @@ final class RoutineParser {
       return null;
     }
     cursor.expect(ATOMIC);
+    Expression returned = null;
     var statements = new ArrayList<Statement>();
     while (!cursor.accept(END)) {
       if (cursor.accept(';')) {
         continue;
       }
-      if (cursor.accept(RETURN)) {
-        return returning(statements);
+      if (returned != null) {
+        // A RETURN that is not the last statement does not end the routine.
+        statements.add(SelectStatement.of(returned));
       }
-      statements.add(parser.statement());
+      returned = cursor.accept(RETURN) ? parser.expressions.expression() : null;
+      if (returned == null) {
+        statements.add(parser.statement());
+      }
       cursor.expect(';');
     }
-    return new FunctionBody(null, List.copyOf(statements), "");
-  }
-
-  private FunctionBody returning(List<Statement> before) {
-    Expression value = parser.expressions.expression();
-    cursor.expect(';');
-    while (!cursor.accept(END)) {
-      cursor.expect(';');
-    }
-    return new FunctionBody(value, List.copyOf(before), "");
+    return new FunctionBody(returned, List.copyOf(statements), "");
   }
 
   // ---- triggers

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.BuiltInBodies;
@@ -86,10 +87,10 @@ public final class RoutineFunctions {
               ? function
               : null;
       return new Implementation.Aggregate(
-          new RoutineAggregate(routine, routine.aggregate(), runs, 0));
+          new RoutineAggregate(routine, routine.aggregate(), runs, 0, null));
     }
     if (routine.isProcedure()) {
-      return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0));
+      return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0, null));
     }
     if (routine.isTrigger() || routine.isEventTrigger()) {
       return new Implementation.Scalar(
@@ -100,8 +101,8 @@ public final class RoutineFunctions {
           });
     }
     return routine.returnsSet()
-        ? new Implementation.SetReturning(new Rows(routine, null, 0))
-        : new Implementation.Scalar(new Kernel(routine, List.of(), null, 0));
+        ? new Implementation.SetReturning(new Rows(routine, null, 0, null))
+        : new Implementation.Scalar(new Kernel(routine, List.of(), null, 0, null));
   }
 
   /**
@@ -127,11 +128,67 @@ public final class RoutineFunctions {
   /** The routine behind a function, or null. */
   public static @Nullable RoutineEntry routineOf(FunctionDef function) {
     return switch (function.implementation()) {
-      case Implementation.Procedure(Kernel(var routine, var _, var _, var _)) -> routine;
-      case Implementation.Scalar(Kernel(var routine, var _, var _, var _)) -> routine;
-      case Implementation.SetReturning(Rows(var routine, var _, var _)) -> routine;
+      case Implementation.Procedure(Kernel kernel) -> kernel.routine();
+      case Implementation.Scalar(Kernel kernel) -> kernel.routine();
+      case Implementation.SetReturning(Rows rows) -> rows.routine();
       default -> null;
     };
+  }
+
+  /**
+   * A user's routine for a call whose polymorphic arguments are of a domain. Plans know no domains,
+   * so the function itself carries it. Any other function is returned as it is.
+   */
+  public static FunctionDef forDomain(FunctionDef function, SqlType domain) {
+    Implementation made =
+        switch (function.implementation()) {
+          case Implementation.Procedure(Kernel kernel) ->
+              new Implementation.Procedure(kernel.over(domain));
+          case Implementation.Scalar(Kernel kernel) ->
+              new Implementation.Scalar(kernel.over(domain));
+          case Implementation.SetReturning(Rows rows) ->
+              new Implementation.SetReturning(
+                  new Rows(rows.routine(), rows.columns(), rows.collationOid(), domain));
+          case Implementation.Aggregate(RoutineAggregate own) when own.builtIn() == null ->
+              new Implementation.Aggregate(own.over(domain));
+          default -> null;
+        };
+    // The name keeps rules from taking calls for different domains for the same call.
+    return made == null
+        ? function
+        : function.variant(function.name() + "_of_" + domain.oid(), made);
+  }
+
+  /** Whether {@link #forDomain} has made a function that has a body. */
+  public static boolean isForDomain(FunctionDef function) {
+    return switch (function.implementation()) {
+      case Implementation.Scalar(Kernel kernel) -> kernel.domain() != null;
+      case Implementation.SetReturning(Rows rows) -> rows.domain() != null;
+      default -> false;
+    };
+  }
+
+  /** The types of a procedure's arguments as its body sees them. */
+  static List<SqlType> argumentTypes(FunctionDef procedure, List<SqlType> types) {
+    return procedure.implementation() instanceof Implementation.Procedure(Kernel kernel)
+        ? withDomain(kernel.routine(), types, kernel.domain())
+        : types;
+  }
+
+  /** The types of a call's arguments, with a domain for the polymorphic ones that can be of it. */
+  static List<SqlType> withDomain(
+      RoutineEntry routine, List<SqlType> types, @Nullable SqlType domain) {
+    if (domain == null) {
+      return types;
+    }
+    var seen = new ArrayList<>(types);
+    for (int i = 0; i < Math.min(seen.size(), routine.arguments().size()); i++) {
+      SqlType own = PolymorphicTypes.ofElement(routine.arguments().get(i).type(), domain);
+      if (own != null && own.base() == types.get(i)) {
+        seen.set(i, own);
+      }
+    }
+    return seen;
   }
 
   /** The expression of a routine in SQL that is a SELECT of one and nothing else, or null. */
@@ -176,12 +233,17 @@ public final class RoutineFunctions {
       RoutineEntry routine,
       List<SqlType> argumentTypes,
       @Nullable List<SqlType.Attribute> columns,
-      int collationOid)
+      int collationOid,
+      @Nullable SqlType domain)
       implements ScalarKernel, InheritsCollation {
+
+    Kernel over(SqlType newDomain) {
+      return new Kernel(routine, argumentTypes, columns, collationOid, newDomain);
+    }
 
     @Override
     public Implementation under(int oid) {
-      return new Implementation.Scalar(new Kernel(routine, argumentTypes, columns, oid));
+      return new Implementation.Scalar(new Kernel(routine, argumentTypes, columns, oid, domain));
     }
 
     @Override
@@ -191,12 +253,13 @@ public final class RoutineFunctions {
 
     @Override
     public ScalarKernel forTypes(List<SqlType> newArgumentTypes, SqlType newResultType) {
-      return new Kernel(routine, newArgumentTypes, columns, collationOid);
+      return new Kernel(
+          routine, withDomain(routine, newArgumentTypes, domain), columns, collationOid, domain);
     }
 
     @Override
     public ScalarKernel forRow(List<SqlType.Attribute> listed) {
-      return new Kernel(routine, argumentTypes, listed, collationOid);
+      return new Kernel(routine, argumentTypes, listed, collationOid, domain);
     }
 
     @Override
@@ -234,31 +297,36 @@ public final class RoutineFunctions {
 
   /** A function of many rows. */
   private record Rows(
-      RoutineEntry routine, @Nullable List<SqlType.Attribute> columns, int collationOid)
+      RoutineEntry routine,
+      @Nullable List<SqlType.Attribute> columns,
+      int collationOid,
+      @Nullable SqlType domain)
       implements SetFunction, InheritsCollation {
     @Override
     public Implementation under(int oid) {
-      return new Implementation.SetReturning(new RoutineFunctions.Rows(routine, columns, oid));
+      return new Implementation.SetReturning(
+          new RoutineFunctions.Rows(routine, columns, oid, domain));
     }
 
     @Override
     public SetFunction forRow(List<SqlType.Attribute> listed) {
-      return new RoutineFunctions.Rows(routine, listed, collationOid);
+      return new RoutineFunctions.Rows(routine, listed, collationOid, domain);
     }
 
     @Override
     public SetFunction.Rows call(
         EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
       SessionAccess session = SessionAccess.of(context);
+      List<SqlType> types = withDomain(routine, List.of(argumentTypes), domain);
       RowStore.Reader rows =
           Routines.of(session)
               .rows(
                   new RoutineCall(
                       session,
                       routine,
-                      List.of(argumentTypes),
+                      types,
                       collationOid,
-                      result(routine, List.of(argumentTypes), columns),
+                      result(routine, types, columns),
                       arguments,
                       snapshot(routine, context),
                       true))

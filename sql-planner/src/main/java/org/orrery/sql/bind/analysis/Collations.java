@@ -38,6 +38,9 @@ import org.orrery.sql.parser.ast.Expression;
  */
 public final class Collations {
 
+  /** {@code lower(text)}. */
+  private static final int LOWER_OID = 870;
+
   private final Analysis analysis;
 
   /** By the identity of a {@link RexNode}, or of a {@link Bound} that has no type yet. */
@@ -329,12 +332,12 @@ public final class Collations {
         .function();
   }
 
-  /** Whether the bytes of texts cannot answer a comparison. {@code citext} has its own rules. */
+  /** Whether bytes cannot answer a comparison. No collation changes which citexts are equal. */
   private static boolean needsKeys(DerivedCollation derived, SqlKind comparison, RexNode value) {
     Collation collation = derived.collation();
     boolean isEquality = comparison == SqlKind.EQUALS || comparison == SqlKind.NOT_EQUALS;
     return isCollatable(value)
-        && typeOf(value).base() != BuiltinTypes.CITEXT
+        && !(isEquality && typeOf(value).base() == BuiltinTypes.CITEXT)
         && (collation == null
             || !(isEquality ? collation.isDeterministic() : collation.isBytewise()));
   }
@@ -344,8 +347,16 @@ public final class Collations {
   }
 
   private RexNode key(RexNode value, DerivedCollation derived) {
+    RexNode text = typeOf(value) == BuiltinTypes.CITEXT ? inLowerCase(value) : value;
     return analysis.fold(
-        analysis.call(variant(SortKeys.FUNCTION, derived), BuiltinTypes.BYTEA, List.of(value)));
+        analysis.call(variant(SortKeys.FUNCTION, derived), BuiltinTypes.BYTEA, List.of(text)));
+  }
+
+  /** A citext is folded under the default collation, whatever collation orders it. */
+  private RexNode inLowerCase(RexNode value) {
+    FunctionDef lower = Objects.requireNonNull(analysis.functions.function(LOWER_OID));
+    return analysis.call(
+        lower, BuiltinTypes.TEXT, List.of(plain(analysis.relabel(value, BuiltinTypes.TEXT))));
   }
 
   /** What stands for a value in a comparison: the value itself, or its sort key. */

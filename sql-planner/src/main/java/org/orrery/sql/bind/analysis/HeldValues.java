@@ -32,7 +32,8 @@ public final class HeldValues {
   /** Holds an operand that may have no type yet. */
   public Bound hold(Bound operand) {
     return operand instanceof Bound.Value value
-        ? new Bound.Value(hold(value.rex()), value.type(), value.typmod(), value.position())
+        ? new Bound.Value(
+            hold(value.rex()), value.type(), value.typmod(), value.position(), value.declared())
         : operand;
   }
 

@@ -39,7 +39,7 @@ public final class Inlining {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     boolean isCandidate =
         routine != null
-            && isPlain(routine)
+            && isPlain(function, routine)
             && type != BuiltinTypes.RECORD
             && type != BuiltinTypes.VOID
             && clause.allowsSubqueries();
@@ -85,7 +85,7 @@ public final class Inlining {
       Analysis analysis, FunctionDef function, List<RexNode> given) {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     if (routine == null
-        || !isPlain(routine)
+        || !isPlain(function, routine)
         || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
@@ -127,8 +127,9 @@ public final class Inlining {
   }
 
   /** Whether a call of a routine does nothing but run its body in SQL. */
-  private static boolean isPlain(RoutineEntry routine) {
+  private static boolean isPlain(FunctionDef function, RoutineEntry routine) {
     return routine.language().equals(RoutineEntry.SQL)
+        && !RoutineFunctions.isForDomain(function)
         && !routine.isProcedure()
         && !routine.isStrict()
         && !routine.isSecurityDefiner()

@@ -241,14 +241,17 @@ public final class OperatorResolver {
    * The operator of two values: a user's for exactly their domains, else the operator of their base
    * types.
    */
-  private Match select(OperatorName name, @Nullable Bound left, Bound right, int position) {
+  public Match select(OperatorName name, @Nullable Bound left, Bound right, int position) {
     SqlType leftDomain = left == null ? null : left.declared();
+    // An operand without a type is first taken for one of the other operand's type.
+    SqlType exactLeft = left != null && left.isUnknown() ? right.declared() : leftDomain;
+    SqlType exactRight = leftDomain != null && right.isUnknown() ? leftDomain : right.declared();
     boolean isOwn =
-        ((leftDomain != null && leftDomain.isConstrained()) || right.declared().isConstrained())
+        ((exactLeft != null && exactLeft.isConstrained()) || exactRight.isConstrained())
             && defined(name.symbol()).stream()
-                .anyMatch(each -> each.left() == leftDomain && each.right() == right.declared());
+                .anyMatch(each -> each.left() == exactLeft && each.right() == exactRight);
     if (isOwn) {
-      return resolve(name, leftDomain, right.declared(), position);
+      return resolve(name, exactLeft, exactRight, position);
     }
     try {
       return resolve(name, left == null ? null : left.type(), right.type(), position);
@@ -266,7 +269,7 @@ public final class OperatorResolver {
     List<RexNode> operands = operands(match, left, right);
     List<Bound> given = left == null ? List.of(right) : List.of(left, right);
     List<SqlType> inputs = types(match.operator());
-    FunctionDef function = match.operator().function();
+    FunctionDef function = DomainRules.ofCall(match.operator().function(), inputs, given);
     RexNode inlined =
         match.operator().isUsers()
             ? Inlining.inline(analysis, clause, function, match.result(), operands)

@@ -152,8 +152,7 @@ final class ComparisonBinder {
     if (isNullLiteral(left) && !(right instanceof Bound.Parameter)) {
       return isNull(test, analysis.coercion.value(right).rex());
     }
-    OperatorResolver.Match match =
-        binder.operators.resolve(EQUAL, left.type(), right.type(), position);
+    OperatorResolver.Match match = binder.operators.select(EQUAL, left, right, position);
     return analysis.form(
         new PgForm.IsDistinct(match.operator().function(), negated),
         BuiltinTypes.BOOL,

@@ -101,8 +101,7 @@ final class ConditionalBinder {
     Bound left = held.hold(binder.bind(nullIf.left()));
     Bound right = binder.bind(nullIf.right());
     OperatorResolver.Match match =
-        binder.operators.resolve(
-            OperatorName.of("="), left.type(), right.type(), nullIf.position());
+        binder.operators.select(OperatorName.of("="), left, right, nullIf.position());
     List<RexNode> operands = binder.operators.operands(match, left, right);
     RexNode value = operands.getFirst();
     SqlType type = PgRelType.typeOf(value.getType());

@@ -99,6 +99,10 @@ public final class RoutineCommands {
             body(create.body()),
             null);
     RoutineEntry routine = options.appliedTo(plain, session);
+    if (options.isWindow() != routine.isWindow()) {
+      throw OrreryException.notSupported(
+          "WINDOW is supported for other names of built-in window functions, which need it");
+    }
     if (existing != null) {
       checkReplaces(create.orReplace(), existing, routine);
     }
@@ -138,7 +142,7 @@ public final class RoutineCommands {
       // SQL has no value to call it with; a type may name it as its receive function.
       return;
     }
-    if (functions.functions(routine.source()).isEmpty()) {
+    if (BuiltInBodies.named(functions, routine).isEmpty()) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
           "there is no built-in function named \"%s\"",

@@ -59,7 +59,7 @@ final class RoutineOptions {
         throw Option.conflict().at(option.position());
       }
       switch (option.name()) {
-        case "transform", "support", "window" ->
+        case "transform", "support" ->
             throw OrreryException.notSupported(
                     "%s of functions is not supported", option.name().toUpperCase(Locale.ROOT))
                 .at(option.position());
@@ -73,6 +73,10 @@ final class RoutineOptions {
   private @Nullable String text(String name) {
     Option option = byName.get(name);
     return option == null ? null : option.text();
+  }
+
+  boolean isWindow() {
+    return byName.containsKey("window");
   }
 
   private boolean flag(String name, boolean otherwise) {

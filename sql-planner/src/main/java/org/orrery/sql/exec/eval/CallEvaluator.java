@@ -14,7 +14,8 @@ import org.orrery.sql.function.ScalarKernel;
 /**
  * A function call; removes rows with NULL arguments for strict functions. A built-in function that
  * is not volatile is computed once for a batch if no argument depends on the row, and once for each
- * different value if only one does and that comes as codes of a dictionary.
+ * different value if only one does and that comes as codes of a dictionary. A user's IMMUTABLE
+ * function is computed once in the first case.
  */
 final class CallEvaluator implements Evaluator {
 
@@ -49,15 +50,18 @@ final class CallEvaluator implements Evaluator {
     this.arguments = new Evaluator[arguments.size()];
     this.values = new Vector[this.arguments.length];
     this.scratch = new Scratch(type.kind());
-    boolean isPure = function.volatility() != Volatility.VOLATILE && !function.runsStatements();
-    int found = isPure ? NONE : SEVERAL;
+    int found = NONE;
     for (int i = 0; i < values.length; i++) {
       this.arguments[i] = arguments.get(i);
       if (!this.arguments[i].isUniform()) {
         found = found == NONE ? i : SEVERAL;
       }
     }
-    this.varying = found;
+    boolean isPure =
+        function.runsStatements()
+            ? function.volatility() == Volatility.IMMUTABLE && found == NONE
+            : function.volatility() != Volatility.VOLATILE;
+    this.varying = isPure ? found : SEVERAL;
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
 import org.orrery.sql.function.EvaluationContext;
@@ -94,6 +95,14 @@ public final class CollatedFunctions {
 
   private static @Nullable Use useOf(FunctionDef function) {
     String name = function.name();
+    if (function.argumentTypes().contains(BuiltinTypes.CITEXT) && Oids.isBuiltIn(function.oid())) {
+      return switch (name) {
+        case "citext_cmp" -> Use.COMPARISON;
+        case "citext_larger", "citext_smaller" -> Use.CHOICE;
+        case "min", "max" -> Use.EXTREME;
+        default -> null;
+      };
+    }
     if (!function.schema().equals("pg_catalog") || name.contains(VARIANT)) {
       return null;
     }
@@ -245,7 +254,8 @@ public final class CollatedFunctions {
 
   private static int compare(SortKeys keys, Vector a, int rowA, Vector b, int rowB) {
     return Integer.signum(
-        Arrays.compareUnsigned(keys.of((BytesVector) a, rowA), keys.of((BytesVector) b, rowB)));
+        Arrays.compareUnsigned(
+            keys.ofOrder((BytesVector) a, rowA), keys.ofOrder((BytesVector) b, rowB)));
   }
 
   private static ScalarKernel comparison(Collation collation, SqlType type) {

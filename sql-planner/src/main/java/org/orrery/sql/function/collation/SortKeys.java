@@ -9,6 +9,7 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -107,6 +108,15 @@ public final class SortKeys {
         last = row;
       }
     }
+  }
+
+  /** The key that orders a value. Stored keys of a citext keep its case; this key does not. */
+  byte[] ofOrder(BytesVector values, int row) {
+    if (type != BuiltinTypes.CITEXT) {
+      return of(values, row);
+    }
+    byte[] folded = FoldedText.of(values.getString(row)).getBytes(StandardCharsets.UTF_8);
+    return of((BytesVector) Vector.of(type.kind(), folded), 0);
   }
 
   byte[] of(BytesVector values, int row) {

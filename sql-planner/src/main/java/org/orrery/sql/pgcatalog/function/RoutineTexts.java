@@ -131,7 +131,7 @@ final class RoutineTexts {
   }
 
   private static String options(RoutineEntry routine) {
-    var options = new StringBuilder();
+    var options = new StringBuilder(routine.isWindow() ? " WINDOW" : "");
     if (routine.volatility() != Volatility.VOLATILE) {
       options.append(' ').append(routine.volatility().name());
     }
