@@ -186,27 +186,6 @@ class MultiNodeSqlTest {
   }
 
   @Test
-  void functionsSayWhatTheyDid() {
-    String create =
-        "SELECT * FROM create_distributed_hypertable('m', 'time', if_not_exists => true)";
-    String add = "SELECT * FROM add_data_node('f', 'host-f', if_not_exists => true)";
-    String detach = "SELECT detach_data_node('e', 'm', if_attached => true)";
-    String delete = "SELECT delete_data_node('d', if_exists => true)";
-
-    assertThat(engine.run(create)).endsWith("1|public|m|t");
-    assertThat(engine.run(create)).endsWith("1|public|m|f");
-    assertThat(engine.run(add)).endsWith("f|host-f|7432|postgres|t|t|t");
-    assertThat(engine.run(add)).endsWith("f|host-f|7432|postgres|f|f|f");
-    assertThat(engine.run(detach)).endsWith("1");
-    assertThat(engine.run(detach)).endsWith("0");
-    assertThat(engine.run("SELECT * FROM attach_data_node('e', 'm')")).endsWith("1|1|e");
-    assertThat(engine.run("SELECT * FROM alter_data_node('e')"))
-        .endsWith("e|host-e|7432|postgres|f");
-    assertThat(engine.run(delete)).endsWith("t");
-    assertThat(engine.run(delete)).endsWith("f");
-  }
-
-  @Test
   void membersAreAddedOnceAndKeepTheirAddresses() {
     succeed("SELECT add_data_node('f', 'host-f'), add_data_node('g', '::1', port => 9)");
     succeed("SELECT add_data_node('a', 'host-a', port => 5432)");
@@ -269,7 +248,6 @@ class MultiNodeSqlTest {
     @Override
     public void addNodes(List<String> peers, Runnable checkCancel) {
       added.addAll(peers);
-      peers.forEach(peer -> members.add(peer.substring(0, peer.indexOf('='))));
     }
 
     @Override

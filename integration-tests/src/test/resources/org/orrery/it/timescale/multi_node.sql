@@ -28,13 +28,13 @@ RESET timescaledb.hypertable_replication_factor_default;
 SELECT count(*) FROM timescaledb_information.hypertables;
 --> (count int8)
 --> 0
-SELECT table_name, created FROM create_distributed_hypertable('m', 'time', 'device', chunk_time_interval => interval '1 day');
---> (table_name name, created bool)
---> m | t
-SELECT table_name, created FROM create_distributed_hypertable('m', 'time', if_not_exists => true, replication_factor => 9);
+SELECT create_distributed_hypertable('m', 'time', 'device', chunk_time_interval => interval '1 day');
+--> (create_distributed_hypertable void)
+-->
+SELECT create_distributed_hypertable('m', 'time', if_not_exists => true, replication_factor => 9);
 --> NOTICE | TS110 | table "m" is already a hypertable, skipping
---> (table_name name, created bool)
---> m | f
+--> (create_distributed_hypertable void)
+-->
 INSERT INTO m VALUES ('2024-01-01 00:00+00', 1, 1), ('2024-01-02 00:00+00', 2, 2);
 --> 2 rows
 CREATE TABLE plain (time timestamptz NOT NULL);
@@ -119,10 +119,10 @@ SELECT add_data_node('dn1', host => 'localhost');
 --> ERROR | 55000 | a server that is alone cannot add one node
 --> detail: Two nodes would be lost with either of them, since most have to agree.
 --> hint: Add two at once: SELECT orrery.add_nodes('b=host:port', 'c=host:port').
-SELECT host, port, database = current_database(), node_created FROM add_data_node('local', host => 'localhost');
+SELECT add_data_node('local', host => 'localhost');
 --> NOTICE | TS120 | data node "local" already exists, skipping
---> (host text, port int4, ?column? bool, node_created bool)
---> localhost | null | t | f
+--> (add_data_node void)
+-->
 GRANT USAGE ON FOREIGN SERVER local TO PUBLIC;
 --> NOTICE | 00000 | every role may use data node "local"
 GRANT USAGE ON FOREIGN SERVER local, dn1 TO PUBLIC;
@@ -133,10 +133,10 @@ REVOKE USAGE ON FOREIGN SERVER local FROM PUBLIC;
 SELECT attach_data_node('dn1', 'm');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.
-SELECT node_name FROM attach_data_node('local', 'm');
+SELECT attach_data_node('local', 'm');
 --> NOTICE | 00000 | hypertable "m" uses all data nodes already
---> (node_name name)
---> local
+--> (attach_data_node void)
+-->
 SELECT detach_data_node('local', 'm', force => true);
 --> ERROR | TS170 | insufficient number of data nodes for distributed hypertable "m"
 --> detail: It needs 1, and 0 would remain.
@@ -145,13 +145,13 @@ SELECT delete_data_node('dn1');
 --> hint: The nodes are: local.
 SELECT delete_data_node('dn1', if_exists => true);
 --> NOTICE | 00000 | data node "dn1" does not exist, skipping
---> (delete_data_node bool)
---> f
+--> (delete_data_node void)
+-->
 SELECT delete_data_node('local');
 --> ERROR | 55000 | this server is alone
-SELECT (alter_data_node('local', available => true)).available;
---> (available bool)
---> t
+SELECT alter_data_node('local', available => true);
+--> (alter_data_node void)
+-->
 SELECT alter_data_node('local', available => false);
 --> ERROR | 0A000 | a data node that answers cannot be made unavailable
 --> hint: Stop the node. The others take its work over by themselves.

@@ -70,11 +70,6 @@ public final class Distribution {
     return all;
   }
 
-  /** The hypertable's number. */
-  public int id() {
-    return Hypertables.of(table).id();
-  }
-
   private DistributionEntry entry() {
     return DistributionEntry.of(session.catalog(), table);
   }
@@ -154,12 +149,10 @@ public final class Distribution {
     }
   }
 
-  /** Gives whether the node was attached. */
-  public boolean detach(
-      String node, boolean mayBeDetached, boolean isForced, boolean repartitions) {
+  public void detach(String node, boolean mayBeDetached, boolean isForced, boolean repartitions) {
     if (!has(node)) {
       skipOrRefuse(mayBeDetached, SqlState.UNDEFINED_OBJECT, node, "is not attached to");
-      return false;
+      return;
     }
     DistributionEntry entry = entry();
     List<String> rest = without(nodes.attached(entry), node);
@@ -170,7 +163,6 @@ public final class Distribution {
     if (repartitions) {
       repartition(Math::min);
     }
-    return true;
   }
 
   /** Forgets a node that is about to leave the cluster. */

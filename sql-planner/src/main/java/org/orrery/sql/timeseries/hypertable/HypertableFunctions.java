@@ -30,14 +30,6 @@ public final class HypertableFunctions {
 
   static final String NO_INTERVAL = "NULL::bigint";
 
-  /** The columns that {@link #create} gives. */
-  public static final List<OutputColumn> CREATED =
-      List.of(
-          new OutputColumn("hypertable_id", INT4),
-          new OutputColumn("schema_name", NAME),
-          new OutputColumn("table_name", NAME),
-          new OutputColumn("created", BOOL));
-
   private HypertableFunctions() {}
 
   /** Declares both generations of {@code create_hypertable}. */
@@ -67,7 +59,11 @@ public final class HypertableFunctions {
             optional("replication_factor", INT4, "NULL"),
             optional("data_nodes", NAME_ARRAY, "NULL"),
             optional("distributed", BOOL, "NULL")),
-        CREATED,
+        List.of(
+            new OutputColumn("hypertable_id", INT4),
+            new OutputColumn("schema_name", NAME),
+            new OutputColumn("table_name", NAME),
+            new OutputColumn("created", BOOL)),
         HypertableFunctions::createClassic);
   }
 
@@ -92,11 +88,14 @@ public final class HypertableFunctions {
       EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     var distribution =
         new DistributionRequest((Long) a[14], a[15], a[16] == null ? null : isTrue(a[16]));
-    return create(context, a, types, a[11], distribution);
+    HypertableCreation.Result result = create(context, a, types, a[11], distribution);
+    return new RowsOf(List.of(INT4, NAME, NAME, BOOL))
+        .add(result.id(), result.schemaName(), result.tableName(), result.isCreated())
+        .rows();
   }
 
   /** Makes a hypertable by the eleven arguments that both classic functions begin with. */
-  public static SetFunction.Rows create(
+  public static HypertableCreation.Result create(
       EvaluationContext context,
       @Nullable Object[] a,
       SqlType[] types,
@@ -119,11 +118,7 @@ public final class HypertableFunctions {
             isTrue(a[7]),
             isTrue(a[8]),
             isTrue(a[10]));
-    HypertableCreation.Result result =
-        new HypertableCreation(context, request).runAdvising(distribution);
-    return RowsOf.columns(CREATED)
-        .add(result.id(), result.schemaName(), result.tableName(), result.isCreated())
-        .rows();
+    return new HypertableCreation(context, request).runAdvising(distribution);
   }
 
   static String column(@Nullable Object name) {

@@ -13,22 +13,16 @@ import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 import static org.orrery.sql.function.kernel.Kernels.textOrNull;
 import static org.orrery.sql.timeseries.hypertable.HypertableFunctions.isTrue;
-import static org.orrery.sql.timeseries.multinode.NodeMembership.host;
-import static org.orrery.sql.timeseries.multinode.NodeMembership.port;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
-import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.timeseries.hypertable.DataNodes;
 import org.orrery.sql.timeseries.hypertable.DimensionFunctions;
@@ -36,12 +30,11 @@ import org.orrery.sql.timeseries.hypertable.Distribution;
 import org.orrery.sql.timeseries.hypertable.DistributionRequest;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
-import org.orrery.storage.api.cluster.NodeStatus;
 
 /**
- * The functions by which TimescaleDB's releases up to 2.13 had users place data on nodes. Rows come
- * as records, not as sets, so a call may stand in any expression. The order of declaration gives
- * the OIDs, which stored queries hold.
+ * The functions by which TimescaleDB's releases up to 2.13 had users place data on nodes. The
+ * functions in {@code public} give void, where TimescaleDB's give a row: Orrery was released with
+ * that result. The order of declaration gives the OIDs, which stored queries hold.
  */
 public final class MultiNodeFunctions {
   private static final String NULL = "NULL";
@@ -52,27 +45,25 @@ public final class MultiNodeFunctions {
   private static final FunctionList.Parameter FORCE = optional("force", BOOL, FALSE);
   private static final FunctionList.Parameter REPARTITION = optional("repartition", BOOL, TRUE);
 
-  private static final List<OutputColumn> ADDED =
-      ofNode("node_created", "database_created", "extension_created");
-  private static final List<OutputColumn> ALTERED = ofNode("available");
-  private static final List<OutputColumn> ATTACHED =
-      List.of(
-          new OutputColumn("hypertable_id", INT4),
-          new OutputColumn("node_hypertable_id", INT4),
-          new OutputColumn("node_name", NAME));
-
   private MultiNodeFunctions() {}
 
-  /** The columns of a node's address, and some booleans. */
-  private static List<OutputColumn> ofNode(String... flags) {
-    return Stream.concat(
-            Stream.of(
-                new OutputColumn("node_name", NAME),
-                new OutputColumn("host", TEXT),
-                new OutputColumn("port", INT4),
-                new OutputColumn("database", NAME)),
-            Stream.of(flags).map(flag -> new OutputColumn(flag, BOOL)))
-        .toList();
+  /** What a function without a result does. */
+  @FunctionalInterface
+  private interface Action {
+    void run(EvaluationContext context, @Nullable Object[] arguments, SqlType[] types);
+  }
+
+  private static void declare(
+      FunctionList list, String name, List<FunctionList.Parameter> parameters, Action action) {
+    list.scalar(
+        name,
+        parameters,
+        VOID,
+        Volatility.VOLATILE,
+        (context, a, types) -> {
+          action.run(context, a, types);
+          return DimensionFunctions.nothing();
+        });
   }
 
   /** Declares the functions of schema {@code public}. */
@@ -83,7 +74,8 @@ public final class MultiNodeFunctions {
   }
 
   private static void nodes(FunctionList list) {
-    list.row(
+    declare(
+        list,
         "add_data_node",
         List.of(
             NODE,
@@ -93,10 +85,9 @@ public final class MultiNodeFunctions {
             optional("if_not_exists", BOOL, FALSE),
             optional("bootstrap", BOOL, TRUE),
             optional("password", TEXT, NULL)),
-        ADDED,
-        Volatility.VOLATILE,
         MultiNodeFunctions::add);
-    list.scalar(
+    declare(
+        list,
         "delete_data_node",
         List.of(
             NODE,
@@ -104,20 +95,20 @@ public final class MultiNodeFunctions {
             FORCE,
             REPARTITION,
             optional("drop_database", BOOL, FALSE)),
-        BOOL,
-        Volatility.VOLATILE,
         MultiNodeFunctions::delete);
-    list.row(
+    declare(
+        list,
         "attach_data_node",
         List.of(
             NODE,
             required("hypertable", REGCLASS),
             optional("if_not_attached", BOOL, FALSE),
             REPARTITION),
-        ATTACHED,
-        Volatility.VOLATILE,
-        MultiNodeFunctions::attach);
-    list.scalar(
+        (context, a, _) ->
+            Distribution.of(context, "attach_data_node()", a[1])
+                .attach(node(context, a[0]), isTrue(a[2]), isTrue(a[3])));
+    declare(
+        list,
         "detach_data_node",
         List.of(
             NODE,
@@ -126,10 +117,9 @@ public final class MultiNodeFunctions {
             FORCE,
             REPARTITION,
             optional("drop_remote_data", BOOL, FALSE)),
-        INT4,
-        Volatility.VOLATILE,
         MultiNodeFunctions::detach);
-    list.row(
+    declare(
+        list,
         "alter_data_node",
         List.of(
             NODE,
@@ -137,86 +127,58 @@ public final class MultiNodeFunctions {
             optional("database", NAME, NULL),
             optional("port", INT4, NULL),
             optional("available", BOOL, NULL)),
-        ALTERED,
-        Volatility.VOLATILE,
-        MultiNodeFunctions::alter);
+        (context, a, _) -> {
+          new NodeMembership(context, "alter_data_node()")
+              .alter(
+                  DataNodes.name(a[0]),
+                  textOrNull(a[1]),
+                  (Long) a[3],
+                  a[4] == null ? null : isTrue(a[4]));
+          noteDatabase(context, a[2]);
+        });
   }
 
   private static String node(EvaluationContext context, @Nullable Object name) {
     return DataNodes.of(context).named(name).name();
   }
 
-  /** A new node gets all databases and their extensions. */
-  private static SetFunction.Rows add(
-      EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
+  private static void add(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     var members = new NodeMembership(context, "add_data_node()");
     String host = Objects.requireNonNull(textOrNull(Hypertables.given(a[1], "host")));
-    boolean isNew = members.add(DataNodes.name(a[0]), host, (Long) a[3], isTrue(a[4]));
-    NodeStatus node = DataNodes.of(context).named(a[0]);
-    return RowsOf.columns(ADDED)
-        .add(node.name(), host(node), port(node), database(context, a[2]), isNew, isNew, isNew)
-        .rows();
+    members.add(DataNodes.name(a[0]), host, (Long) a[3], isTrue(a[4]));
+    noteDatabase(context, a[2]);
   }
 
-  private static SetFunction.Rows alter(
-      EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
-    NodeStatus node =
-        new NodeMembership(context, "alter_data_node()")
-            .alter(
-                DataNodes.name(a[0]),
-                textOrNull(a[1]),
-                (Long) a[3],
-                a[4] == null ? null : isTrue(a[4]));
-    boolean isAvailable = node.state() != NodeStatus.State.UNREACHABLE;
-    return RowsOf.columns(ALTERED)
-        .add(node.name(), host(node), port(node), database(context, a[2]), isAvailable)
-        .rows();
-  }
-
-  private static SetFunction.Rows attach(
-      EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
-    Distribution table = Distribution.of(context, "attach_data_node()", a[1]);
-    String node = node(context, a[0]);
-    table.attach(node, isTrue(a[2]), isTrue(a[3]));
-    return RowsOf.columns(ATTACHED).add(table.id(), table.id(), node).rows();
-  }
-
-  /** The session's database, with a notice if an argument names another. */
-  private static String database(EvaluationContext context, @Nullable Object database) {
-    String own = SessionInfo.of(context).databaseName();
-    if (database != null && !own.equals(textOrNull(database))) {
+  private static void noteDatabase(EvaluationContext context, @Nullable Object database) {
+    if (database != null && !SessionInfo.of(context).databaseName().equals(textOrNull(database))) {
       context.notice(
           Notice.notice("database \"" + textOrNull(database) + "\" is not used")
               .withDetail("Every node serves all databases, under the same names."));
     }
-    return own;
   }
 
-  private static long delete(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
+  private static void delete(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     var members = new NodeMembership(context, "delete_data_node()");
     if (isTrue(a[4])) {
       throw OrreryException.notSupported("drop_database is not supported")
           .withHint("Delete the node's data directory after its process has ended.");
     }
-    return members.delete(DataNodes.name(a[0]), isTrue(a[1]), isTrue(a[2]), isTrue(a[3])) ? 1 : 0;
+    members.delete(DataNodes.name(a[0]), isTrue(a[1]), isTrue(a[2]), isTrue(a[3]));
   }
 
-  /** Gives the number of hypertables that had the node. */
-  private static long detach(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
+  private static void detach(EvaluationContext context, @Nullable Object[] a, SqlType[] types) {
     List<Distribution> tables = Distribution.ofOneOrAll(context, "detach_data_node()", a[1]);
     String node = node(context, a[0]);
-    long count = 0;
     for (Distribution each : tables) {
-      if ((a[1] != null || each.has(node))
-          && each.detach(node, isTrue(a[2]), isTrue(a[3]), isTrue(a[4]))) {
-        count++;
+      if (a[1] != null || each.has(node)) {
+        each.detach(node, isTrue(a[2]), isTrue(a[3]), isTrue(a[4]));
       }
     }
-    return count;
   }
 
   private static void tables(FunctionList list) {
-    list.row(
+    declare(
+        list,
         "create_distributed_hypertable",
         List.of(
             required("relation", REGCLASS),
@@ -235,11 +197,9 @@ public final class MultiNodeFunctions {
             optional("time_partitioning_func", REGPROC, NULL),
             optional("replication_factor", INT4, NULL),
             optional("data_nodes", NAME_ARRAY, NULL)),
-        HypertableFunctions.CREATED,
-        Volatility.VOLATILE,
         (context, a, types) -> {
           var request = new DistributionRequest((Long) a[14], a[15], true);
-          return HypertableFunctions.create(context, a, types, a[13], request);
+          var _ = HypertableFunctions.create(context, a, types, a[13], request);
         });
     list.procedure(
         "distributed_exec",
@@ -252,16 +212,13 @@ public final class MultiNodeFunctions {
               .run(textOrNull(a[0]), a[1], a[2] == null || isTrue(a[2]));
           return null;
         });
-    list.scalar(
+    declare(
+        list,
         "set_replication_factor",
         List.of(required("hypertable", REGCLASS), required("replication_factor", INT4)),
-        VOID,
-        Volatility.VOLATILE,
-        (context, a, _) -> {
-          Distribution.of(context, "set_replication_factor()", a[0])
-              .setFactor(a[1] instanceof Long factor ? factor : 0);
-          return DimensionFunctions.nothing();
-        });
+        (context, a, _) ->
+            Distribution.of(context, "set_replication_factor()", a[0])
+                .setFactor(a[1] instanceof Long factor ? factor : 0));
   }
 
   /** Declares the functions of schema {@code timescaledb_experimental}. */

@@ -45,12 +45,8 @@ final class NodeMembership {
     this.command = command;
   }
 
-  /**
-   * Adds a node that waits with an empty directory. A member on that host is not an error.
-   *
-   * @return whether the node is new
-   */
-  boolean add(String name, String host, @Nullable Long port, boolean mayExist) {
+  /** Adds a node that waits with an empty directory. A member on that host is not an error. */
+  void add(String name, String host, @Nullable Long port, boolean mayExist) {
     NodeStatus member = nodes.find(name);
     if (member != null) {
       String message = "data node \"" + name + "\" already exists";
@@ -60,7 +56,7 @@ final class NodeMembership {
             .withDetail("It is on another host.");
       }
       context.notice(Notice.notice(SqlState.TS_NODE_EXISTS, message + ", skipping"));
-      return false;
+      return;
     }
     if (nodes.statuses().stream().anyMatch(each -> each.role() == NodeStatus.Role.ALONE)) {
       throw OrreryException.of(
@@ -75,28 +71,17 @@ final class NodeMembership {
     String address =
         (host.contains(":") ? "[" + host + "]" : host) + ":" + (port == null ? PORT_DEFAULT : port);
     cluster.addNodes(List.of(name + "=" + address), context::checkCancelled);
-    return true;
-  }
-
-  static String host(NodeStatus node) {
-    return node.address().isEmpty() ? "localhost" : DataNodes.host(node);
-  }
-
-  /** The port for other nodes; null for a server that is alone. */
-  static @Nullable Long port(NodeStatus node) {
-    return node.address().isEmpty() ? null : Long.valueOf(DataNodes.port(node));
   }
 
   private static boolean isOn(NodeStatus node, String host) {
-    String own = host(node);
+    String own = node.address().isEmpty() ? "localhost" : DataNodes.host(node);
     return own.equalsIgnoreCase(host) || (LOOPBACK.contains(own) && LOOPBACK.contains(host));
   }
 
-  /** Gives whether there was such a node. */
-  boolean delete(String name, boolean mayBeMissing, boolean isForced, boolean repartitions) {
+  void delete(String name, boolean mayBeMissing, boolean isForced, boolean repartitions) {
     if (mayBeMissing && nodes.find(name) == null) {
       context.notice(Notice.notice("data node \"" + name + "\" does not exist, skipping"));
-      return false;
+      return;
     }
     NodeStatus node = nodes.require(name);
     if (nodes.names().size() > ChunkPlacement.COPIES_MIN) {
@@ -105,14 +90,14 @@ final class NodeMembership {
       }
     }
     cluster.removeNode(node.name(), context::checkCancelled);
-    return true;
   }
 
   /** Accepts what is true of a node already; the cluster itself finds out which nodes answer. */
-  NodeStatus alter(
+  void alter(
       String name, @Nullable String host, @Nullable Long port, @Nullable Boolean isAvailable) {
     NodeStatus node = nodes.require(name);
-    if ((host != null && !isOn(node, host)) || (port != null && !port.equals(port(node)))) {
+    if ((host != null && !isOn(node, host))
+        || (port != null && !DataNodes.port(node).equals(port.toString()))) {
       throw OrreryException.notSupported("the address of a data node cannot be changed")
           .withHint("Add a node under a new name, then delete the old one.");
     }
@@ -126,6 +111,5 @@ final class NodeMembership {
       throw OrreryException.notSupported("a data node that answers cannot be made unavailable")
           .withHint("Stop the node. The others take its work over by themselves.");
     }
-    return node;
   }
 }
