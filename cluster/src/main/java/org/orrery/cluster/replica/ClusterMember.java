@@ -218,9 +218,12 @@ public final class ClusterMember implements AutoCloseable {
     }
     source.expire();
     long tailBytes = Math.min(options.tailBytesMax(), volumeBytes / TAIL_VOLUME_SHARE);
+    long markedIndex = replica.mark().id().index();
+    boolean hasSpace = freeBytes > 4L * options.journalFileBytes();
     // Without the changes since its listing, a copy would have to begin again.
-    tailBytes = Math.min(freeBytes, source.isCopied() ? Long.MAX_VALUE : tailBytes);
-    raft.tidy(replica.mark().id().index(), tailBytes, freeBytes > 4L * options.journalFileBytes());
+    raft.tidy(Math.min(markedIndex, source.unneededIndex()), tailBytes, false);
+    // Even those go when the journal is larger than the free space.
+    raft.tidy(markedIndex, freeBytes, hasSpace);
   }
 
   /** This node's identity. */

@@ -56,6 +56,7 @@ final class FileSource {
   /** One replica's way through a listing. */
   private final class Copy {
     private final ReentrantLock lock = new ReentrantLock();
+    private final long listedIndex;
     private final Set<Path> remaining;
 
     /** Null for a file that was not there. */
@@ -63,7 +64,8 @@ final class FileSource {
 
     private volatile long usedNanos = clock.nanos();
 
-    Copy(List<Path> listed) {
+    Copy(long listedIndex, List<Path> listed) {
+      this.listedIndex = listedIndex;
       remaining = new LinkedHashSet<>(listed);
     }
 
@@ -119,7 +121,7 @@ final class FileSource {
   Listing list(RaftNode.Applied applied) throws IOException {
     List<Path> names = shared.list(files);
     long copy = rng.nextLong() | 1;
-    copies.put(copy, new Copy(names));
+    copies.put(copy, new Copy(applied.id().index(), names));
     return new Listing(copy, applied, names);
   }
 
@@ -182,9 +184,12 @@ final class FileSource {
     return bytes;
   }
 
-  /** Whether a replica copies, and so will need the changes since its listing. */
-  boolean isCopied() {
-    return !copies.isEmpty();
+  /** No present copy needs the changes up to this one: it is that of the oldest listing. */
+  long unneededIndex() {
+    return copies.values().stream()
+        .mapToLong(copy -> copy.listedIndex)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Ends the copies that nobody goes on with. */

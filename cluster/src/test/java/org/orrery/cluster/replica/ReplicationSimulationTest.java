@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -237,9 +239,66 @@ class ReplicationSimulationTest {
           cluster.node("c").cutPower(true);
           cluster.await("many numbers", () -> cluster.acknowledged() > 600);
 
-          assertThat(cluster.node("a").disk().list(ClusterDirectory.PATH.resolve("journal")))
-              .hasSizeLessThan(16);
+          assertThat(journalFiles(cluster.node("a"))).isLessThan(16);
           cluster.recover();
+        });
+  }
+
+  private static int journalFiles(Node node) throws IOException {
+    return node.disk().list(ClusterDirectory.PATH.resolve("journal")).size();
+  }
+
+  @Test
+  void theJournalStopsGrowingWhileACopyFailsAgainAndAgain() {
+    simulate(
+        SEED,
+        HONEST,
+        3,
+        (cluster, time) -> {
+          cluster.await("many numbers", () -> cluster.acknowledged() > 20);
+          SimFileStore disk = emptyWithoutRoom(cluster.node("c"));
+          time.sleep(20_000 * MILLI);
+          int before = journalFiles(cluster.node("a"));
+
+          time.sleep(40_000 * MILLI);
+
+          assertThat(journalFiles(cluster.node("a"))).isLessThan(before * 3 / 2);
+          disk.setVolumeBytes(Long.MAX_VALUE);
+          cluster.recover();
+        });
+  }
+
+  @Test
+  void aSlowCopyFindsAllEntriesSinceItsListing() {
+    SimCluster.simulate(
+        SEED,
+        (scheduler, time) -> {
+          var listings = new AtomicInteger();
+          var pieceNanos = new AtomicLong();
+          World slow =
+              new World() {
+                @Override
+                public NodeCalls calls(NodeCalls calls) {
+                  return (peer, service, request) -> {
+                    if (service == NodeCalls.Service.LIST_FILES) {
+                      listings.incrementAndGet();
+                    } else if (service == NodeCalls.Service.READ_FILE) {
+                      time.sleep(pieceNanos.get());
+                    }
+                    return calls.call(peer, service, request);
+                  };
+                }
+              };
+          var cluster = new SimCluster(scheduler, time, slow, 3);
+          cluster.await("many numbers", () -> cluster.isWhole() && cluster.acknowledged() > 100);
+          listings.set(0);
+          pieceNanos.set(4_000 * MILLI);
+
+          cluster.node("c").empty();
+          cluster.recover();
+
+          assertThat(listings).hasValue(1);
+          cluster.stop();
         });
   }
 
@@ -271,12 +330,7 @@ class ReplicationSimulationTest {
         3,
         (cluster, time) -> {
           cluster.await("many numbers", () -> cluster.acknowledged() > 20);
-          Node emptied = cluster.node("c");
-          emptied.empty();
-          SimFileStore disk = emptied.disk();
-          long volumeBytes = disk.volumeBytes();
-          disk.setVolumeBytes(volumeBytes - disk.freeBytes() + 1_000);
-          emptied.start();
+          SimFileStore disk = emptyWithoutRoom(cluster.node("c"));
 
           cluster.await(
               "a full node",
@@ -285,9 +339,18 @@ class ReplicationSimulationTest {
                       .anyMatch(node -> node.state() == NodeStatus.State.FULL));
           time.sleep(1_000 * MILLI);
           assertThat(cluster.node("a").view().members().voterCount()).as("voters").isEqualTo(2);
-          disk.setVolumeBytes(volumeBytes);
+          disk.setVolumeBytes(Long.MAX_VALUE);
           cluster.recover();
         });
+  }
+
+  /** Starts a node anew on a disk that is too small for a copy. */
+  private static SimFileStore emptyWithoutRoom(Node node) throws IOException {
+    node.empty();
+    SimFileStore disk = node.disk();
+    disk.setVolumeBytes(disk.volumeBytes() - disk.freeBytes() + 1_000);
+    node.start();
+    return disk;
   }
 
   @Test
