@@ -91,3 +91,24 @@ call pp(1::pos);
 --> schema: polymorphic_domains
 --> type: pos
 --> constraint: pos_check
+
+-- A short body takes the place of its call for a domain too, and its result is still checked.
+create function either(anyelement, anyelement) returns anyelement language sql immutable as 'select coalesce($1, $2)';
+create function doubled(anyelement) returns anyarray language sql immutable as 'select array[$1, $1]';
+create function above(anyelement) returns setof int language sql stable as 'select x from generate_series(1, 3) x where x > $1';
+create function less(anyelement) returns anyelement language sql immutable as 'select $1 - 1';
+begin;
+set local track_functions = 'all';
+select either(p, p), pg_typeof(either(p, p)), doubled(p)::text, x from t, above(p) x order by x;
+--> (either int4, pg_typeof regtype, doubled text, x int4)
+--> 1 | pos | {1,1} | 2
+--> 1 | pos | {1,1} | 3
+select count(*) from pg_stat_xact_user_functions where funcname in ('either', 'doubled', 'above');
+--> (count int8)
+--> 0
+commit;
+select less(p) from t;
+--> ERROR | 23514 | value for domain pos violates check constraint "pos_check"
+--> schema: polymorphic_domains
+--> type: pos
+--> constraint: pos_check

@@ -159,20 +159,20 @@ public final class RoutineFunctions {
         : function.variant(function.name() + "_of_" + domain.oid(), made);
   }
 
-  /** Whether {@link #forDomain} has made a function that has a body. */
-  public static boolean isForDomain(FunctionDef function) {
+  /** The domain for which {@link #forDomain} has made a routine that has a body; else null. */
+  public static @Nullable SqlType domainOf(FunctionDef function) {
     return switch (function.implementation()) {
-      case Implementation.Scalar(Kernel kernel) -> kernel.domain() != null;
-      case Implementation.SetReturning(Rows rows) -> rows.domain() != null;
-      default -> false;
+      case Implementation.Procedure(Kernel kernel) -> kernel.domain();
+      case Implementation.Scalar(Kernel kernel) -> kernel.domain();
+      case Implementation.SetReturning(Rows rows) -> rows.domain();
+      default -> null;
     };
   }
 
-  /** The types of a procedure's arguments as its body sees them. */
-  static List<SqlType> argumentTypes(FunctionDef procedure, List<SqlType> types) {
-    return procedure.implementation() instanceof Implementation.Procedure(Kernel kernel)
-        ? withDomain(kernel.routine(), types, kernel.domain())
-        : types;
+  /** The types of a routine's arguments as its body sees them. */
+  public static List<SqlType> argumentTypes(FunctionDef function, List<SqlType> types) {
+    RoutineEntry routine = routineOf(function);
+    return routine == null ? types : withDomain(routine, types, domainOf(function));
   }
 
   /** The types of a call's arguments, with a domain for the polymorphic ones that can be of it. */

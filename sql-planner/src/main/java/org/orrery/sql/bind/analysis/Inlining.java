@@ -12,6 +12,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
@@ -39,7 +40,7 @@ public final class Inlining {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     boolean isCandidate =
         routine != null
-            && isPlain(function, routine)
+            && isPlain(routine)
             && type != BuiltinTypes.RECORD
             && type != BuiltinTypes.VOID
             && clause.allowsSubqueries();
@@ -49,12 +50,20 @@ public final class Inlining {
     Expression body = RoutineFunctions.onlyExpression(routine);
     return body == null || !analysis.mayInline()
         ? null
-        : inline(analysis, routine, body, type, given);
+        : inline(
+            analysis,
+            routine,
+            body,
+            result(function, routine, type),
+            arguments(function, routine, given));
   }
 
   private static @Nullable RexNode inline(
-      Analysis analysis, RoutineEntry routine, Expression body, SqlType type, List<RexNode> given) {
-    Analysis.Arguments arguments = arguments(routine, given);
+      Analysis analysis,
+      RoutineEntry routine,
+      Expression body,
+      SqlType type,
+      Analysis.Arguments arguments) {
     try {
       Bound.Value value =
           analysis.with(
@@ -85,8 +94,9 @@ public final class Inlining {
       Analysis analysis, FunctionDef function, List<RexNode> given) {
     RoutineEntry routine = RoutineFunctions.routineOf(function);
     if (routine == null
-        || !isPlain(function, routine)
+        || !isPlain(routine)
         || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
+        || (RoutineFunctions.domainOf(function) != null && hasPolymorphicResult(routine))
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
         || analysis.storedNames != null
@@ -103,7 +113,7 @@ public final class Inlining {
           0,
           () ->
               analysis.with(
-                  arguments(routine, given),
+                  arguments(function, routine, given),
                   path(analysis, routine),
                   () -> analysis.binders.query(analysis, body, Scope.inside(analysis, null))));
     } catch (OrreryException _) {
@@ -127,9 +137,8 @@ public final class Inlining {
   }
 
   /** Whether a call of a routine does nothing but run its body in SQL. */
-  private static boolean isPlain(FunctionDef function, RoutineEntry routine) {
+  private static boolean isPlain(RoutineEntry routine) {
     return routine.language().equals(RoutineEntry.SQL)
-        && !RoutineFunctions.isForDomain(function)
         && !routine.isProcedure()
         && !routine.isStrict()
         && !routine.isSecurityDefiner()
@@ -137,9 +146,25 @@ public final class Inlining {
         && routine.types().stream().allMatch(each -> each == each.base());
   }
 
-  private static Analysis.Arguments arguments(RoutineEntry routine, List<RexNode> given) {
+  /** The type of a call's result, with the domain that its polymorphic arguments have. */
+  private static SqlType result(FunctionDef function, RoutineEntry routine, SqlType type) {
+    SqlType domain = RoutineFunctions.domainOf(function);
+    SqlType own = domain == null ? null : PolymorphicTypes.ofElement(routine.returnType(), domain);
+    return own == null ? type : own;
+  }
+
+  private static boolean hasPolymorphicResult(RoutineEntry routine) {
+    return PolymorphicTypes.isPolymorphic(routine.returnType())
+        || routine.parameters().stream()
+            .anyMatch(each -> each.isOutput() && PolymorphicTypes.isPolymorphic(each.type()));
+  }
+
+  private static Analysis.Arguments arguments(
+      FunctionDef function, RoutineEntry routine, List<RexNode> given) {
     List<SqlType> types = given.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
-    return new Analysis.Arguments(RoutineFunctions.argumentNames(routine, types), given);
+    return new Analysis.Arguments(
+        RoutineFunctions.argumentNames(routine, RoutineFunctions.argumentTypes(function, types)),
+        given);
   }
 
   private static SearchPath path(Analysis analysis, RoutineEntry routine) {

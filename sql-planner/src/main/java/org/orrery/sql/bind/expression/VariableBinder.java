@@ -187,7 +187,8 @@ public final class VariableBinder {
         yield arguments == null
             ? parameter(analysis, value, position)
             : new Bound.Value(
-                arguments.use(value.parameter()), value.type(), value.typmod(), position);
+                    arguments.use(value.parameter()), value.type().base(), value.typmod(), position)
+                .as(value.type());
       }
       case Variable.Row row -> {
         Bound.Composite fields = fields(analysis, row, position);
