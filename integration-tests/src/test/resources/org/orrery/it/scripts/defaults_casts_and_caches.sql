@@ -117,3 +117,38 @@ select max(nextval('far')) from generate_series(1, 501);
 select last_value from far;
 --> (last_value int8)
 --> 1999
+
+-- Each change of options ends the cache, even one that changes nothing; a new name and a commit do not.
+begin;
+create sequence kept cache 5;
+select nextval('kept');
+--> (nextval int8)
+--> 1
+commit;
+alter sequence kept rename to ended;
+select nextval('ended');
+--> (nextval int8)
+--> 2
+alter sequence ended increment 1;
+select nextval('ended');
+--> (nextval int8)
+--> 6
+alter sequence ended cache 1;
+alter sequence ended cache 5;
+select nextval('ended');
+--> (nextval int8)
+--> 11
+
+-- Conversions from and to strings need no cast once they are written out.
+create type mood as enum ('calm', 'wild');
+create cast (mood as text) with inout as implicit;
+create cast (varchar as mood) with inout as implicit;
+create table moods (m mood check (length(m) = 4), v varchar);
+create view spelled as select upper(m), v::mood from moods;
+drop cast (mood as text);
+drop cast (varchar as mood) cascade;
+insert into moods values ('calm', 'wild');
+--> 1 row
+select upper, v::text from spelled;
+--> (upper text, v text)
+--> CALM | wild

@@ -112,7 +112,8 @@ public final class JobTables {
         oid,
         0,
         0,
-        SequenceEntry.NO_IDENTITY);
+        SequenceEntry.NO_IDENTITY,
+        0);
   }
 
   /** Columns of a table, in order. */

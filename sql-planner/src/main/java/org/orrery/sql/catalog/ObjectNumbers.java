@@ -51,7 +51,8 @@ public final class ObjectNumbers {
         oid,
         0,
         0,
-        SequenceEntry.NO_IDENTITY);
+        SequenceEntry.NO_IDENTITY,
+        0);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
@@ -60,20 +61,22 @@ final class ObjectsInText {
       return;
     }
     for (CastEntry each : casts) {
-      if (converts(each, source, target.base())
-          || converts(each, source.element(), target.base().element())) {
+      if (needs(each, source, target.base())
+          || needs(each, source.element(), target.base().element())) {
         found.add(ObjectAddress.function(each.function()));
         found.add(ObjectAddress.of(each));
       }
     }
   }
 
-  private static boolean converts(
-      CastEntry cast, @Nullable SqlType source, @Nullable SqlType target) {
+  /** Without any cast, a written conversion from or to a string goes through the text form. */
+  private static boolean needs(CastEntry cast, @Nullable SqlType source, @Nullable SqlType target) {
     return source != null
         && target != null
         && cast.source() == source.oid()
-        && cast.target() == target.oid();
+        && cast.target() == target.oid()
+        && (cast.method() != CastDef.Method.INOUT
+            || (source.category() != 'S' && target.category() != 'S'));
   }
 
   /** Notes a type; null is none. */

@@ -17,6 +17,7 @@ import org.orrery.storage.api.SequenceStore;
  * @param column attribute number of the owning column
  * @param identity {@code a} or {@code d} when it is an identity column's (ALWAYS, BY DEFAULT), else
  *     a blank
+ * @param revision counts the changes of its options, each of which ends what sessions took ahead
  */
 public record SequenceEntry(
     int oid,
@@ -34,7 +35,8 @@ public record SequenceEntry(
     long storageId,
     int tableOid,
     int column,
-    char identity)
+    char identity,
+    int revision)
     implements CatalogEntry, Relation {
 
   /** What belongs to no identity column. */
@@ -130,11 +132,12 @@ public record SequenceEntry(
     int tableOid = SequenceEntry.this.tableOid;
     int column = SequenceEntry.this.column;
     char identity = SequenceEntry.this.identity;
+    int revision = SequenceEntry.this.revision;
 
     SequenceEntry build() {
       return new SequenceEntry(
           oid, schemaOid, name, ownerOid, type, start, first, increment, min, max, cache, isCycling,
-          storageId, tableOid, column, identity);
+          storageId, tableOid, column, identity, revision);
     }
   }
 }

@@ -38,7 +38,7 @@ public final class SequenceValues {
 
     boolean isOf(SequenceEntry now) {
       return now.storageId() == sequence.storageId()
-          && now.cache() == sequence.cache()
+          && now.revision() == sequence.revision()
           && now.range().equals(sequence.range());
     }
   }

@@ -161,7 +161,8 @@ public final class SequenceCommands {
             oids + 1,
             0,
             0,
-            identity);
+            identity,
+            0);
     return with(blank, options, true);
   }
 
@@ -221,7 +222,8 @@ public final class SequenceCommands {
             old.storageId(),
             old.tableOid(),
             old.column(),
-            old.identity());
+            old.identity(),
+            old.revision() + 1);
     if (!options.restart()) {
       checkWithin(
           "RESTART", isNew ? start : old.state(session.tables().sequences()).lastValue(), min, max);
