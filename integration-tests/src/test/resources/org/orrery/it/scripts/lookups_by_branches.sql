@@ -117,3 +117,15 @@ SELECT own FROM padded WHERE own IN (n, 5) OR own = ANY (ARRAY[n, 6]) ORDER BY 1
 --> (own int4)
 --> 5
 --> 6
+
+-- A function in a branch is not called unless a row needs it.
+CREATE FUNCTION refuse() RETURNS bool STABLE LANGUAGE plpgsql AS $$ BEGIN RAISE 'refused'; END $$;
+SELECT count(*) FROM t WHERE (id < 0 AND refuse()) OR id BETWEEN 101 AND 110;
+--> (count int8)
+--> 10
+SELECT count(*) FROM t WHERE (rest = 7 AND current_setting('app.missing')::bool AND id < 9) OR id BETWEEN 101 AND 110;
+--> (count int8)
+--> 10
+SELECT count(*) FROM t WHERE rest = 7 AND (id < 5 OR due > 10 OR refuse());
+--> (count int8)
+--> 0

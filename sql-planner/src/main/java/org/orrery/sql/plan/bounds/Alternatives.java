@@ -9,6 +9,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes.Branch;
+import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -72,6 +73,9 @@ public final class Alternatives {
     for (Expr disjunct : disjuncts) {
       List<Expr> conjuncts = Exprs.conjuncts(disjunct);
       List<Expr> switches = conjuncts.stream().filter(Exprs::isKnownAtStart).toList();
+      if (Exprs.any(switches, each -> Exprs.has(each, Alternatives::waitsForRow))) {
+        return List.of();
+      }
       var bounds = new ArrayList<Bound>();
       derived.addBounds(disjunct, bounds);
       List<Integer> nulls = derived.nullColumns(conjuncts);
@@ -83,6 +87,11 @@ public final class Alternatives {
       branches.add(new Branch(switches, bounds, nulls));
     }
     return branches;
+  }
+
+  /** PostgreSQL computes immutable calls ahead. It makes others, which may fail, only for a row. */
+  private static boolean waitsForRow(Expr node) {
+    return node instanceof Expr.Call call && call.function().volatility() != Volatility.IMMUTABLE;
   }
 
   /** Whether a column is in an index, or rows are sorted or cut into chunks by it. */
