@@ -11,8 +11,7 @@ SELECT device, var_pop(value / 7), covar_samp(exp(id % 200 - 100.0::float8), val
 SELECT device, first(name, time), last(value, time), last(price, id), first(took, id) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT device % 3, histogram(value, 0, 100, 4) FROM readings GROUP BY 1 ORDER BY 1;
 SELECT distinct_count(hyperloglog(1024, id)), approx_percentile(0.5, percentile_agg(value)), num_vals(stats_agg(value)) FROM readings;
-SELECT stats_agg(value)::text, stats_agg(value, id)::text, tdigest(50, id / 7.0::float8)::text, percentile_agg(value)::text, vwap(candlestick_agg(time, value, id / 3.0::float8)) FROM readings GROUP BY id % 20000 < 1, id % 4 ORDER BY 1;
-SELECT rollup(moments)::text, rollup(digest)::text FROM (SELECT stats_agg(value) moments, tdigest(50, value) digest FROM readings GROUP BY id / 5000) parts;
+SELECT percentile_agg(value)::text, vwap(candlestick_agg(time, value, id / 3.0::float8)) FROM readings GROUP BY id % 20000 < 1, id % 4 ORDER BY 1;
 SELECT count(*), sum(value) FROM readings WHERE value < 0 OR id + device < 0;
 
 -- Keys and grouping sets.

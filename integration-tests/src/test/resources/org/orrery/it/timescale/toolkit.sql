@@ -119,6 +119,12 @@ SELECT round(approx_percentile(0.5, d)::numeric, 1), round(approx_percentile(0.9
 SELECT round(approx_percentile(0.5, rollup(d))::numeric, -2), num_vals(rollup(d)) FROM (SELECT tdigest(100, x) AS d FROM generate_series(1, 10000) AS x GROUP BY x % 7) AS a;
 --> (round numeric, num_vals float8)
 --> 5000 | 10000
+-- A digest over a large table resolves a tight cluster among wide outliers.
+CREATE TABLE clustered AS SELECT CASE WHEN i % 20 = 0 THEN exp(i / 3500.0::float8 - 20) ELSE 1000 + i / 140000.0::float8 END AS x FROM generate_series(1, 140000) AS i;
+--> 140000 rows
+SELECT round(approx_percentile(0.5, tdigest(100, x))::numeric, 1) FROM clustered;
+--> (round numeric)
+--> 1000.5
 SELECT tdigest(0, 1);
 --> ERROR | 22023 | tdigest needs a positive size: 0
 

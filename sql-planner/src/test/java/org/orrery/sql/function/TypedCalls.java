@@ -111,21 +111,10 @@ public final class TypedCalls {
 
   /** An aggregate of rows that are shuffled and shared among accumulators, as threads would. */
   public static Operand aggregate(Draws draws, String name, List<List<Operand>> rows) {
-    return aggregate(draws, name, rows, false);
-  }
-
-  /** The same in the form that an aggregate takes over a large table. */
-  public static Operand exactAggregate(Draws draws, String name, List<List<Operand>> rows) {
-    return aggregate(draws, name, rows, true);
-  }
-
-  private static Operand aggregate(
-      Draws draws, String name, List<List<Operand>> rows, boolean isExact) {
     Operand[] first = rows.getFirst().toArray(Operand[]::new);
     FunctionDef function = choose(name, REGISTRY.functions(name), first);
     SqlType type = actual(function.returnType(), types(first));
-    AggregateFunction plain = ((Implementation.Aggregate) function.implementation()).function();
-    AggregateFunction maker = isExact ? Objects.requireNonNullElse(plain.exact(), plain) : plain;
+    AggregateFunction maker = ((Implementation.Aggregate) function.implementation()).function();
     Accumulator all = maker.accumulator(CONTEXT, types(first), type);
     all.ensureGroups(1);
     for (List<List<Operand>> share : draws.runs(draws.shuffled(rows))) {

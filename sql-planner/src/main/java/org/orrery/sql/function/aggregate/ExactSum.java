@@ -3,8 +3,8 @@ package org.orrery.sql.function.aggregate;
 import java.nio.ByteBuffer;
 
 /**
- * One sum of doubles and of their products, with all digits. So it does not depend on the order of
- * its terms, or on how they are split and merged. One thread.
+ * One sum of doubles, with all digits. So it does not depend on the order of its terms, or on how
+ * they are split and merged. One thread.
  */
 public final class ExactSum {
   private final FixedPointSum finite = new FixedPointSum();
@@ -27,33 +27,15 @@ public final class ExactSum {
     }
   }
 
-  public void add(ExactProduct product) {
-    if (product.isFinite()) {
-      product.addTo(finite);
-    } else {
-      others = Double.NaN;
-    }
-  }
-
   public void add(ExactSum other) {
     finite.add(other.finite);
     others += other.others;
   }
 
-  /** Whether no term was infinite or NaN. */
-  public boolean isFinite() {
-    return others == 0;
-  }
-
-  /** The sum of the finite terms. */
-  public BinaryFraction exact() {
-    return finite.exact();
-  }
-
   /** The sum, rounded once. */
   public double value() {
     // NaNs differ in their bits, and a sum of two has the first one's.
-    return isFinite() ? exact().over(1) : Double.isNaN(others) ? Double.NaN : others;
+    return others == 0 ? finite.rounded() : Double.isNaN(others) ? Double.NaN : others;
   }
 
   /** What {@link #read} takes on another node. */

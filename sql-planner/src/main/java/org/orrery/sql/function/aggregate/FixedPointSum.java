@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The exact sum of any finite doubles, as a whole multiple of the least double. Only the range of
- * digits that values have touched takes memory: at most 70 longs for doubles, more for products.
+ * digits that values have touched takes memory: at most 70 longs.
  *
  * @see <a href="https://arxiv.org/abs/1505.05571">Neal, Fast exact summation using small and large
  *     superaccumulators</a>
@@ -21,6 +21,9 @@ final class FixedPointSum {
   /** A digit has a sign, and carries only from this size on. So two digits add up within a long. */
   private static final long CARRY_MIN = 1L << 61;
 
+  /** More than a double has, so that the bits below only decide between two neighbours. */
+  private static final int LEADING_BITS = 60;
+
   /** {@code digits[i]} counts in units of {@code 2^(32 × (first + i))} least doubles. */
   private long[] digits = new long[0];
 
@@ -31,13 +34,9 @@ final class FixedPointSum {
     // Subnormal numbers have the unit of the least normal ones, and no leading one.
     int shift = Math.max(0, (int) (bits >>> STORED_BITS) - 1);
     long mantissa = bits - ((long) shift << STORED_BITS);
-    add(value < 0 ? -mantissa : mantissa, shift);
-  }
-
-  /** Adds {@code signed × 2^shift} least doubles: up to 60 bits, also below the least double. */
-  void add(long signed, int shift) {
-    int place = Math.floorDiv(shift, DIGIT_BITS);
-    int offset = Math.floorMod(shift, DIGIT_BITS);
+    long signed = value < 0 ? -mantissa : mantissa;
+    int place = shift / DIGIT_BITS;
+    int offset = shift % DIGIT_BITS;
     addDigit(place, (signed << offset) & DIGIT_MASK);
     addDigit(place + 1, signed >> (DIGIT_BITS - offset));
   }
@@ -86,15 +85,26 @@ final class FixedPointSum {
 
   /** The sum as a number of least doubles. */
   BigInteger units() {
-    return exact().units().shiftLeft(first * DIGIT_BITS);
+    return unitsOfFirstDigit().shiftLeft(first * DIGIT_BITS);
   }
 
-  BinaryFraction exact() {
+  private BigInteger unitsOfFirstDigit() {
     BigInteger sum = BigInteger.ZERO;
     for (int i = digits.length - 1; i >= 0; i--) {
       sum = sum.shiftLeft(DIGIT_BITS).add(BigInteger.valueOf(digits[i]));
     }
-    return new BinaryFraction(sum, first * DIGIT_BITS - FRACTION_BITS);
+    return sum;
+  }
+
+  /** The nearest double. */
+  double rounded() {
+    BigInteger sum = unitsOfFirstDigit();
+    BigInteger magnitude = sum.abs();
+    int dropped = Math.max(0, magnitude.bitLength() - LEADING_BITS);
+    boolean hasRest = dropped > 0 && magnitude.getLowestSetBit() < dropped;
+    long leading = magnitude.shiftRight(dropped).longValueExact() | (hasRest ? 1 : 0);
+    return Math.scalb(
+        (double) (sum.signum() * leading), dropped + first * DIGIT_BITS - FRACTION_BITS);
   }
 
   byte[] state() {

@@ -15,8 +15,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.Vector;
-import org.orrery.data.type.SqlType;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Kernels;
@@ -39,21 +37,11 @@ final class Moments implements Summary<Moments> {
   private double third;
   private double fourth;
 
-  Moments() {}
-
-  Moments(long count, double sum, double second, double third, double fourth) {
-    this.count = count;
-    this.sum = sum;
-    this.second = second;
-    this.third = third;
-    this.fourth = fourth;
-  }
-
   /** The moments of a series' values. */
   static Moments of(Points points) {
     var moments = new Moments();
     for (int i = 0; i < points.count(); i++) {
-      moments.add(points.value(i));
+      moments.add(1, points.value(i), 0, 0, 0);
     }
     return moments;
   }
@@ -61,37 +49,21 @@ final class Moments implements Summary<Moments> {
   static void declare(FunctionList list) {
     var functions = new SummaryFunctions<>(list, SummaryTypes.STATISTICS, Moments::decode);
     for (String name : List.of("stats_agg", "stats_agg_no_inv")) {
-      aggregate(functions, name, FLOAT8, (a, row) -> ((DoubleVector) a[0]).getDouble(row));
-    }
-    aggregate(functions, "stats_agg", INT8, (a, row) -> exact(((LongVector) a[0]).getLong(row)));
-    for (String name : List.of("rollup", "rolling")) {
-      functions.rollup(
+      functions.aggregate(
           name,
-          SummaryFunctions.exact(
-              ExactMoments::resume,
-              (_, _) -> new ExactMoments(1),
-              (moments, a, row) -> moments.add(functions.at(a, row))));
+          List.of(FLOAT8),
+          (_, _) -> new Moments(),
+          (moments, a, row) -> moments.add(1, ((DoubleVector) a[0]).getDouble(row), 0, 0, 0));
     }
+    functions.aggregate(
+        "stats_agg",
+        List.of(INT8),
+        (_, _) -> new Moments(),
+        (moments, a, row) -> moments.add(1, exact(((LongVector) a[0]).getLong(row)), 0, 0, 0));
+    functions.rollup();
+    functions.rollup("rolling");
     functions.reader("num_vals", INT8, moments -> moments.count);
     declareReaders(functions, "", Function.identity());
-  }
-
-  @FunctionalInterface
-  private interface Value {
-    double at(Vector[] arguments, int row);
-  }
-
-  private static void aggregate(
-      SummaryFunctions<Moments> functions, String name, SqlType type, Value value) {
-    functions.aggregate(
-        name,
-        List.of(type),
-        (_, _) -> new Moments(),
-        (moments, a, row) -> moments.add(value.at(a, row)),
-        SummaryFunctions.exact(
-            ExactMoments::resume,
-            (_, _) -> new ExactMoments(1),
-            (moments, a, row) -> moments.add(value.at(a, row), 0)));
   }
 
   /**
@@ -122,12 +94,15 @@ final class Moments implements Summary<Moments> {
         (all, _, a) -> read.apply(part.apply(all), a[1]));
   }
 
-  long count() {
-    return count;
+  /** The moments of one value. */
+  static Moments of(double value) {
+    var moments = new Moments();
+    moments.add(1, value, 0, 0, 0);
+    return moments;
   }
 
-  double sum() {
-    return sum;
+  long count() {
+    return count;
   }
 
   double mean() {
@@ -137,14 +112,6 @@ final class Moments implements Summary<Moments> {
   /** The sum of the squares of the distances from the mean. */
   double squares() {
     return second;
-  }
-
-  double cubes() {
-    return third;
-  }
-
-  double fourthPowers() {
-    return fourth;
   }
 
   private static double exact(long value) {
@@ -161,8 +128,13 @@ final class Moments implements Summary<Moments> {
 
   /** The moments of a known number of values. */
   static Moments decode(long count, ByteBuffer bytes) {
-    return new Moments(
-        count, bytes.getDouble(), bytes.getDouble(), bytes.getDouble(), bytes.getDouble());
+    var moments = new Moments();
+    moments.count = count;
+    moments.sum = bytes.getDouble();
+    moments.second = bytes.getDouble();
+    moments.third = bytes.getDouble();
+    moments.fourth = bytes.getDouble();
+    return moments;
   }
 
   @Override
@@ -179,10 +151,6 @@ final class Moments implements Summary<Moments> {
   @Override
   public void merge(Moments other) {
     add(other.count, other.sum, other.second, other.third, other.fourth);
-  }
-
-  void add(double value) {
-    add(1, value, 0, 0, 0);
   }
 
   private void add(long n, double s, double m2, double m3, double m4) {

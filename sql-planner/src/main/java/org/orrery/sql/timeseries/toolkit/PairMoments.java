@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
-import org.orrery.data.Vector;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
 
@@ -25,11 +24,7 @@ final class PairMoments implements Summary<PairMoments> {
   private final Moments y;
   private double products;
 
-  PairMoments() {
-    this(new Moments(), new Moments(), 0);
-  }
-
-  PairMoments(Moments x, Moments y, double products) {
+  private PairMoments(Moments x, Moments y, double products) {
     this.x = x;
     this.y = y;
     this.products = products;
@@ -41,21 +36,16 @@ final class PairMoments implements Summary<PairMoments> {
       functions.aggregate(
           name,
           List.of(FLOAT8, FLOAT8),
-          (_, _) -> new PairMoments(),
-          (pair, a, row) -> pair.add(value(a[1], row), value(a[0], row)),
-          SummaryFunctions.exact(
-              ExactMoments::resume,
-              (_, _) -> new ExactMoments(2),
-              (pair, a, row) -> pair.add(value(a[1], row), value(a[0], row))));
+          (_, _) -> new PairMoments(new Moments(), new Moments(), 0),
+          (pair, a, row) ->
+              pair.merge(
+                  new PairMoments(
+                      Moments.of(((DoubleVector) a[1]).getDouble(row)),
+                      Moments.of(((DoubleVector) a[0]).getDouble(row)),
+                      0)));
     }
-    for (String name : List.of("rollup", "rolling")) {
-      functions.rollup(
-          name,
-          SummaryFunctions.exact(
-              ExactMoments::resume,
-              (_, _) -> new ExactMoments(2),
-              (pair, a, row) -> pair.add(functions.at(a, row))));
-    }
+    functions.rollup();
+    functions.rollup("rolling");
     Moments.declareReaders(functions, "_x", pair -> pair.x);
     Moments.declareReaders(functions, "_y", pair -> pair.y);
     functions.reader("num_vals", INT8, pair -> pair.x.count());
@@ -72,22 +62,6 @@ final class PairMoments implements Summary<PairMoments> {
         "determination_coeff",
         FLOAT8,
         pair -> pair.correlation() instanceof Double r ? (Object) (r * r) : null);
-  }
-
-  private static double value(Vector values, int row) {
-    return ((DoubleVector) values).getDouble(row);
-  }
-
-  Moments x() {
-    return x;
-  }
-
-  Moments y() {
-    return y;
-  }
-
-  double products() {
-    return products;
   }
 
   private @Nullable Object slope() {
@@ -111,24 +85,14 @@ final class PairMoments implements Summary<PairMoments> {
     return spread == 0 ? null : (Object) (products / Math.sqrt(spread));
   }
 
-  void add(double ofX, double ofY) {
-    addBetween(1, ofX, ofY);
-    x.add(ofX);
-    y.add(ofY);
-  }
-
-  /** Adds what the distance between the means here and of further pairs gives. */
-  private void addBetween(long count, double meanX, double meanY) {
-    if (x.count() > 0 && count > 0) {
-      double a = x.count();
-      double b = count;
-      products += (meanX - x.mean()) * (meanY - y.mean()) * a * b / (a + b);
-    }
-  }
-
   @Override
   public void merge(PairMoments other) {
-    addBetween(other.x.count(), other.x.mean(), other.y.mean());
+    if (x.count() > 0 && other.x.count() > 0) {
+      double a = x.count();
+      double b = other.x.count();
+      double between = (other.x.mean() - x.mean()) * (other.y.mean() - y.mean());
+      products += between * a * b / (a + b);
+    }
     products += other.products;
     x.merge(other.x);
     y.merge(other.y);

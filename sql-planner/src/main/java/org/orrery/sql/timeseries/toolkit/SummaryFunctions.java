@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.function.Accumulator;
-import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -85,39 +83,11 @@ record SummaryFunctions<S extends Summary<S>>(
     aggregateWithOptional(name, types, -1, maker, reader);
   }
 
-  /** The same, where the order of rows shows unless the aggregate takes its exact form. */
-  void aggregate(
-      String name,
-      List<SqlType> types,
-      Maker<S> maker,
-      RowReader<S> reader,
-      AggregateFunction exact) {
-    list.aggregate(
-        name, types, type, new TwoForms(function(new RowStep<>(maker, reader, -1)), exact));
-  }
-
-  /**
-   * An {@link AggregateFunction#exact} form: its summaries encode themselves as the other form's.
-   */
-  static <E extends Summary<E>> AggregateFunction exact(
-      Function<ByteBuffer, E> resume, Maker<E> maker, RowReader<E> reader) {
-    var step = new RowStep<>(maker, reader, -1);
-    return (_, _, _) -> new SummaryAccumulator.Portable<>(resume, step);
-  }
-
-  private record TwoForms(AggregateFunction bySteps, AggregateFunction exact)
-      implements AggregateFunction {
-    @Override
-    public Accumulator accumulator(
-        EvaluationContext context, List<SqlType> argumentTypes, SqlType resultType) {
-      return bySteps.accumulator(context, argumentTypes, resultType);
-    }
-  }
-
   /** An aggregate whose argument at the index {@code optional} may be NULL. */
   void aggregateWithOptional(
       String name, List<SqlType> types, int optional, Maker<S> maker, RowReader<S> reader) {
-    list.aggregate(name, types, type, function(new RowStep<>(maker, reader, optional)));
+    var step = new RowStep<>(maker, reader, optional);
+    list.aggregate(name, types, type, (_, _, _) -> accumulator(step));
   }
 
   /** {@code rollup}, which puts summaries together. */
@@ -127,33 +97,25 @@ record SummaryFunctions<S extends Summary<S>>(
 
   /** Declares the rollup under another name. */
   void rollup(String name) {
-    list.aggregate(name, List.of(type), type, function(this::rollUp));
+    SummaryAccumulator.Step<S> step =
+        (known, arguments, row) -> {
+          S more = at((BytesVector) arguments[0], row);
+          if (known == null) {
+            return more;
+          }
+          known.merge(more);
+          return known;
+        };
+    list.aggregate(name, List.of(type), type, (_, _, _) -> accumulator(step));
   }
 
-  /** A rollup that has an exact form. */
-  void rollup(String name, AggregateFunction exact) {
-    list.aggregate(name, List.of(type), type, new TwoForms(function(this::rollUp), exact));
+  private SummaryAccumulator<S> accumulator(SummaryAccumulator.Step<S> step) {
+    return resume == null
+        ? new SummaryAccumulator<>(step)
+        : new SummaryAccumulator.Portable<>(resume, step);
   }
 
-  private S rollUp(@Nullable S known, Vector[] arguments, int row) {
-    S more = at(arguments, row);
-    if (known == null) {
-      return more;
-    }
-    known.merge(more);
-    return known;
-  }
-
-  private AggregateFunction function(SummaryAccumulator.Step<S> step) {
-    return (_, _, _) ->
-        resume == null
-            ? new SummaryAccumulator<>(step)
-            : new SummaryAccumulator.Portable<>(resume, step);
-  }
-
-  /** The summary in a row of a rollup's arguments. */
-  S at(Vector[] arguments, int row) {
-    var values = (BytesVector) arguments[0];
+  private S at(BytesVector values, int row) {
     return decode.apply(
         ByteBuffer.wrap(values.data(), values.offsets()[row], values.lengths()[row]));
   }

@@ -10,7 +10,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
-import org.orrery.data.Vector;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionList;
 
@@ -44,31 +43,14 @@ final class TDigest implements Summary<TDigest> {
     this.sizeMax = sizeMax;
   }
 
-  /** A digest that has still to {@link #absorb} its groups. */
-  TDigest(int sizeMax, double sum, double least, double greatest) {
-    this(sizeMax);
-    this.sum = sum;
-    this.least = least;
-    this.greatest = greatest;
-  }
-
   static void declare(FunctionList list) {
     var functions = new SummaryFunctions<>(list, SummaryTypes.TDIGEST, TDigest::decode);
     functions.aggregate(
         "tdigest",
         List.of(INT4, FLOAT8),
-        (a, row) -> new TDigest(size(a, row)),
-        (digest, a, row) -> digest.add(value(a, row)),
-        SummaryFunctions.exact(
-            DigestBins::resume,
-            (a, row) -> new DigestBins(size(a, row)),
-            (bins, a, row) -> bins.add(value(a, row))));
-    functions.rollup(
-        "rollup",
-        SummaryFunctions.exact(
-            DigestBins::resume,
-            (a, row) -> new DigestBins(functions.at(a, row).sizeMax),
-            (bins, a, row) -> functions.at(a, row).addTo(bins)));
+        (a, row) -> of(((LongVector) a[0]).getLong(row)),
+        (digest, a, row) -> digest.add(((DoubleVector) a[1]).getDouble(row)));
+    functions.rollup();
     functions.reader("min_val", FLOAT8, digest -> digest.least);
     functions.reader("max_val", FLOAT8, digest -> digest.greatest);
     functions.reader("mean", FLOAT8, digest -> digest.sum / digest.weight);
@@ -86,29 +68,19 @@ final class TDigest implements Summary<TDigest> {
         (digest, value) -> digest.rank((Double) value));
   }
 
-  private static int size(Vector[] arguments, int row) {
-    long size = ((LongVector) arguments[0]).getLong(row);
+  private static TDigest of(long size) {
     if (size < 1 || size > Integer.MAX_VALUE) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "tdigest needs a positive size: %d", size);
     }
-    return (int) size;
+    return new TDigest((int) size);
   }
 
-  private static double value(Vector[] arguments, int row) {
-    double value = ((DoubleVector) arguments[1]).getDouble(row);
+  private void add(double value) {
     if (!Double.isFinite(value)) {
       throw OrreryException.of(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "percentiles of infinite values are not defined");
     }
-    return value;
-  }
-
-  private void addTo(DigestBins bins) {
-    bins.add(means, weights, sum, least, greatest);
-  }
-
-  private void add(double value) {
     if (waitingCount == WAITING_MAX) {
       settle();
     }
@@ -132,7 +104,7 @@ final class TDigest implements Summary<TDigest> {
   }
 
   /** Sorts groups in and puts neighbours together as far as their place allows. */
-  void absorb(double[] newMeans, double[] newWeights, int newCount, double newWeight) {
+  private void absorb(double[] newMeans, double[] newWeights, int newCount, double newWeight) {
     int count = means.length + newCount;
     var nextMeans = new double[count];
     var nextWeights = new double[count];
@@ -163,7 +135,7 @@ final class TDigest implements Summary<TDigest> {
   }
 
   /** The part of all values up to which a group may go that begins at a part. */
-  double limit(double begin) {
+  private double limit(double begin) {
     double place = Math.asin(2 * begin - 1) + 2 * Math.PI / sizeMax;
     return place >= Math.PI / 2 ? 1 : (Math.sin(place) + 1) / 2;
   }
