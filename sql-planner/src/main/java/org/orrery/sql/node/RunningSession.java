@@ -54,11 +54,11 @@ import org.orrery.sql.routine.Routines;
 import org.orrery.sql.routine.event.EventTriggers;
 import org.orrery.sql.routine.plpgsql.PlpgsqlBody;
 import org.orrery.sql.routine.trigger.TriggerConditions;
-import org.orrery.sql.session.Attempt;
 import org.orrery.sql.session.Given;
 import org.orrery.sql.session.JobControl;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
+import org.orrery.sql.session.RerunPoint;
 import org.orrery.sql.session.RoleSwitch;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner;
@@ -628,8 +628,8 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
-  public Attempt attempt() {
-    return transaction.attempt();
+  public RerunPoint rerunPoint() {
+    return transaction.rerunPoint();
   }
 
   TransactionCounters counters() {

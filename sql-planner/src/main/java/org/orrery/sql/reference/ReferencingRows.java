@@ -208,7 +208,7 @@ final class ReferencingRows {
     ExecutionContext context = session.execution(new ArrayList<>(values), snapshot);
     var _ =
         session
-            .attempt()
+            .rerunPoint()
             .<Boolean>repeat(
                 context,
                 each -> {

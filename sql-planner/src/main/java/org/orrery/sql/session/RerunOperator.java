@@ -13,7 +13,9 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.storage.api.ConcurrentChange;
 
-/** The rows of a user's statement, which {@linkplain Attempt runs again} until it has given one. */
+/**
+ * The rows of a user's statement, which {@linkplain RerunPoint runs again} until it has given one.
+ */
 public final class RerunOperator implements Operator {
 
   private final PlannedStatement planned;
@@ -54,12 +56,12 @@ public final class RerunOperator implements Operator {
       savepoint = context.transaction().savepoint();
     }
     try {
-      Attempt attempt = SessionAccess.of(context).attempt();
+      RerunPoint point = SessionAccess.of(context).rerunPoint();
       while (true) {
         try {
           return run();
         } catch (OrreryException e) {
-          context = attempt.after(context, e);
+          context = point.after(context, e);
         }
       }
     } finally {

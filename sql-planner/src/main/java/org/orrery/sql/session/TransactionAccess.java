@@ -73,7 +73,7 @@ public interface TransactionAccess extends SessionInfo {
   void afterCommit(Runnable action);
 
   /** The present point, for a statement that begins. */
-  Attempt attempt();
+  RerunPoint rerunPoint();
 
   /** Makes a catalog change part of the transaction. */
   void apply(CatalogChange change);

@@ -120,7 +120,7 @@ public final class CreateTableAsCommand {
   private long fill(TableEntry table, PhysicalPlan rows) {
     TableTarget target = TableRows.target(session, table);
     return session
-        .attempt()
+        .rerunPoint()
         .repeat(session.execution(), each -> TableRows.insert(each, target, rows));
   }
 }

@@ -125,7 +125,7 @@ public final class IndexCommands {
     Relation indexed = Names.relation(session, create.table());
     session.permissions().requireOwner(indexed);
     requireRows(indexed);
-    boolean mayRewrite = new KeptKeys(session).mayRewrite(create, indexed);
+    boolean mayRewrite = new StoredKeyChoice(session).mayRewrite(create, indexed);
     LockMode mode = mayRewrite ? LockMode.ACCESS_EXCLUSIVE : LockMode.SHARE;
     ChunkRelation chunk =
         indexed instanceof ChunkRelation
@@ -266,7 +266,7 @@ public final class IndexCommands {
       return;
     }
     InheritedKeys.check(session.catalog(), table, written);
-    IndexEntry index = new KeptKeys(session).stored(table, written, mayRewrite);
+    IndexEntry index = new StoredKeyChoice(session).stored(table, written, mayRewrite);
     String trial = index.trialSql();
     if (trial != null) {
       boolean _ = new RowChecks(session).breaks(table, trial);
@@ -366,7 +366,7 @@ public final class IndexCommands {
     } else if (isTaken(table, name) || takenNames.contains(name)) {
       throw Names.duplicate(name);
     }
-    return new KeptKeys(session)
+    return new StoredKeyChoice(session)
         .stored(
             table,
             key.timed(

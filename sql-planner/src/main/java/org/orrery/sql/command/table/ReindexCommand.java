@@ -235,7 +235,8 @@ public final class ReindexCommand {
     if (index != null) {
       PendingWork.requireNone(session, locked, "REINDEX INDEX");
       var change =
-          new CatalogChange(session.catalog()).put(new KeptKeys(session).storedAnew(locked, index));
+          new CatalogChange(session.catalog())
+              .put(new StoredKeyChoice(session).storedAnew(locked, index));
       session.maintain(locked, () -> new TableRewrite(session).copy(locked, change));
     }
     return true;
@@ -245,7 +246,7 @@ public final class ReindexCommand {
     IndexEntry index = session.catalog().index(indexOid);
     return index != null
             && !TableTree.isPartitioned(session.catalog(), table)
-            && new KeptKeys(session).lacksValues(table, index)
+            && new StoredKeyChoice(session).lacksValues(table, index)
         ? index
         : null;
   }

@@ -16,7 +16,7 @@ import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.reference.DeferredChecks;
-import org.orrery.sql.session.Attempt;
+import org.orrery.sql.session.RerunPoint;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.TransactionCounters;
@@ -56,7 +56,12 @@ public final class SessionTransaction {
 
   /** A savepoint; what came after it is undone by these marks. */
   private record Savepoint(
-      String name, int storage, Attempt point, int lockMark, int portalMark, boolean wasReadOnly) {}
+      String name,
+      int storage,
+      RerunPoint point,
+      int lockMark,
+      int portalMark,
+      boolean wasReadOnly) {}
 
   /** The database's catalog at a {@link SharedCatalog#version} or later. */
   private record Committed(Object version, CatalogValue catalog) {}
@@ -86,7 +91,7 @@ public final class SessionTransaction {
   private final List<Runnable> afterCommit = new ArrayList<>();
 
   /** The point before any change of the catalog, deferred check or notification. */
-  private final Attempt beginning;
+  private final RerunPoint beginning;
 
   private State state = State.NONE;
   private @Nullable Transaction transaction;
@@ -123,7 +128,7 @@ public final class SessionTransaction {
     this.shared = shared;
     this.database = database;
     this.settings = settings;
-    this.beginning = newAttempt();
+    this.beginning = newRerunPoint();
   }
 
   public TransactionCounters counters() {
@@ -585,7 +590,7 @@ public final class SessionTransaction {
    */
   public void savepoint(String name, int portalMark) {
     int stored = storage().savepoint();
-    savepoints.add(new Savepoint(name, stored, attempt(), locks.mark(), portalMark, isReadOnly));
+    savepoints.add(new Savepoint(name, stored, rerunPoint(), locks.mark(), portalMark, isReadOnly));
     settings.push();
   }
 
@@ -637,11 +642,13 @@ public final class SessionTransaction {
   }
 
   /** The present point, for a statement that begins. */
-  public Attempt attempt() {
-    return changes.isEmpty() && deferred.isBlank() && channels.isBlank() ? beginning : newAttempt();
+  public RerunPoint rerunPoint() {
+    return changes.isEmpty() && deferred.isBlank() && channels.isBlank()
+        ? beginning
+        : newRerunPoint();
   }
 
-  private Attempt newAttempt() {
+  private RerunPoint newRerunPoint() {
     int changeCount = changes.size();
     DeferredChecks.State checks = deferred.state();
     SessionChannels.Mark sent = channels.mark();

@@ -12,7 +12,7 @@ import org.orrery.storage.api.Snapshot;
  * it meets a row that is newer than its snapshot.
  */
 @FunctionalInterface
-public interface Attempt {
+public interface RerunPoint {
 
   /**
    * Forgets the notifications and deferred checks that came since.

@@ -28,11 +28,11 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.ChunkLayout;
 
 /** Decides which keys of an index storage keeps beside the rows; see {@link StoredKey}. */
-final class KeptKeys {
+final class StoredKeyChoice {
 
   private final SessionAccess session;
 
-  KeptKeys(SessionAccess session) {
+  StoredKeyChoice(SessionAccess session) {
     this.session = session;
   }
 
