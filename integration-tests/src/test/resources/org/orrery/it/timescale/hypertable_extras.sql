@@ -31,6 +31,11 @@ SELECT _timescaledb_functions.get_partition_hash(j) FROM unnest(ARRAY['{"bb": [1
 --> 0
 SELECT _timescaledb_functions.get_partition_hash(point(1, 2));
 --> ERROR | 42883 | could not find hash function for type point
+SELECT _timescaledb_functions.get_partition_hash(ROW(1, 'hall'::text));
+--> (get_partition_hash int4)
+--> 2142497894
+SELECT _timescaledb_functions.get_partition_hash(ROW(1, point(1, 2)));
+--> ERROR | 42883 | could not identify a hash function for type point
 
 SELECT attach_tablespace('pg_default', 'nested');
 --> (attach_tablespace void)

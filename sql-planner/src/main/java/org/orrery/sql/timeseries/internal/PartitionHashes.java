@@ -2,6 +2,7 @@ package org.orrery.sql.timeseries.internal;
 
 import static org.orrery.data.type.BuiltinTypes.ANYELEMENT;
 import static org.orrery.data.type.BuiltinTypes.INT4;
+import static org.orrery.data.type.BuiltinTypes.RECORD;
 import static org.orrery.sql.function.FunctionList.required;
 
 import java.util.List;
@@ -49,7 +50,8 @@ final class PartitionHashes {
   }
 
   private static SqlType hashable(SqlType type) {
-    if (!NestedHashes.isHashable(type)) {
+    // Only the values of a record know their fields, which are checked as they are hashed.
+    if (!type.equals(RECORD) && !NestedHashes.isHashable(type)) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
           "could not find hash function for type %s",
