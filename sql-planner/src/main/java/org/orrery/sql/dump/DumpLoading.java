@@ -132,8 +132,9 @@ public final class DumpLoading {
   /**
    * Refuses rows for a relation of the extension's catalog in a database that has hypertables. The
    * rows know hypertables by numbers, so a loaded policy could drop the chunks of another table.
+   * Also refuses rows for a derived relation that come from no dump, as nothing would keep them.
    *
-   * @throws OrreryException {@code 55000}
+   * @throws OrreryException {@code 55000}, {@code 42501}
    */
   public void requireRoomIn(Relation relation) {
     if (!session.catalog().hypertables().isEmpty()
@@ -144,15 +145,28 @@ public final class DumpLoading {
               relation.name())
           .withHint("Load the dump into a new database, or copy the rows table by table.");
     }
+    if (DumpedCatalog.keepsNoRows(relation) && !isOfDump()) {
+      throw OrreryException.of(
+              SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for table %s", relation.name())
+          .withDetail("The table takes rows only while a dump is loaded.")
+          .withHint("Call timescaledb_pre_restore() before loading a dump.");
+    }
+  }
+
+  /** Whether a load was announced, or the session is set as every dump of pg_dump sets it. */
+  private boolean isOfDump() {
+    return isRestoring()
+        || session.settings().isOn(EncodedNumbers.RESTORING)
+        || !session.settings().isOn("check_function_bodies");
   }
 
   /**
-   * Takes an INSERT into the extension's catalog for a part of a dump. Beside hypertables, users
+   * Takes a dump's INSERT into the extension's catalog for a part of its load. Beside hypertables, users
    * may still log a changed range, and add a job without giving every column as a dump does.
    */
   public void beforeInsert(InsertStatement insert) {
     Relation relation = Names.find(session, insert.table());
-    if (session.catalog().hypertables().isEmpty()) {
+    if (session.catalog().hypertables().isEmpty() && isOfDump()) {
       join(true);
     } else if (relation != null && DumpedCatalog.isDumped(relation)) {
       int given = insert.columns().size();
@@ -162,7 +176,7 @@ public final class DumpLoading {
                   || (given > 0 && given < relation.columns().size()));
       if (!isByHand) {
         requireRoomIn(relation);
-        join(true);
+        join(isOfDump());
       }
     }
   }

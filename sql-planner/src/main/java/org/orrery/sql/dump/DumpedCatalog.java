@@ -94,6 +94,12 @@ public enum DumpedCatalog {
     return find(catalog) instanceof SystemRelation;
   }
 
+  /** Whether one of these keeps no rows of its own. */
+  static boolean keepsNoRows(Relation relation) {
+    return relation instanceof SystemRelation
+        && relation.schemaOid() == SystemSchemas.TIMESCALEDB_CATALOG;
+  }
+
   /** Whether a relation is one of these, so that only dumps have rows for it. */
   public static boolean isDumped(Relation relation) {
     boolean isOfExtension =
