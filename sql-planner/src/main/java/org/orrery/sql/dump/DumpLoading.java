@@ -161,8 +161,8 @@ public final class DumpLoading {
   }
 
   /**
-   * Takes a dump's INSERT into the extension's catalog for a part of its load. Beside hypertables, users
-   * may still log a changed range, and add a job without giving every column as a dump does.
+   * Takes a dump's INSERT into the extension's catalog for a part of its load. Beside hypertables,
+   * users may still log a changed range, and add a job without giving every column as a dump does.
    */
   public void beforeInsert(InsertStatement insert) {
     Relation relation = Names.find(session, insert.table());
