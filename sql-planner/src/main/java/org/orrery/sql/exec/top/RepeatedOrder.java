@@ -32,6 +32,7 @@ import org.orrery.sql.exec.sort.SortedRows;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * The first rows of an order that a subquery wants for each row around it, such as the latest price
@@ -47,7 +48,7 @@ public final class RepeatedOrder {
   /** The least number of starts where storage knows the rows. */
   private static final int STARTS_MIN_KNOWN = 4;
 
-  /** Rows of a table that are read and sorted in the time of one start, roughly. */
+  /** Rows of a table that are read and sorted in the time of one start in one chunk, roughly. */
   private static final int ROWS_PER_START = 1024;
 
   /** The same where a start reads an index of a plain table. */
@@ -167,10 +168,12 @@ public final class RepeatedOrder {
     readKnown();
     if (startsMin < 0 && starts >= STARTS_MIN) {
       long rows = 0;
-      for (Split split : TableScanOperator.splits(alone(), factory).all()) {
+      List<Split> chunks = TableScanOperator.splits(alone(), factory).all();
+      for (Split split : chunks) {
         rows += split.rowsEstimate();
       }
-      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START);
+      long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
+      startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START * opened);
     }
     if (groups == null && startsMin >= 0 && starts >= startsMin) {
       groups = read(TableScanOperator.splits(alone(), factory));
@@ -182,6 +185,18 @@ public final class RepeatedOrder {
     groups.begin();
     current = new Run(groups);
     return current;
+  }
+
+  /** Whether neither the order nor the row around spares a start any chunk of a hypertable. */
+  private boolean opensAllChunks() {
+    TableSchema.Partitioning partitioning = scan.table().partitioning();
+    if (partitioning == null) {
+      return false;
+    }
+    int time = scan.table().indexOf(partitioning.timeColumnId());
+    return scan.columns().get(sortColumn(0)) != time
+        && scan.bounds().stream()
+            .noneMatch(bound -> bound.column() == time && readsAround(bound.value()));
   }
 
   private boolean isLookup() {

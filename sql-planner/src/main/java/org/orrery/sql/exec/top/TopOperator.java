@@ -3,9 +3,11 @@ package org.orrery.sql.exec.top;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.Vector;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.TopBound;
@@ -99,17 +101,47 @@ public final class TopOperator implements Operator {
       return;
     }
     int worst = rowsWanted - 1;
+    Vector[] columns = batch.columns();
+    Vector[] worstPage = buffer.pageOf(worst);
+    int worstRow = RowStore.positionOf(worst);
+    int candidates = selectCandidates(batch, worstPage, worstRow);
     int kept = 0;
-    for (int i = 0; i < batch.size(); i++) {
-      int row = batch.position(i);
-      if (order.compare(batch.columns(), row, buffer.pageOf(worst), RowStore.positionOf(worst))
-          < 0) {
+    for (int i = 0; i < candidates; i++) {
+      int row = selection[i];
+      if (order.compare(columns, row, worstPage, worstRow) < 0) {
         selection[kept++] = row;
       }
     }
     if (kept > 0) {
       buffer.append(batch.at(selection, kept));
     }
+  }
+
+  /** Selects the rows but for those whose first key is a number behind the worst row's. */
+  private int selectCandidates(Batch batch, Vector[] worstPage, int worstRow) {
+    SortKey key = sort.keys().getFirst();
+    int size = batch.size();
+    // Where there is a bound, the first key has the order of its longs.
+    if (bound == null
+        || !(batch.column(key.column()) instanceof LongVector keys)
+        || !(worstPage[key.column()] instanceof LongVector worstKeys)
+        || worstKeys.isNull(worstRow)) {
+      for (int i = 0; i < size; i++) {
+        selection[i] = batch.position(i);
+      }
+      return size;
+    }
+    long worst = worstKeys.getLong(worstRow);
+    long low = key.isDescending() ? worst : Long.MIN_VALUE;
+    long high = key.isDescending() ? Long.MAX_VALUE : worst;
+    int count = 0;
+    for (int i = 0; i < size; i++) {
+      int row = batch.position(i);
+      if (keys.isNull(row) || (keys.getLong(row) >= low && keys.getLong(row) <= high)) {
+        selection[count++] = row;
+      }
+    }
+    return count;
   }
 
   private void cut() {
