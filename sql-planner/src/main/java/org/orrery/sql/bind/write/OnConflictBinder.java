@@ -35,6 +35,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.RowExclusion;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
@@ -151,8 +152,11 @@ final class OnConflictBinder {
     RelNode rows = relations.scan(table, false);
     Namespace.Item present = target.item(rows, name, null);
     Namespace.Item moved = present.shifted(target.columns().size());
+    // The row is in no table, so it has the target's row type and no system columns.
+    int rowTypeOid = RowTypes.oid(Objects.requireNonNull(present.relation()));
     var excluded =
-        new Namespace.Item(EXCLUDED, null, moved.relation(), moved.columns(), true, true);
+        new Namespace.Item(EXCLUDED, null, null, moved.columns(), true, true)
+            .withRowType(Objects.requireNonNull(analysis.catalog.type(rowTypeOid)));
     var names = new ArrayList<String>();
     var types = new ArrayList<RelDataType>();
     for (String prefix : List.of("", EXCLUDED + ".")) {
