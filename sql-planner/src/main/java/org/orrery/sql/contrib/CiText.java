@@ -33,8 +33,8 @@ import org.orrery.sql.function.text.RegexKernel;
 import org.orrery.sql.function.text.TextFunctions;
 
 /**
- * {@code citext}: texts that compare, and are searched, whatever their case. The functions of its
- * operators and casts come first: {@code operator.tsv} and {@code cast.tsv} name them by OID.
+ * {@code citext}: texts that compare, and are searched, whatever their case. New functions go last:
+ * their order gives the OIDs by which {@code operator.tsv} and {@code cast.tsv} name them.
  */
 final class CiText {
 
@@ -86,6 +86,10 @@ final class CiText {
         Kernels.toLong((_, a, row) -> NestedHashes.of(CITEXT, a[0], row, longAt(a, 1, row))),
         CITEXT,
         BuiltinTypes.INT8);
+    comparison(list, "citext_pattern_lt", order -> order < 0);
+    comparison(list, "citext_pattern_le", order -> order <= 0);
+    comparison(list, "citext_pattern_gt", order -> order > 0);
+    comparison(list, "citext_pattern_ge", order -> order >= 0);
   }
 
   private static void choice(FunctionList list, String name, IntPredicate isFirst) {
