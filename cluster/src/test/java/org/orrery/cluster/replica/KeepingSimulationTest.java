@@ -73,6 +73,8 @@ class KeepingSimulationTest {
     settle(shelves);
     assertThat(shelves.givenUp()).as("copies that were given up").isPositive();
     for (Node node : shelves.cluster().nodes()) {
+      // The leader may not have missed a node that has just started again.
+      shelves.cluster().await("a node knows its leader", () -> node.view().isServed());
       shelves.requireAll(node.member().keeping().readOnlyFiles());
     }
   }
