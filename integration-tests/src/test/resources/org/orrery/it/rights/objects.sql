@@ -73,4 +73,5 @@ CREATE FUNCTION watch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; E
 CREATE PROCEDURE nothing() LANGUAGE sql AS 'SELECT 1';
 SELECT lo_from_bytea(4712, 'mine');
 RESET ROLE;
+CREATE TRANSFORM FOR rights.pair LANGUAGE sql (FROM SQL WITH FUNCTION prsd_lextype(internal));
 RESET search_path;

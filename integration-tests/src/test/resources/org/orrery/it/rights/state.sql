@@ -16,6 +16,7 @@ SELECT * FROM pg_policies;
 SELECT oid, stxname, stxnamespace, stxowner, stxstattarget FROM pg_statistic_ext;
 SELECT oid, oprname, oprnamespace, oprowner FROM pg_operator;
 SELECT oid, castsource, casttarget, castcontext FROM pg_cast;
+SELECT oid, trftype, trffromsql, trftosql FROM pg_transform;
 SELECT objoid, classoid, objsubid, description FROM pg_description;
 SELECT objoid, classoid, description FROM pg_shdescription;
 SELECT defaclrole, defaclnamespace, defaclobjtype, defaclacl FROM pg_default_acl;

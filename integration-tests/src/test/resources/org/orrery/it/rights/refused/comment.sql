@@ -22,6 +22,7 @@ COMMENT ON TRIGGER watched ON device IS 'x';
 COMMENT ON POLICY cheap_only ON plain IS 'x';
 COMMENT ON STATISTICS related IS 'x';
 COMMENT ON CAST (int AS bigint) IS 'x';
+COMMENT ON TRANSFORM FOR pair LANGUAGE sql IS 'x';
 COMMENT ON SCHEMA rights IS 'x';
 COMMENT ON SCHEMA pg_catalog IS 'x';
 COMMENT ON EXTENSION hstore IS 'x';

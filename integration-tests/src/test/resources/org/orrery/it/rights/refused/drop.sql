@@ -25,6 +25,7 @@ DROP POLICY cheap_only ON plain;
 DROP STATISTICS related;
 DROP CAST (mood AS int);
 DROP CAST (int AS bigint);
+DROP TRANSFORM FOR pair LANGUAGE sql;
 DROP SCHEMA rights;
 DROP SCHEMA rights CASCADE;
 DROP SCHEMA closed;
