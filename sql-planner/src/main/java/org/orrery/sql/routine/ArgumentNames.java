@@ -2,7 +2,6 @@ package org.orrery.sql.routine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.function.collation.SortKeys;
@@ -49,9 +48,7 @@ final class ArgumentNames implements Variables {
     SqlType declared = routine.arguments().get(index).type();
     // Stored bodies rely on ARRAY[x] having one more dimension when x is of a domain over an array.
     SqlType type =
-        declared.isConstrained() && !declared.base().isArray()
-            ? declared
-            : PolymorphicTypes.isPolymorphic(declared) ? types.get(index) : types.get(index).base();
+        declared.isConstrained() && !declared.base().isArray() ? declared : types.get(index).base();
     return new Variable.Value(
         index, type, -1, SortKeys.isCollatable(type.base()) ? collationOid : 0);
   }

@@ -78,8 +78,7 @@ public final class CallCommand {
     session.authorize(plan);
     RoutineEntry procedure = procedure(plan);
     if (procedure == null
-        || !(Plans.onlyExpression(plan.plan())
-            instanceof Expr.Call(var function, var given, var _))) {
+        || !(Plans.onlyExpression(plan.plan()) instanceof Expr.Call(var _, var given, var _))) {
       Executor.run(plan.plan(), session.execution(parameters, session.snapshot()), _ -> {});
       return null;
     }
@@ -92,8 +91,7 @@ public final class CallCommand {
         arguments.add(isInput ? ExpressionCompiler.evaluateOnce(compiler.compile(argument)) : null);
       }
     }
-    List<SqlType> types =
-        RoutineFunctions.argumentTypes(function, given.stream().map(Expr::type).toList());
+    List<SqlType> types = given.stream().map(Expr::type).toList();
     RoutineCall.Result outputs = RoutineCall.Result.of(procedure, types);
     var call =
         new RoutineCall(session, procedure, types, 0, outputs, arguments.toArray(), null, isAtomic);

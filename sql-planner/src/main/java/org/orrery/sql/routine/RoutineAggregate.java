@@ -10,7 +10,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
-import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.Catalog;
@@ -32,14 +31,12 @@ import org.orrery.sql.session.SessionAccess;
  * @param builtIn the built-in aggregate that runs in their place; null for none
  * @param collationOid the collation of its arguments, under which its functions run; 0 for the
  *     default
- * @param domain the domain of its polymorphic arguments; null for none
  */
 public record RoutineAggregate(
     RoutineEntry routine,
     AggregateParts parts,
     @Nullable AggregateFunction builtIn,
-    int collationOid,
-    @Nullable SqlType domain)
+    int collationOid)
     implements AggregateFunction, InheritsCollation {
 
   /**
@@ -52,11 +49,7 @@ public record RoutineAggregate(
   @Override
   public FunctionDef.Implementation under(int oid) {
     return new FunctionDef.Implementation.Aggregate(
-        new RoutineAggregate(routine, parts, builtIn, oid, domain));
-  }
-
-  RoutineAggregate over(SqlType newDomain) {
-    return new RoutineAggregate(routine, parts, builtIn, collationOid, newDomain);
+        new RoutineAggregate(routine, parts, builtIn, oid));
   }
 
   @Override
@@ -111,7 +104,7 @@ public record RoutineAggregate(
       List<SqlType> argumentTypes,
       SqlType resultType) {
     SqlType declared = SessionAccess.of(context).catalog().type(mode.stateTypeOid());
-    SqlType state = stateType(Objects.requireNonNull(declared), argumentTypes);
+    SqlType state = routine.actual(Objects.requireNonNull(declared), argumentTypes).base();
     var given = new ArrayList<SqlType>();
     given.add(state);
     given.addAll(argumentTypes);
@@ -125,13 +118,6 @@ public record RoutineAggregate(
                 context, mode.finalOid(), mode.isFinalExtra() ? given : List.of(state), resultType),
         mode.inverseOid() == 0 ? null : step(context, mode.inverseOid(), given, state),
         initial == null ? null : value(initial, state, context.format()));
-  }
-
-  /** What a declared state is for arguments of some types. */
-  public SqlType stateType(SqlType declared, List<SqlType> argumentTypes) {
-    return routine
-        .actual(declared, RoutineFunctions.withDomain(routine, argumentTypes, domain))
-        .base();
   }
 
   /** The value that a text means, as given by {@link Vector#get}. */
@@ -152,9 +138,6 @@ public record RoutineAggregate(
           "function with OID %s does not exist",
           Integer.toUnsignedString(oid));
     }
-    if (domain != null && isPolymorphic(arguments)) {
-      function = RoutineFunctions.forDomain(function, domain);
-    }
     if (collationOid != 0 && arguments.stream().anyMatch(SortKeys::isCollatable)) {
       function =
           CollatedFunctions.under(
@@ -164,11 +147,6 @@ public record RoutineAggregate(
       throw Invariant.broken(function.name() + " is not a scalar function");
     }
     return new Step(kernel.forTypes(arguments, result), function.isStrict(), arguments, result);
-  }
-
-  /** Whether a step with these arguments gets a value of the aggregate's polymorphic types. */
-  private boolean isPolymorphic(List<SqlType> arguments) {
-    return arguments.size() > 1 || PolymorphicTypes.isPolymorphic(parts.stateType());
   }
 
   /** Functions of users run on the session's thread, and may look at the order of rows. */

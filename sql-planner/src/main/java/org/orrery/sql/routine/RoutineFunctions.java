@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AggregateParts;
 import org.orrery.sql.catalog.BuiltInBodies;
@@ -87,10 +86,10 @@ public final class RoutineFunctions {
               ? function
               : null;
       return new Implementation.Aggregate(
-          new RoutineAggregate(routine, routine.aggregate(), runs, 0, null));
+          new RoutineAggregate(routine, routine.aggregate(), runs, 0));
     }
     if (routine.isProcedure()) {
-      return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0, null));
+      return new Implementation.Procedure(new Kernel(routine, List.of(), null, 0));
     }
     if (routine.isTrigger() || routine.isEventTrigger()) {
       return new Implementation.Scalar(
@@ -101,8 +100,8 @@ public final class RoutineFunctions {
           });
     }
     return routine.returnsSet()
-        ? new Implementation.SetReturning(new Rows(routine, null, 0, null))
-        : new Implementation.Scalar(new Kernel(routine, List.of(), null, 0, null));
+        ? new Implementation.SetReturning(new Rows(routine, null, 0))
+        : new Implementation.Scalar(new Kernel(routine, List.of(), null, 0));
   }
 
   /**
@@ -128,67 +127,11 @@ public final class RoutineFunctions {
   /** The routine behind a function, or null. */
   public static @Nullable RoutineEntry routineOf(FunctionDef function) {
     return switch (function.implementation()) {
-      case Implementation.Procedure(Kernel kernel) -> kernel.routine();
-      case Implementation.Scalar(Kernel kernel) -> kernel.routine();
-      case Implementation.SetReturning(Rows rows) -> rows.routine();
+      case Implementation.Procedure(Kernel(var routine, var _, var _, var _)) -> routine;
+      case Implementation.Scalar(Kernel(var routine, var _, var _, var _)) -> routine;
+      case Implementation.SetReturning(Rows(var routine, var _, var _)) -> routine;
       default -> null;
     };
-  }
-
-  /**
-   * A user's routine for a call whose polymorphic arguments are of a domain. Plans know no domains,
-   * so the function itself carries it. Any other function is returned as it is.
-   */
-  public static FunctionDef forDomain(FunctionDef function, SqlType domain) {
-    Implementation made =
-        switch (function.implementation()) {
-          case Implementation.Procedure(Kernel kernel) ->
-              new Implementation.Procedure(kernel.over(domain));
-          case Implementation.Scalar(Kernel kernel) ->
-              new Implementation.Scalar(kernel.over(domain));
-          case Implementation.SetReturning(Rows rows) ->
-              new Implementation.SetReturning(
-                  new Rows(rows.routine(), rows.columns(), rows.collationOid(), domain));
-          case Implementation.Aggregate(RoutineAggregate own) when own.builtIn() == null ->
-              new Implementation.Aggregate(own.over(domain));
-          default -> null;
-        };
-    // The name keeps rules from taking calls for different domains for the same call.
-    return made == null
-        ? function
-        : function.variant(function.name() + "_of_" + domain.oid(), made);
-  }
-
-  /** The domain for which {@link #forDomain} has made a routine that has a body; else null. */
-  public static @Nullable SqlType domainOf(FunctionDef function) {
-    return switch (function.implementation()) {
-      case Implementation.Procedure(Kernel kernel) -> kernel.domain();
-      case Implementation.Scalar(Kernel kernel) -> kernel.domain();
-      case Implementation.SetReturning(Rows rows) -> rows.domain();
-      default -> null;
-    };
-  }
-
-  /** The types of a routine's arguments as its body sees them. */
-  public static List<SqlType> argumentTypes(FunctionDef function, List<SqlType> types) {
-    RoutineEntry routine = routineOf(function);
-    return routine == null ? types : withDomain(routine, types, domainOf(function));
-  }
-
-  /** The types of a call's arguments, with a domain for the polymorphic ones that can be of it. */
-  static List<SqlType> withDomain(
-      RoutineEntry routine, List<SqlType> types, @Nullable SqlType domain) {
-    if (domain == null) {
-      return types;
-    }
-    var seen = new ArrayList<>(types);
-    for (int i = 0; i < Math.min(seen.size(), routine.arguments().size()); i++) {
-      SqlType own = PolymorphicTypes.ofElement(routine.arguments().get(i).type(), domain);
-      if (own != null && own.base() == types.get(i)) {
-        seen.set(i, own);
-      }
-    }
-    return seen;
   }
 
   /** The expression of a routine in SQL that is a SELECT of one and nothing else, or null. */
@@ -233,17 +176,12 @@ public final class RoutineFunctions {
       RoutineEntry routine,
       List<SqlType> argumentTypes,
       @Nullable List<SqlType.Attribute> columns,
-      int collationOid,
-      @Nullable SqlType domain)
+      int collationOid)
       implements ScalarKernel, InheritsCollation {
-
-    Kernel over(SqlType newDomain) {
-      return new Kernel(routine, argumentTypes, columns, collationOid, newDomain);
-    }
 
     @Override
     public Implementation under(int oid) {
-      return new Implementation.Scalar(new Kernel(routine, argumentTypes, columns, oid, domain));
+      return new Implementation.Scalar(new Kernel(routine, argumentTypes, columns, oid));
     }
 
     @Override
@@ -253,13 +191,12 @@ public final class RoutineFunctions {
 
     @Override
     public ScalarKernel forTypes(List<SqlType> newArgumentTypes, SqlType newResultType) {
-      return new Kernel(
-          routine, withDomain(routine, newArgumentTypes, domain), columns, collationOid, domain);
+      return new Kernel(routine, newArgumentTypes, columns, collationOid);
     }
 
     @Override
     public ScalarKernel forRow(List<SqlType.Attribute> listed) {
-      return new Kernel(routine, argumentTypes, listed, collationOid, domain);
+      return new Kernel(routine, argumentTypes, listed, collationOid);
     }
 
     @Override
@@ -297,36 +234,31 @@ public final class RoutineFunctions {
 
   /** A function of many rows. */
   private record Rows(
-      RoutineEntry routine,
-      @Nullable List<SqlType.Attribute> columns,
-      int collationOid,
-      @Nullable SqlType domain)
+      RoutineEntry routine, @Nullable List<SqlType.Attribute> columns, int collationOid)
       implements SetFunction, InheritsCollation {
     @Override
     public Implementation under(int oid) {
-      return new Implementation.SetReturning(
-          new RoutineFunctions.Rows(routine, columns, oid, domain));
+      return new Implementation.SetReturning(new RoutineFunctions.Rows(routine, columns, oid));
     }
 
     @Override
     public SetFunction forRow(List<SqlType.Attribute> listed) {
-      return new RoutineFunctions.Rows(routine, listed, collationOid, domain);
+      return new RoutineFunctions.Rows(routine, listed, collationOid);
     }
 
     @Override
     public SetFunction.Rows call(
         EvaluationContext context, @Nullable Object[] arguments, SqlType[] argumentTypes) {
       SessionAccess session = SessionAccess.of(context);
-      List<SqlType> types = withDomain(routine, List.of(argumentTypes), domain);
       RowStore.Reader rows =
           Routines.of(session)
               .rows(
                   new RoutineCall(
                       session,
                       routine,
-                      types,
+                      List.of(argumentTypes),
                       collationOid,
-                      result(routine, types, columns),
+                      result(routine, List.of(argumentTypes), columns),
                       arguments,
                       snapshot(routine, context),
                       true))

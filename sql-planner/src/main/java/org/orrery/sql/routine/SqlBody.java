@@ -70,14 +70,10 @@ final class SqlBody implements RoutineBody {
     var names = new ArgumentNames(routine, argumentTypes, collationOid);
     var parts = new ArrayList<Part>();
     for (SqlStatements.Part part : SqlStatements.of(session.catalog(), routine)) {
-      var plan = new RoutinePlan(session, bases(argumentTypes), names, routine.body() != null);
+      var plan = new RoutinePlan(session, argumentTypes, names, routine.body() != null);
       parts.add(new Part(part.statement(), part.sql(), plan));
     }
     return new SqlBody(session, routine, parts);
-  }
-
-  private static List<SqlType> bases(List<SqlType> types) {
-    return types.stream().map(SqlType::base).toList();
   }
 
   @Override
@@ -278,7 +274,7 @@ final class SqlBody implements RoutineBody {
     }
     var parameters =
         new Given(
-            bases(call.argumentTypes()),
+            call.argumentTypes(),
             new ArgumentNames(routine, call.argumentTypes(), call.collationOid()),
             () -> Arrays.asList(call.arguments()));
     var _ = session.runner().run(part.statement(), part.sql(), parameters);

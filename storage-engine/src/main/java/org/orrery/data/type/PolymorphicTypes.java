@@ -95,17 +95,6 @@ public final class PolymorphicTypes {
     };
   }
 
-  /**
-   * What a declared type is where its family's elements are of a domain; null if that says nothing.
-   */
-  public static @Nullable SqlType ofElement(SqlType declared, SqlType domain) {
-    return switch (form(declared)) {
-      case ELEMENT, NONARRAY -> domain;
-      case ARRAY -> domain.array();
-      case null, default -> null;
-    };
-  }
-
   /** The type of the single arguments that a VARIADIC parameter of a type takes. */
   public static SqlType variadicElement(SqlType declared) {
     if (form(declared) == Form.ARRAY) {

@@ -83,23 +83,16 @@ public final class DomainRules {
       Analysis analysis, FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
     RoutineEntry routine = analysis.catalog.routine(function.oid());
     SqlType result = routine == null ? function.returnType() : routine.returnType();
-    SqlType domain = sharedDomain(inputs, arguments);
+    SqlType domain = routine == null ? sharedDomain(inputs, arguments) : null;
     if (domain == null) {
       return result;
     }
-    SqlType own = PolymorphicTypes.ofElement(result, domain);
-    // A built-in function's single value may be a NULL that the domain forbids, and that could then
-    // not be stored.
-    boolean isUnchecked =
-        own == domain && routine == null && !function.returnsSet() && !fillsRows(function);
-    return own == null || isUnchecked ? result : own;
-  }
-
-  /** A user's routine as it runs for these arguments: it sees the domain that they share. */
-  public static FunctionDef ofCall(
-      FunctionDef function, List<SqlType> inputs, List<Bound> arguments) {
-    SqlType domain = sharedDomain(inputs, arguments);
-    return domain == null ? function : RoutineFunctions.forDomain(function, domain);
+    return switch (PolymorphicTypes.form(result)) {
+      // A single value may be a NULL that the domain forbids, and that could then not be stored.
+      case ELEMENT, NONARRAY -> function.returnsSet() || fillsRows(function) ? domain : result;
+      case ARRAY -> Objects.requireNonNullElse(domain.array(), result);
+      case null, default -> result;
+    };
   }
 
   /** The domain that all polymorphic arguments have, themselves or as their elements; or null. */
@@ -119,7 +112,9 @@ public final class DomainRules {
             case ARRAY -> declared.underlying().element();
             case ENUM, RANGE, MULTIRANGE -> null;
           };
-      if (own == null || !own.isConstrained() || (shared != null && shared != own)) {
+      if (own == null
+          || own.variety() != SqlType.Variety.DOMAIN
+          || (shared != null && shared != own)) {
         return null;
       }
       shared = own;

@@ -12,7 +12,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.PolymorphicTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
@@ -50,20 +49,12 @@ public final class Inlining {
     Expression body = RoutineFunctions.onlyExpression(routine);
     return body == null || !analysis.mayInline()
         ? null
-        : inline(
-            analysis,
-            routine,
-            body,
-            result(function, routine, type),
-            arguments(function, routine, given));
+        : inline(analysis, routine, body, type, given);
   }
 
   private static @Nullable RexNode inline(
-      Analysis analysis,
-      RoutineEntry routine,
-      Expression body,
-      SqlType type,
-      Analysis.Arguments arguments) {
+      Analysis analysis, RoutineEntry routine, Expression body, SqlType type, List<RexNode> given) {
+    Analysis.Arguments arguments = arguments(routine, given);
     try {
       Bound.Value value =
           analysis.with(
@@ -96,7 +87,6 @@ public final class Inlining {
     if (routine == null
         || !isPlain(routine)
         || !(function.implementation() instanceof FunctionDef.Implementation.SetReturning)
-        || (RoutineFunctions.domainOf(function) != null && hasPolymorphicResult(routine))
         || routine.volatility() == Volatility.VOLATILE
         || analysis.arguments() != null
         || analysis.storedNames != null
@@ -113,7 +103,7 @@ public final class Inlining {
           0,
           () ->
               analysis.with(
-                  arguments(function, routine, given),
+                  arguments(routine, given),
                   path(analysis, routine),
                   () -> analysis.binders.query(analysis, body, Scope.inside(analysis, null))));
     } catch (OrreryException _) {
@@ -146,25 +136,9 @@ public final class Inlining {
         && routine.types().stream().allMatch(each -> each == each.base());
   }
 
-  /** The type of a call's result, with the domain that its polymorphic arguments have. */
-  private static SqlType result(FunctionDef function, RoutineEntry routine, SqlType type) {
-    SqlType domain = RoutineFunctions.domainOf(function);
-    SqlType own = domain == null ? null : PolymorphicTypes.ofElement(routine.returnType(), domain);
-    return own == null ? type : own;
-  }
-
-  private static boolean hasPolymorphicResult(RoutineEntry routine) {
-    return PolymorphicTypes.isPolymorphic(routine.returnType())
-        || routine.parameters().stream()
-            .anyMatch(each -> each.isOutput() && PolymorphicTypes.isPolymorphic(each.type()));
-  }
-
-  private static Analysis.Arguments arguments(
-      FunctionDef function, RoutineEntry routine, List<RexNode> given) {
+  private static Analysis.Arguments arguments(RoutineEntry routine, List<RexNode> given) {
     List<SqlType> types = given.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
-    return new Analysis.Arguments(
-        RoutineFunctions.argumentNames(routine, RoutineFunctions.argumentTypes(function, types)),
-        given);
+    return new Analysis.Arguments(RoutineFunctions.argumentNames(routine, types), given);
   }
 
   private static SearchPath path(Analysis analysis, RoutineEntry routine) {

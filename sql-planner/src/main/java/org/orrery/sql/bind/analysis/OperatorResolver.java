@@ -269,7 +269,7 @@ public final class OperatorResolver {
     List<RexNode> operands = operands(match, left, right);
     List<Bound> given = left == null ? List.of(right) : List.of(left, right);
     List<SqlType> inputs = types(match.operator());
-    FunctionDef function = DomainRules.ofCall(match.operator().function(), inputs, given);
+    FunctionDef function = match.operator().function();
     RexNode inlined =
         match.operator().isUsers()
             ? Inlining.inline(analysis, clause, function, match.result(), operands)

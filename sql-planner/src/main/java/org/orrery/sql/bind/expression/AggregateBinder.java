@@ -98,7 +98,7 @@ final class AggregateBinder {
     List<RexNode> all = resolved.arguments();
     List<RexNode> ofRows = all.subList(parts.directCount(), all.size());
     List<SqlType> types = all.stream().map(each -> PgRelType.typeOf(each.getType())).toList();
-    SqlType stateType = aggregate.stateType(parts.stateType(), types);
+    SqlType stateType = aggregate.routine().actual(parts.stateType(), types).base();
     FunctionDef states =
         resolved
             .function()

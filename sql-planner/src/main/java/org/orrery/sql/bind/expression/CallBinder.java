@@ -376,10 +376,9 @@ public final class CallBinder {
       arguments.add(index == FunctionResolver.DEFAULT ? defaultOf(function, i) : given.get(index));
     }
     var actual = new ArrayList<SqlType>();
-    // A routine's body learns only a domain that all its polymorphic arguments have.
-    SqlType shared = DomainRules.sharedDomain(match.types(), arguments);
-    boolean seesDomains = Oids.isBuiltIn(function.oid()) || shared != null;
-    arguments.forEach(each -> actual.add(seesDomains ? Polymorphism.typeOf(each) : each.type()));
+    // A routine's body learns its types from its arguments, which have lost their domains by then.
+    boolean isBuiltIn = Oids.isBuiltIn(function.oid());
+    arguments.forEach(each -> actual.add(isBuiltIn ? Polymorphism.typeOf(each) : each.type()));
     List<SqlType> types =
         Polymorphism.resolve(
             analysis.coercion, actual, match.types(), function.returnType(), call.position());
@@ -396,11 +395,7 @@ public final class CallBinder {
       (isElement ? elements : operands).add(operand);
     }
     if (match.variadicFrom() >= 0) {
-      SqlType element = types.get(match.variadicFrom());
-      if (shared != null && element.isArray() && shared.base() == element) {
-        element = shared;
-      }
-      SqlType array = Polymorphism.arrayOf(element, call.position());
+      SqlType array = Polymorphism.arrayOf(types.get(match.variadicFrom()), call.position());
       operands.add(analysis.form(new PgForm.ArrayOf(false), array, elements));
     }
     var outputs = new ArrayList<OutputColumn>();
@@ -421,7 +416,6 @@ public final class CallBinder {
     }
     SqlType result = types.getLast();
     SqlType domain = DomainRules.ofResult(analysis, function, match.types(), arguments);
-    function = DomainRules.ofCall(function, match.types(), arguments);
     if (Polymorphism.isPolymorphic(function.returnType())
         && result.variety() == SqlType.Variety.COMPOSITE
         && function.kind() == 'f') {

@@ -187,8 +187,7 @@ public final class VariableBinder {
         yield arguments == null
             ? parameter(analysis, value, position)
             : new Bound.Value(
-                    arguments.use(value.parameter()), value.type().base(), value.typmod(), position)
-                .as(value.type());
+                arguments.use(value.parameter()), value.type(), value.typmod(), position);
       }
       case Variable.Row row -> {
         Bound.Composite fields = fields(analysis, row, position);
