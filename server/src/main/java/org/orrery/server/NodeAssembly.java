@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.seam.FileStore;
@@ -85,7 +86,8 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
     var rng = new SystemRng();
     var scheduler = new SystemScheduler();
     parts.add(scheduler);
-    var engines = new Engines(config, clock, new TlsFiles(config, clock, rng));
+    var engines =
+        new Engines(config, clock, new TlsFiles(config, clock, rng), new AtomicBoolean(true));
     var setup =
         new NodeSetup(
             config.files(),
@@ -142,8 +144,13 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
     return !service.beginsEmptyCluster() || config.initialPassword() != null;
   }
 
-  /** Makes the node's engines. */
-  private record Engines(ServerConfig config, Clock clock, TlsFiles tls) implements Engine.Maker {
+  /**
+   * Makes the node's engines.
+   *
+   * @param isCold whether no engine has begun to warm up in this process
+   */
+  private record Engines(ServerConfig config, Clock clock, TlsFiles tls, AtomicBoolean isCold)
+      implements Engine.Maker {
 
     Engines {
       ServerLog.follow(config.settings());
@@ -168,12 +175,17 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
       config.settings().setFiles(configuration);
       // Another leader may have run ALTER SYSTEM.
       config.settings().reloadSystem();
-      return SqlEngine.start(config, tables, cluster, tls);
+      SqlEngine engine = SqlEngine.start(config, tables, cluster, tls);
+      if (isCold.getAndSet(false)) {
+        engine.warmUpSoon();
+      }
+      return engine;
     }
 
     @Override
-    public void rehearse(ClusterAccess cluster) {
-      Standby.rehearse(config, cluster);
+    public void rehearse(ClusterAccess cluster, BooleanSupplier awaitTurn) {
+      isCold.set(false);
+      Standby.rehearse(config, cluster, awaitTurn);
     }
 
     @Override

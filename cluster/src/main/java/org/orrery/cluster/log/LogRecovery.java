@@ -127,7 +127,9 @@ final class LogRecovery {
   }
 
   private void readFull(LogFile file, LogFile next) throws IOException {
-    reader.load(file, file.fileBytes());
+    // Each crash leaves a file that may be nearly empty.
+    long end = LogFile.HEADER_BYTES + next.firstLsn() - file.firstLsn();
+    reader.load(file, Math.clamp(end, LogFile.HEADER_BYTES, file.fileBytes()));
     while (reader.lsn() < next.firstLsn()) {
       if (!reader.advance()) {
         throw LogFile.corrupted(

@@ -72,6 +72,22 @@ class LocalLogFaultTest {
     return indexes;
   }
 
+  @Test
+  void aStartReadsOnlyTheUsedPartsOfTheFilesThatEarlierCrashesHaveLeft() {
+    int crashes = 10;
+    SimFileStore image = disk;
+    for (int i = 0; i < crashes; i++) {
+      try (LocalLog log = LogWorkload.openLog(image, scheduler, clock)) {
+        log.open(META, 0, (_, _) -> {});
+        log.append(META, Recorder.bytes("entry"), Durability.SYNC).join();
+        image = image.crash(i);
+      }
+    }
+
+    assertThat(replayed(image, META)).hasSize(crashes);
+    assertThat(image.readBytes()).isLessThan(crashes / 2L * LogWorkload.SMALL_FILES.fileBytes());
+  }
+
   @ParameterizedTest
   @EnumSource(
       value = Operation.class,

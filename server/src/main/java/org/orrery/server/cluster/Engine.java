@@ -1,6 +1,7 @@
 package org.orrery.server.cluster;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.FileStore;
@@ -52,8 +53,13 @@ public interface Engine extends ClientPort.Receiver, AutoCloseable {
      */
     Engine start(FileStore tables, ClusterAccess cluster);
 
-    /** Prepares this process to start an engine quickly. Takes its time. */
-    void rehearse(ClusterAccess cluster);
+    /**
+     * Prepares this process to start an engine quickly. Takes its time.
+     *
+     * @param awaitTurn called before each step: waits while the processors are needed, and says
+     *     whether to go on
+     */
+    void rehearse(ClusterAccess cluster, BooleanSupplier awaitTurn);
 
     /** Gives back the memory that {@link #rehearse} has taken. Stops all threads for a moment. */
     void tidy();

@@ -143,15 +143,15 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
     }
   }
 
-  /** Prepares to lead once another node does; before, the processors have better things to do. */
+  /** Prepares to lead while a node serves; otherwise the processors have better things to do. */
   private void standBy(ClusterNode node) {
     if (node.awaitSettled()) {
       node.passwords().askSoon();
       if (!node.view().isElected()) {
-        engines.rehearse(this);
+        engines.rehearse(this, node::awaitSettled);
       }
       // This node may have won an election meanwhile.
-      if (!node.view().isElected()) {
+      if (node.awaitSettled() && !node.view().isElected()) {
         engines.tidy();
       }
     }

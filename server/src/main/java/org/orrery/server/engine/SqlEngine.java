@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ public final class SqlEngine implements Engine {
   private final LocalNode storage;
   private final SqlNode sql;
   private final PgServer server;
-  private final CompletableFuture<Void> warmup;
+  private final SystemScheduler scheduler;
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();
   private final AtomicBoolean isClosing = new AtomicBoolean();
 
@@ -90,8 +91,8 @@ public final class SqlEngine implements Engine {
       LocalNode storage,
       SqlNode sql,
       PgServer server,
-      CompletableFuture<Void> warmup) {
-    this.warmup = warmup;
+      SystemScheduler scheduler) {
+    this.scheduler = scheduler;
     this.parts = parts;
     this.storage = storage;
     this.sql = sql;
@@ -147,8 +148,6 @@ public final class SqlEngine implements Engine {
         sqlNode(config.settings(), storage.tables(), cluster, clock, rng, scheduler, memory, jobs);
     keys.setCatalog(sql.catalog());
     setInitialPassword(sql, config.initialPassword());
-    var warmup =
-        CompletableFuture.runAsync(new Warmup(sql), body -> scheduler.spawn("warmup", body));
     parts.add(jobs);
     byte[] loginSecret = LoginSecret.of(tables, rng);
     var server =
@@ -161,7 +160,7 @@ public final class SqlEngine implements Engine {
             loginSecret);
     parts.add(server);
     jobs.start(sql);
-    var engine = new SqlEngine(parts, storage, sql, server, warmup);
+    var engine = new SqlEngine(parts, storage, sql, server, scheduler);
     var _ = failure.thenAccept(engine::fail);
     return engine;
   }
@@ -197,8 +196,17 @@ public final class SqlEngine implements Engine {
     }
   }
 
-  /** The functions that no user has made. */
+  /** The functions that no user has made. All engines of a process share them. */
   public static BuiltinFunctions builtins() {
+    return Builtins.ALL;
+  }
+
+  /** Made at the first use. */
+  private static final class Builtins {
+    static final BuiltinFunctions ALL = makeBuiltins();
+  }
+
+  private static BuiltinFunctions makeBuiltins() {
     List<FunctionContribution> contributions = new ArrayList<>(CatalogFunctions.all());
     contributions.addAll(TimeseriesFunctions.management());
     contributions.addAll(InternalFunctions.all());
@@ -281,9 +289,14 @@ public final class SqlEngine implements Engine {
     return new LocalSession(sql);
   }
 
-  /** Waits until the queries that every start runs are done. */
-  public void awaitWarm() {
-    warmup.join();
+  /** Runs the {@link Warmup} on another thread, until a client is at work. */
+  public void warmUpSoon() {
+    var _ = scheduler.spawn("warmup", () -> warmUp(() -> activeSessions() == 0));
+  }
+
+  /** Runs the {@link Warmup}; asks before each query whether to go on. */
+  public void warmUp(BooleanSupplier mayGoOn) {
+    Warmup.run(sql, mayGoOn);
   }
 
   /** Whether a session runs a statement, or has ended one since a wall time in microseconds. */

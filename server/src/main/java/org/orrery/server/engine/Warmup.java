@@ -1,18 +1,17 @@
 package org.orrery.server.engine;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.node.SqlNode;
-import org.orrery.sql.pgcatalog.SessionActivity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plans and runs a few queries when a node starts, so that the first client does not pay for
- * loading Calcite's classes. Reads only, and leaves the processors to a client that is there
- * already.
+ * A few queries that a process runs once, so that the first client does not pay for loading
+ * Calcite's classes. They only read.
  */
-final class Warmup implements Runnable {
+final class Warmup {
 
   private static final Logger LOG = LoggerFactory.getLogger(Warmup.class);
 
@@ -33,26 +32,16 @@ final class Warmup implements Runnable {
               + " AND EXISTS (SELECT FROM pg_class c WHERE c.oid = a.attrelid"
               + " AND c.relname = 'pg_class') AND a.attnum > 0");
 
-  private final SqlNode node;
+  private Warmup() {}
 
-  Warmup(SqlNode node) {
-    this.node = node;
-  }
-
-  @Override
-  public void run() {
+  static void run(SqlNode node, BooleanSupplier mayGoOn) {
     try (var session = new LocalSession(node)) {
-      for (int i = 0; i < QUERIES.size() && !isClientAtWork(); i++) {
+      for (int i = 0; i < QUERIES.size() && mayGoOn.getAsBoolean(); i++) {
         session.execute(QUERIES.get(i));
       }
     } catch (OrreryException e) {
       // The node works without; a client that asks the same gets the error.
       LOG.warn("warmup.failed state={} message={}", e.state().code(), e.message());
     }
-  }
-
-  private boolean isClientAtWork() {
-    return node.sessions().activities().stream()
-        .anyMatch(each -> each.state() == SessionActivity.State.ACTIVE);
   }
 }

@@ -170,7 +170,7 @@ public final class Practice implements Runnable, AutoCloseable {
   }
 
   /** Keeps the engine away from the cluster that the server may become meanwhile. */
-  private static final class NoNodes implements ClusterAccess {
+  static final class NoNodes implements ClusterAccess {
     @Override
     public List<NodeStatus> nodes() {
       return List.of();

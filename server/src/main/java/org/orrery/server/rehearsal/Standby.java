@@ -2,7 +2,11 @@ package org.orrery.server.rehearsal;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.orrery.base.error.OrreryException;
+import org.orrery.server.cluster.Engine;
 import org.orrery.server.config.ServerConfig;
 import org.orrery.server.engine.LocalSession;
 import org.orrery.server.engine.SqlEngine;
@@ -34,7 +38,8 @@ public final class Standby {
 
   private Standby() {}
 
-  public static void rehearse(ServerConfig node, ClusterAccess cluster) {
+  /** As {@link Engine.Maker#rehearse}. What taking over needs comes first. */
+  public static void rehearse(ServerConfig node, ClusterAccess cluster, BooleanSupplier awaitTurn) {
     LOG.info("standby.rehearses");
     var files = new MemoryFiles();
     var config =
@@ -43,20 +48,29 @@ public final class Standby {
     try {
       // Native libraries may have to be unpacked there.
       node.files().createDirectories(SqlEngine.TEMPORARY);
-      run(config, cluster, SCHEMA);
-      run(config, cluster, List.of());
+      run(config, cluster, awaitTurn, SCHEMA, _ -> {});
+      run(config, cluster, awaitTurn, List.of(), engine -> engine.warmUp(awaitTurn));
     } catch (IOException | OrreryException e) {
       // Taking over works without, only slower.
       LOG.warn("standby.failed: {}", e.getMessage());
     }
   }
 
-  private static void run(ServerConfig config, ClusterAccess cluster, List<String> first) {
+  private static void run(
+      ServerConfig config,
+      ClusterAccess cluster,
+      BooleanSupplier awaitTurn,
+      List<String> first,
+      Consumer<SqlEngine> last) {
+    if (!awaitTurn.getAsBoolean()) {
+      return;
+    }
     SqlEngine engine = SqlEngine.start(config, config.files(), cluster, () -> null);
     try (LocalSession session = engine.openSession()) {
-      first.forEach(session::execute);
-      WORK.forEach(session::execute);
-      engine.awaitWarm();
+      Stream.concat(first.stream(), WORK.stream())
+          .takeWhile(_ -> awaitTurn.getAsBoolean())
+          .forEach(session::execute);
+      last.accept(engine);
     } finally {
       engine.abandon();
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -51,6 +52,15 @@ class PracticeTest {
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).containsExactly(directory.resolve(SqlEngine.TEMPORARY));
     }
+  }
+
+  @Test
+  void aStandbyStartsNothingMoreOnceItsTurnIsRefused(@TempDir Path directory) throws IOException {
+    var turns = new AtomicInteger();
+
+    Standby.rehearse(config(directory), new Practice.NoNodes(), () -> turns.incrementAndGet() < 2);
+
+    assertThat(turns).as("the first engine, its first statement, the second engine").hasValue(3);
   }
 
   @Test

@@ -53,10 +53,16 @@ public final class SimFileStore implements FileStore {
   private final Set<Path> directories = new TreeSet<>();
   private final Set<Path> locks = new HashSet<>();
   private long volumeBytes = Long.MAX_VALUE;
+  private long readBytes;
 
   private static Path parent(Path file) {
     Path parent = file.getParent();
     return parent == null ? Path.of("") : parent;
+  }
+
+  /** How many bytes have been read from all files. */
+  public synchronized long readBytes() {
+    return readBytes;
   }
 
   /** Limits the volume: writes that need more fail as on a full disk. */
@@ -244,6 +250,7 @@ public final class SimFileStore implements FileStore {
         byte[] bytes = new byte[target.remaining()];
         int count = inode.read(offset, bytes, 0, bytes.length);
         target.put(bytes, 0, count);
+        readBytes += count;
         return count;
       }
     }
