@@ -129,3 +129,18 @@ SELECT count(*) FROM t WHERE (rest = 7 AND current_setting('app.missing')::bool 
 SELECT count(*) FROM t WHERE rest = 7 AND (id < 5 OR due > 10 OR refuse());
 --> (count int8)
 --> 0
+
+-- Nor does a condition on parameters fail before a row needs it.
+SET plan_cache_mode = force_generic_plan;
+PREPARE in_branch(int) AS SELECT count(*) FROM t WHERE (id < 0 AND 10 / $1 > 1) OR id BETWEEN 101 AND 110;
+EXECUTE in_branch(0);
+--> (count int8)
+--> 10
+PREPARE as_branch(int) AS SELECT count(*) > 0 FROM t WHERE id > -1 OR 10 / $1 > 1;
+EXECUTE as_branch(0);
+--> (?column? bool)
+--> t
+PREPARE reached(int) AS SELECT count(*) FROM t WHERE (id < 9 AND 10 / $1 > 1) OR id BETWEEN 101 AND 110;
+EXECUTE reached(0);
+--> ERROR | 22012 | division by zero
+RESET plan_cache_mode;

@@ -125,3 +125,35 @@ select id, generate_series((select max(k.id) + w.id from kinds k), 4) from wante
 --> 2 | 3
 --> 2 | 4
 --> 3 | 4
+
+-- A condition on parameters or outer values guards what scans and joins compute from them.
+CREATE TABLE guarded (id int PRIMARY KEY, doc jsonb);
+CREATE INDEX ON guarded USING gin (doc);
+INSERT INTO guarded SELECT g, jsonb_build_object('a', g) FROM generate_series(1, 20) g;
+--> 20 rows
+CREATE TABLE guarded_parts (id int) PARTITION BY RANGE (id);
+CREATE TABLE guarded_low PARTITION OF guarded_parts FOR VALUES FROM (0) TO (10);
+CREATE TABLE guarded_rest PARTITION OF guarded_parts DEFAULT;
+INSERT INTO guarded_parts SELECT id FROM guarded;
+--> 20 rows
+CREATE FUNCTION guarded_counts(n int, word text) RETURNS bigint[] LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN ARRAY[
+    (SELECT count(*) FROM guarded WHERE n <> 0 AND id = 10 / n),
+    (SELECT count(*) FROM guarded WHERE word ~ '^\d+$' AND id IN (1, word::int)),
+    (SELECT count(*) FROM guarded WHERE word LIKE '{%' AND doc @> word::jsonb),
+    (SELECT max(id) FROM guarded WHERE n <> 0 AND id < 10 / n),
+    (SELECT count(*) FROM guarded_parts WHERE n <> 0 AND id > 10 / n),
+    (SELECT count(*) FROM guarded JOIN guarded_parts p USING (id) WHERE n <> 0 AND p.id / n > 4),
+    (SELECT count(p.id) FROM guarded LEFT JOIN guarded_parts p ON n <> 0 AND p.id = 10 / n)];
+END $$;
+SELECT guarded_counts(0, 'none'), guarded_counts(2, '7'), guarded_counts(5, '{"a": 3}');
+--> (guarded_counts _int8, guarded_counts _int8, guarded_counts _int8)
+--> {0,0,0,NULL,0,0,0} | {1,2,0,4,15,11,20} | {1,0,1,1,18,0,20}
+SELECT n, (SELECT count(*) FROM guarded WHERE n <> 0 AND id = 10 / n),
+  (SELECT id FROM guarded WHERE n <> 0 AND id > 10 / n ORDER BY id LIMIT 1)
+FROM (VALUES (0), (2), (NULL)) v (n) ORDER BY 1;
+--> (n int4, count int8, id int4)
+--> 0 | 0 | NULL
+--> 2 | 1 | 6
+--> NULL | 0 | NULL

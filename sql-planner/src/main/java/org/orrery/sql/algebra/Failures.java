@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -128,7 +129,12 @@ public final class Failures {
    * on purpose: it reads a text as another type, or divides by a column.
    */
   public static boolean needsGuard(RexNode expression) {
-    if (!(expression instanceof RexCall call) || !RexUtil.containsInputRef(call)) {
+    return needsGuard(expression, RexUtil::containsInputRef);
+  }
+
+  /** The same for any values that vary, such as parameters. */
+  public static boolean needsGuard(RexNode expression, Predicate<RexNode> varies) {
+    if (!(expression instanceof RexCall call) || !varies.test(call)) {
       return false;
     }
     boolean isRisky =
@@ -138,11 +144,16 @@ public final class Failures {
                   && PgRelType.typeOf(call.getType()).category() != 'S';
           case PgOperator operator ->
               READERS.contains(operator.function().name())
-                  || (DIVISION.matcher(operator.function().name()).matches()
-                      && RexUtil.containsInputRef(call.getOperands().getLast()));
+                  || (isDivision(call) && varies.test(call.getOperands().getLast()));
           default -> false;
         };
-    return isRisky || call.getOperands().stream().anyMatch(Failures::needsGuard);
+    return isRisky || call.getOperands().stream().anyMatch(each -> needsGuard(each, varies));
+  }
+
+  /** Whether a call divides by its last operand. */
+  public static boolean isDivision(RexCall call) {
+    return call.getOperator() instanceof PgOperator operator
+        && DIVISION.matcher(operator.function().name()).matches();
   }
 
   /**

@@ -154,7 +154,7 @@ public final class LogicalOptimizer {
                 return visitChildren(node).accept(new SubqueryOptimizer(context));
               }
             });
-    RelNode optimized = rewrite(withSubqueries, context);
+    RelNode optimized = rewrite(GuardedValues.of(withSubqueries), context);
     RelNode moved =
         optimized
             .accept(new LinkedJoins(context))

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -19,6 +20,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.exec.stream.LateError;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.Branch;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -42,8 +44,21 @@ public final class ScanBounds {
               .map(range -> new Branch(List.of(range), List.of()))
               .toList();
     }
+    try {
+      return branches(asked.oneOf(), expressions);
+    } catch (OrreryException e) {
+      if (!LateError.isOfValue(e)) {
+        throw e;
+      }
+      // The scan's filter holds the whole OR, and raises the error if a row gets that far.
+      return List.of();
+    }
+  }
+
+  private static @Nullable List<Branch> branches(
+      List<ScanIndexes.Branch> oneOf, ExpressionCompiler expressions) {
     var branches = new ArrayList<Branch>();
-    for (ScanIndexes.Branch each : asked.oneOf()) {
+    for (ScanIndexes.Branch each : oneOf) {
       boolean isOn = each.switches().stream().allMatch(test -> isTrue(test, expressions));
       List<ColumnRange> ranges = isOn ? ranges(each.bounds(), expressions) : null;
       if (ranges != null && ranges.isEmpty() && each.nullColumns().isEmpty()) {
@@ -97,7 +112,7 @@ public final class ScanBounds {
       PhysicalPlan.TableScan scan, ExpressionCompiler expressions) {
     List<Bound> bounds = scan.bounds();
     for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
-      if (!isTrue(each.unless(), expressions)) {
+      if (holds(each, expressions)) {
         bounds = new ArrayList<>(bounds);
         bounds.addAll(each.bounds());
       }
@@ -109,6 +124,18 @@ public final class ScanBounds {
     }
     ColumnRange named = named(tids, expressions);
     return named == null ? null : with(ranges, named);
+  }
+
+  /** A switch that fails gives no bounds. The filter raises its error if a row gets that far. */
+  private static boolean holds(ScanIndexes.OptionalBounds bounds, ExpressionCompiler expressions) {
+    try {
+      return !isTrue(bounds.unless(), expressions);
+    } catch (OrreryException e) {
+      if (!LateError.isOfValue(e)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /** The rows that a tid or an array of tids names; null for none. */

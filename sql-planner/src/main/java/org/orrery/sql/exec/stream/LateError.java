@@ -28,6 +28,11 @@ public final class LateError {
     this.expressions = expressions;
   }
 
+  /** Whether a value has caused an error, so that other rows may be computed without it. */
+  public static boolean isOfValue(OrreryException error) {
+    return OF_VALUES.contains(error.code().substring(0, 2));
+  }
+
   /** Throws the error that is held back, if there is one. */
   public void raise() {
     if (held != null) {
@@ -49,8 +54,7 @@ public final class LateError {
    * @throws OrreryException when the first row fails, or rows must not be computed twice
    */
   public Batch rowsBefore(OrreryException error, Batch batch, Consumer<Batch> computation) {
-    if (!OF_VALUES.contains(error.code().substring(0, 2))
-        || !expressions.stream().allMatch(LateError::isRepeatable)) {
+    if (!isOfValue(error) || !expressions.stream().allMatch(LateError::isRepeatable)) {
       throw error;
     }
     var positions = new int[batch.size()];
