@@ -154,3 +154,40 @@ SELECT jsonb_path_query('[1, 2, 3, 4]', '$[1 to last - 1, 0]');
 SELECT '1e1000000222'::jsonpath;
 --> ERROR | 22003 | value overflows numeric format
 --> position: 8
+
+-- A pattern is checked when the path is read.
+SELECT '$ ? (@ like_regex "a(")'::jsonpath;
+--> ERROR | 2201B | invalid regular expression: parentheses () not balanced
+--> position: 8
+SELECT '$ ? (@ like_regex "a(" flag "q")'::jsonpath;
+--> (jsonpath jsonpath)
+--> $?(@ like_regex "a(" flag "q")
+
+-- The id of an object tells its document and its place there.
+SELECT path, jsonb_path_query_array('["abc", {"k": 123456.789}, 0, {"é": -1e-5, "in": {"z": 1e300}}, {"q": 1e-70}, {"r": 1}]',
+  path::jsonpath, '{"u": "x", "v": {"a": 1}}')
+FROM unnest(ARRAY['strict $.** ? (@.type() == "object").keyvalue().id', '$[3].keyvalue().keyvalue().id', '$v.keyvalue().id',
+  '$[3].keyvalue() ? (@.key == "in").value.keyvalue().id']) path;
+--> (path text, jsonb_path_query_array jsonb)
+--> strict $.** ? (@.type() == "object").keyvalue().id | [32, 68, 68, 92, 128, 156]
+--> $[3].keyvalue().keyvalue().id | [20000000000, 20000000000, 20000000000, 60000000000, 60000000000, 60000000000]
+--> $v.keyvalue().id | [10000000024]
+--> $[3].keyvalue() ? (@.key == "in").value.keyvalue().id | [20000000052]
+
+-- Texts are read as the types read them.
+SELECT word, jsonb_path_query_first(to_jsonb(word), '$.double()', silent => true),
+  jsonb_path_query_first(to_jsonb(word), '$.datetime()', silent => true)
+FROM unnest(ARRAY['1d', '0x10', '1e-400', ' 2020-01-02 ', '03:04:05 +01:30']) word;
+--> (word text, jsonb_path_query_first jsonb, jsonb_path_query_first jsonb)
+--> 1d | NULL | NULL
+--> 0x10 | 16 | NULL
+--> 1e-400 | NULL | NULL
+--> « 2020-01-02 » | NULL | "2020-01-02"
+--> 03:04:05 +01:30 | NULL | "03:04:05+01:30"
+SELECT jsonb_path_query('"nan"', '$.double()');
+--> ERROR | 22036 | string argument of jsonpath item method .double() is not a valid representation of a double precision number
+SELECT jsonb_path_query('1e-400', '$.double()');
+--> ERROR | 22036 | numeric argument of jsonpath item method .double() is out of range for type double precision
+SELECT jsonb_path_query('"2020-02-30"', '$.datetime()');
+--> ERROR | 22031 | datetime format is not recognized: "2020-02-30"
+--> hint: Use a datetime template argument to specify the input data format.

@@ -1,5 +1,6 @@
 package org.orrery.data.number;
 
+import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -41,6 +42,12 @@ public final class FloatCodec implements TypeCodec {
       int row) {
     target.setNotNull(row);
     ((DoubleVector) target).setDouble(row, parse(text, offset, length));
+  }
+
+  /** Reads a text as {@code float8} does. */
+  public static double parseDouble(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return new FloatCodec(false).parse(bytes, 0, bytes.length);
   }
 
   private double parse(byte[] text, int offset, int length) {

@@ -14,6 +14,7 @@ import org.orrery.data.ByteArrays;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.regex.RegexMatcher;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Bindings;
@@ -24,7 +25,6 @@ import org.orrery.sql.function.VectorRows;
 import org.orrery.sql.function.array.TextArrays;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.function.regex.RegexMatcher;
 import org.orrery.sql.function.text.RegexKernel.Letters;
 
 /** The operators and functions of regular expressions. */

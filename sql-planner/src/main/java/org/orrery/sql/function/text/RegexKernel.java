@@ -5,11 +5,11 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.regex.Regex;
+import org.orrery.data.regex.RegexMatcher;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.kernel.Errors;
-import org.orrery.sql.function.regex.Regex;
-import org.orrery.sql.function.regex.RegexMatcher;
 
 /**
  * A function whose first two arguments are a text and a regular expression. The expression is

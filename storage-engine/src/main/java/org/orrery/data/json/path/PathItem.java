@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.json.JsonValue;
+import org.orrery.data.regex.Regex;
 
 /** A part of a path: what an expression begins with, or an accessor. */
 public sealed interface PathItem {
@@ -56,7 +57,27 @@ public sealed interface PathItem {
    *
    * @param flags some of {@code ismxq}, in this order
    */
-  record LikeRegex(PathExpression argument, String pattern, String flags) implements PathItem {}
+  record LikeRegex(PathExpression argument, String pattern, String flags) implements PathItem {
+
+    /** The compiled pattern; fails with {@code 2201B} when it is wrong. */
+    public Regex regex() {
+      return Regex.of(pattern, options(), false);
+    }
+
+    /** XQuery's flags as flags of {@code regexp_match}, whose dot matches newlines by default. */
+    private String options() {
+      String options = flags.indexOf('i') >= 0 ? "i" : "";
+      if (flags.indexOf('q') >= 0) {
+        return options + "q";
+      }
+      boolean isDotAll = flags.indexOf('s') >= 0;
+      boolean isMultiline = flags.indexOf('m') >= 0;
+      if (isDotAll) {
+        return isMultiline ? options + "w" : options;
+      }
+      return options + (isMultiline ? "n" : "p");
+    }
+  }
 
   /** {@code .key}. */
   record Key(String name) implements PathItem {}

@@ -12,6 +12,7 @@ import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.path.PathItem.Descent;
 import org.orrery.data.json.path.PathItem.Start;
 import org.orrery.data.json.path.PathLexer.Token;
+import org.orrery.data.regex.Regex;
 
 /** Parses paths by recursive descent over {@link PathLexer}. One object parses one text. */
 final class PathParser {
@@ -165,7 +166,9 @@ final class PathParser {
         lexer.next();
         flags = flags(expectString());
       }
-      return PathExpression.of(new PathItem.LikeRegex(left, pattern, flags));
+      var like = new PathItem.LikeRegex(left, pattern, flags);
+      Regex _ = like.regex();
+      return PathExpression.of(like);
     }
     return left;
   }

@@ -20,9 +20,9 @@ import org.orrery.sql.function.kernel.Zones;
  */
 final class PathDatetimes {
 
-  private static final Pattern DATE = Pattern.compile("\\d+-\\d+-\\d+");
+  private static final Pattern DATE = Pattern.compile(" *\\d+-\\d+-\\d+ *");
   private static final Pattern TIME =
-      Pattern.compile("(\\d+-\\d+-\\d+[ T])?\\d+:\\d+:\\d+(\\.\\d+)?([+-]\\d+(:\\d+)?)?");
+      Pattern.compile(" *(\\d+-\\d+-\\d+[ T])?\\d+:\\d+:\\d+(\\.\\d+)?( *[+-]\\d+(:\\d+)?)? *");
 
   private static final int ZONE_DAYS_MAX = 14;
   private static final Comparator<ParsedDatetime> LOCAL_ORDER =
@@ -47,24 +47,39 @@ final class PathDatetimes {
   }
 
   JsonValue parse(String text, @Nullable String template) {
-    ParsedDatetime parsed =
-        ParsedDatetime.parse(text, template == null ? isoTemplate(text) : template);
+    ParsedDatetime parsed = template == null ? iso(text) : ParsedDatetime.parse(text, template);
     var value = new JsonString(parsed.toString());
     known.put(value, parsed);
     return value;
   }
 
-  private static String isoTemplate(String text) {
+  private static ParsedDatetime iso(String text) {
+    String template = isoTemplate(text);
+    if (template == null) {
+      throw notRecognized(text);
+    }
+    try {
+      return ParsedDatetime.parse(text, template);
+    } catch (OrreryException e) {
+      throw notRecognized(text).causedBy(e);
+    }
+  }
+
+  private static OrreryException notRecognized(String text) {
+    return OrreryException.of(
+            SqlState.INVALID_ARGUMENT_FOR_SQL_JSON_DATETIME_FUNCTION,
+            "datetime format is not recognized: \"%s\"",
+            text)
+        .withHint("Use a datetime template argument to specify the input data format.");
+  }
+
+  private static @Nullable String isoTemplate(String text) {
     if (DATE.matcher(text).matches()) {
       return "yyyy-mm-dd";
     }
     var time = TIME.matcher(text);
     if (!time.matches()) {
-      throw OrreryException.of(
-              SqlState.INVALID_ARGUMENT_FOR_SQL_JSON_DATETIME_FUNCTION,
-              "datetime format is not recognized: \"%s\"",
-              text)
-          .withHint("Use a datetime template argument to specify the input data format.");
+      return null;
     }
     return (time.group(1) == null ? "" : "yyyy-mm-dd\"" + text.charAt(time.end(1) - 1) + "\"")
         + "HH24:MI:SS"

@@ -20,6 +20,7 @@ import org.orrery.data.json.path.PathItem.Descent;
 import org.orrery.data.json.path.PathItem.Subscripts;
 import org.orrery.data.json.path.PathItem.Wildcard;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.json.path.ObjectIds.Document;
 import org.orrery.sql.function.kernel.Numerics;
 
 /**
@@ -36,7 +37,8 @@ final class PathEvaluator {
 
   private final EvaluationContext context;
   private final JsonPath path;
-  private final JsonValue root;
+  private final Document rootDocument;
+  private final Document variablesDocument;
   private final @Nullable JsonObject variables;
   private final boolean isSilent;
   private final PathMethods methods;
@@ -44,6 +46,11 @@ final class PathEvaluator {
 
   /** {@code @}: what the innermost filter looks at. */
   private JsonValue current;
+
+  /** The document that the present item lies in. */
+  private Document document;
+
+  private long documentCount;
 
   /** The size of the array that the innermost subscript is for. */
   private int arraySize;
@@ -67,7 +74,10 @@ final class PathEvaluator {
       boolean usesZone) {
     this.context = context;
     this.path = path;
-    this.root = root;
+    this.rootDocument = new Document(root, 0);
+    this.variablesDocument = new Document(variables == null ? JsonNull.INSTANCE : variables, 1);
+    this.document = rootDocument;
+    this.documentCount = variables == null ? 1 : 2;
     this.variables = variables;
     this.isSilent = isSilent;
     this.current = root;
@@ -105,7 +115,7 @@ final class PathEvaluator {
   /** Gives all that the path finds; false when an error was silenced. */
   boolean query(Sink sink) {
     try {
-      evaluate(path.expression(), root, sink);
+      evaluate(path.expression(), rootDocument.value(), sink);
       return true;
     } catch (OrreryException e) {
       if (!isSilent || !isOfData(e)) {
@@ -149,6 +159,17 @@ final class PathEvaluator {
         : step(items, index + 1, value, !path.isStrict(), sink);
   }
 
+  private boolean nextIn(
+      Document inner, List<PathItem> items, int index, JsonValue value, Sink sink) {
+    Document outer = document;
+    document = inner;
+    try {
+      return next(items, index, value, sink);
+    } finally {
+      document = outer;
+    }
+  }
+
   /**
    * Applies an item, and those behind it, to a value.
    *
@@ -167,8 +188,15 @@ final class PathEvaluator {
     }
     return switch (item) {
       case PathItem.Literal(var literal) -> next(items, index, literal, sink);
-      case PathItem.Variable(var name) -> next(items, index, variable(name), sink);
-      case PathItem.Start start -> next(items, index, start(start), sink);
+      case PathItem.Variable(var name) ->
+          nextIn(variablesDocument, items, index, variable(name), sink);
+      case PathItem.Start start ->
+          nextIn(
+              start == PathItem.Start.ROOT ? rootDocument : document,
+              items,
+              index,
+              start(start),
+              sink);
       case PathItem.Key(var name) -> key(items, index, value, name, sink);
       case Wildcard wildcard -> wildcard(items, index, value, wildcard, sink);
       case Subscripts(var ranges) -> subscripts(items, index, value, ranges, sink);
@@ -234,7 +262,7 @@ final class PathEvaluator {
 
   private JsonValue start(PathItem.Start start) {
     return switch (start) {
-      case ROOT -> root;
+      case ROOT -> rootDocument.value();
       case CURRENT -> current;
       case LAST -> new JsonNumber(Numeric.of(arraySize - 1L));
     };
@@ -395,8 +423,14 @@ final class PathEvaluator {
           SqlState.SQL_JSON_ARRAY_NOT_FOUND,
           "jsonpath item method .size() can only be applied to an array");
     }
-    return method == PathItem.Method.KEYVALUE
-        ? each(items, index, methods.members(value, root), sink)
-        : next(items, index, methods.compute(method, value), sink);
+    if (method != PathItem.Method.KEYVALUE) {
+      return next(items, index, methods.compute(method, value), sink);
+    }
+    for (JsonValue member : PathMethods.members(value, document)) {
+      if (nextIn(new Document(member, documentCount++), items, index, member, sink)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

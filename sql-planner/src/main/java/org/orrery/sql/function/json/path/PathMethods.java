@@ -17,6 +17,7 @@ import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.data.json.path.PathItem.Method;
+import org.orrery.data.number.FloatCodec;
 import org.orrery.sql.function.kernel.Numerics;
 
 /** Item methods of paths: {@code .type()}, {@code .size()} and so on. */
@@ -83,7 +84,8 @@ final class PathMethods {
 
   private static JsonValue asDouble(JsonValue value) {
     if (value instanceof JsonNumber(var number)) {
-      if (Double.isInfinite(number.value().doubleValue())) {
+      double nearest = number.value().doubleValue();
+      if (Double.isInfinite(nearest) || (nearest == 0 && number.value().signum() != 0)) {
         throw notNumeric(
             "numeric argument of jsonpath item method .double() is out of range for type double"
                 + " precision");
@@ -96,17 +98,20 @@ final class PathMethods {
     }
     double number;
     try {
-      number = Double.parseDouble(text.strip());
-    } catch (NumberFormatException e) {
-      throw notNumeric(
-              "string argument of jsonpath item method .double() is not a valid representation of"
-                  + " a double precision number")
-          .causedBy(e);
+      number = FloatCodec.parseDouble(text);
+    } catch (OrreryException e) {
+      throw notDouble().causedBy(e);
     }
     if (!Double.isFinite(number)) {
-      throw notNumeric("NaN or Infinity is not allowed for jsonpath item method .double()");
+      throw notDouble();
     }
     return new JsonNumber(Numerics.fromDouble(number));
+  }
+
+  private static OrreryException notDouble() {
+    return notNumeric(
+        "string argument of jsonpath item method .double() is not a valid representation of a"
+            + " double precision number");
   }
 
   private static OrreryException notNumeric(String message) {
@@ -114,13 +119,13 @@ final class PathMethods {
   }
 
   /** {@code .keyvalue()}: an object for each member, with a number that tells objects apart. */
-  List<JsonValue> members(JsonValue value, JsonValue root) {
+  static List<JsonValue> members(JsonValue value, ObjectIds.Document document) {
     if (!(value instanceof JsonObject(var members))) {
       throw OrreryException.of(
           SqlState.SQL_JSON_OBJECT_NOT_FOUND,
           "jsonpath item method .keyvalue() can only be applied to an object");
     }
-    var id = new JsonNumber(Numeric.of(Math.max(0, containersBefore(root, value))));
+    var id = new JsonNumber(Numeric.of(ObjectIds.of(value, document)));
     var found = new ArrayList<JsonValue>();
     members.forEach(
         (key, member) -> {
@@ -131,30 +136,5 @@ final class PathMethods {
           found.add(new JsonObject(described));
         });
     return found;
-  }
-
-  /** How many objects and arrays begin before {@code wanted}; negative, how many, without it. */
-  @SuppressWarnings("ReferenceEquality") // Equal objects at two places are two objects.
-  private static long containersBefore(JsonValue value, JsonValue wanted) {
-    if (value == wanted) {
-      return 0;
-    }
-    if (!(value instanceof JsonArray) && !(value instanceof JsonObject)) {
-      return 0;
-    }
-    long count = 1;
-    for (JsonValue part : parts(value)) {
-      if (part == wanted) {
-        return count;
-      }
-      if (part instanceof JsonArray || part instanceof JsonObject) {
-        long within = containersBefore(part, wanted);
-        if (within > 0) {
-          return count + within;
-        }
-        count -= within;
-      }
-    }
-    return -count;
   }
 }

@@ -12,7 +12,7 @@ import org.orrery.data.json.JsonValue.JsonString;
 import org.orrery.data.json.path.PathExpression;
 import org.orrery.data.json.path.PathItem;
 import org.orrery.data.json.path.PathOperator;
-import org.orrery.sql.function.regex.Regex;
+import org.orrery.data.regex.Regex;
 
 /** The three-valued conditions of paths: errors within them make them unknown. */
 final class PathPredicates {
@@ -53,10 +53,9 @@ final class PathPredicates {
       case PathItem.IsUnknown(var argument) ->
           Truth.of(test(argument.first(), value) == Truth.UNKNOWN);
       case PathItem.Exists(var argument) -> exists(argument, value);
-      case PathItem.LikeRegex(var argument, var pattern, var flags) -> {
-        String options = options(flags);
-        yield any(
-            argument, PathExpression.NULL, value, (item, _) -> matches(item, pattern, options));
+      case PathItem.LikeRegex like -> {
+        Regex regex = like.regex();
+        yield any(like.argument(), PathExpression.NULL, value, (item, _) -> matches(item, regex));
       }
       case PathItem.Binary(var operator, var left, var right) ->
           switch (operator) {
@@ -138,31 +137,10 @@ final class PathPredicates {
         : Truth.UNKNOWN;
   }
 
-  private Truth matches(JsonValue item, String pattern, String options) {
+  private Truth matches(JsonValue item, Regex regex) {
     return item instanceof JsonString(var text)
-        ? Truth.of(
-            Regex.of(pattern, options, false)
-                .matcher(evaluator.context()::checkCancelled)
-                .reset(text)
-                .occurs())
+        ? Truth.of(regex.matcher(evaluator.context()::checkCancelled).reset(text).occurs())
         : Truth.UNKNOWN;
-  }
-
-  /**
-   * XQuery's flags, translated for {@code regexp_match}: there the dot matches newlines unless
-   * told.
-   */
-  private static String options(String flags) {
-    String options = flags.indexOf('i') >= 0 ? "i" : "";
-    if (flags.indexOf('q') >= 0) {
-      return options + "q";
-    }
-    boolean isDotAll = flags.indexOf('s') >= 0;
-    boolean isMultiline = flags.indexOf('m') >= 0;
-    if (isDotAll) {
-      return isMultiline ? options + "w" : options;
-    }
-    return options + (isMultiline ? "n" : "p");
   }
 
   private Truth compare(PathOperator operator, JsonValue a, JsonValue b) {

@@ -1,4 +1,4 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.Arrays;
 import java.util.BitSet;
@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.function.regex.Node.Neighbour;
+import org.orrery.data.regex.Node.Neighbour;
 
 /**
  * A deterministic automaton whose states are made when a text first leads to them. A state is a set

@@ -1,4 +1,4 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.function.regex.Node.Neighbour;
+import org.orrery.data.regex.Node.Neighbour;
 
 /**
  * Sorts characters into symbols: characters that an expression cannot tell apart share one, so that

@@ -1,4 +1,4 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.orrery.sql.function.regex.Node.Edge;
-import org.orrery.sql.function.regex.Node.Greed;
-import org.orrery.sql.function.regex.ParsedRegex.Lookaround;
-import org.orrery.sql.function.regex.RegexOptions.Syntax;
+import org.orrery.data.regex.Node.Edge;
+import org.orrery.data.regex.Node.Greed;
+import org.orrery.data.regex.ParsedRegex.Lookaround;
+import org.orrery.data.regex.RegexOptions.Syntax;
 
 /** Reads advanced, extended and basic regular expressions, and literal strings. */
 final class RegexParser {

@@ -1,4 +1,4 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.List;
 

@@ -1,9 +1,9 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.orrery.sql.function.regex.Node.Greed;
+import org.orrery.data.regex.Node.Greed;
 
 /**
  * A part of an expression that gets a stretch of the match as a whole, and how it divides the

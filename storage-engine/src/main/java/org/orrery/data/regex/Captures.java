@@ -1,11 +1,11 @@
-package org.orrery.sql.function.regex;
+package org.orrery.data.regex;
 
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import org.orrery.sql.function.regex.Node.Greed;
+import org.orrery.data.regex.Node.Greed;
 
 /**
  * Divides a match among the groups of its expression. Earlier pieces choose first: each takes the
