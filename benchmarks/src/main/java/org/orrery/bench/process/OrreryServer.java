@@ -171,9 +171,16 @@ public final class OrreryServer implements AutoCloseable {
   /** As {@link #startIn(Path, String, String...)}, with more variables in the environment. */
   public static OrreryServer startIn(
       Path data, Map<String, String> environment, String heap, List<String> options) {
+    return startIn(jar(), data, environment, heap, options);
+  }
+
+  /** As {@link #startIn(Path, Map, String, List)}, from the jar of any version. */
+  public static OrreryServer startIn(
+      Path jar, Path data, Map<String, String> environment, String heap, List<String> options) {
     try {
       Path home = Files.createTempDirectory("orrery-server");
       var server = new OrreryServer(home, data, false, heap, options);
+      server.jar = jar;
       server.environment.putAll(environment);
       try {
         server.start();

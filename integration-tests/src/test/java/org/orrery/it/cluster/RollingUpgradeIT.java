@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.cluster.replica.NodeDescription.Version;
 import org.orrery.it.harness.OrreryCluster;
@@ -30,6 +31,9 @@ import org.orrery.it.harness.OrreryCluster;
 @Timeout(1800)
 class RollingUpgradeIT {
   private static final int PROTOCOL = Version.current("").protocol();
+
+  /** The property with the path of the last release's jar, which must know clusters. */
+  private static final String EARLIER_JAR = "orrery.it.earlier.jar";
 
   @Test
   void nodesOfTheNextVersionReplaceTodaysOneByOne() throws IOException, SQLException {
@@ -55,6 +59,22 @@ class RollingUpgradeIT {
 
       assertThat(cluster.answer("a", choice)).hasSize(1);
       clients.verify("b");
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = EARLIER_JAR, matches = ".+")
+  void nodesOfThisVersionReplaceAnEarlierOnesOneByOne() throws SQLException {
+    Path earlier = Path.of(System.getProperty(EARLIER_JAR));
+    try (OrreryCluster cluster = OrreryCluster.start("512m", earlier);
+        var clients = new Workloads(cluster, NAMES)) {
+      for (String name : NAMES.reversed()) {
+        clients.awaitProgress();
+        upgrade(cluster, name, OrreryServer.jar(), clients);
+      }
+      clients.awaitProgress();
+
+      clients.verify("a");
     }
   }
 

@@ -49,13 +49,19 @@ public final class OrreryCluster implements AutoCloseable {
   private static final int PORT_MAX = 32_000;
 
   private final String heap;
+  private final Path jar;
   private final Path home;
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
   private final Map<String, OrreryServer> nodes = new ConcurrentSkipListMap<>();
 
   /** A cluster of which no node runs yet. */
   public OrreryCluster(String heap) {
+    this(heap, OrreryServer.jar());
+  }
+
+  private OrreryCluster(String heap, Path jar) {
     this.heap = heap;
+    this.jar = jar;
     try {
       this.home = Files.createTempDirectory("orrery-cluster");
     } catch (IOException e) {
@@ -66,7 +72,12 @@ public final class OrreryCluster implements AutoCloseable {
 
   /** Starts three nodes on empty directories, and waits until all vote. */
   public static OrreryCluster start(String heap) {
-    var cluster = new OrreryCluster(heap);
+    return start(heap, OrreryServer.jar());
+  }
+
+  /** As {@link #start(String)}, from the jar of any version. */
+  public static OrreryCluster start(String heap, Path jar) {
+    var cluster = new OrreryCluster(heap, jar);
     cluster.startAll(name -> cluster.join(name, NAMES));
     return cluster;
   }
@@ -127,7 +138,7 @@ public final class OrreryCluster implements AutoCloseable {
   /** Starts a server in any way, in place of one of that name. */
   public void start(String name, Path data, Map<String, String> environment, List<String> options) {
     forget(name);
-    nodes.put(name, OrreryServer.startIn(data, environment, heap, options));
+    nodes.put(name, OrreryServer.startIn(jar, data, environment, heap, options));
   }
 
   /** Ends a node for good; its directory stays. */
