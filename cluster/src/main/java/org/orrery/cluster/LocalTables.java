@@ -1,5 +1,6 @@
 package org.orrery.cluster;
 
+import org.orrery.storage.api.OrderedScan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -397,10 +398,17 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public @Nullable ScanCursor openInOrder(ScanRequest request, Split split, IndexOrder order) {
-    ChunkPlace place = context.meta().place(split.chunk().chunkId());
-    Chunk chunk = place == null ? null : chunk(place);
-    return chunk == null ? null : chunk.cursor(request, order);
+  public @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order) {
+    var chunks = new ArrayList<Chunk>(splits.size());
+    for (Split split : splits) {
+      ChunkPlace place = context.meta().place(split.chunk().chunkId());
+      Chunk chunk = place == null ? null : chunk(place);
+      if (chunk == null) {
+        return null;
+      }
+      chunks.add(chunk);
+    }
+    return Chunk.inOrder(chunks, request, order);
   }
 
   @Override

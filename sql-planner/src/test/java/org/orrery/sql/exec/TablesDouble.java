@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import org.orrery.storage.api.OrderedScan;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,7 @@ public abstract class TablesDouble implements TableAccess {
   public void buildIndexes(TableSchema schema) {}
 
   @Override
-  public @Nullable ScanCursor openInOrder(ScanRequest request, Split split, IndexOrder order) {
+  public @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order) {
     return null;
   }
 

@@ -10,6 +10,8 @@ import java.util.List;
  * @param fixedCount how many of the first ones have a single value in the request's ranges; one
  *     without a range is NULL
  * @param isDescending whether the greatest values come first, and NULLs before them
+ * @param turns ascending positions of the later columns that are read in the opposite direction of
+ *     the column before them
  * @param areNullsMoved whether NULLs of the first column that is not fixed come at the other end
  * @param rowsExpected after how many rows the reader will probably stop
  */
@@ -17,10 +19,12 @@ public record IndexOrder(
     List<Integer> columnIds,
     int fixedCount,
     boolean isDescending,
+    List<Integer> turns,
     boolean areNullsMoved,
     long rowsExpected) {
 
   public IndexOrder {
     columnIds = List.copyOf(columnIds);
+    turns = List.copyOf(turns);
   }
 }

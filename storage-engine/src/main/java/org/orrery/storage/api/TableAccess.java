@@ -69,13 +69,13 @@ public interface TableAccess extends ChunkLookup {
   void buildIndexes(TableSchema schema);
 
   /**
-   * Opens a split to be read in the order of an index. All rows that the cursor gives are visible,
+   * Opens splits to be read together in the order of an index. All rows that the cursor gives are visible,
    * and none has statistics. Rows are looked up one by one: a few cost little, but a whole table
    * costs more than a scan and a sort.
    *
-   * @return null when the order is not at hand
+   * @return null when a split has not the order at hand
    */
-  @Nullable ScanCursor openInOrder(ScanRequest request, Split split, IndexOrder order);
+  @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order);
 
   /**
    * Removes the index by some columns of a table; it is built anew if it turns out to be needed.

@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk;
 
+import org.orrery.storage.api.OrderedScan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -296,12 +297,24 @@ public final class Chunk implements AutoCloseable {
   }
 
   /** See {@link org.orrery.storage.api.TableAccess#openInOrder}. */
-  public @Nullable ScanCursor cursor(ScanRequest request, IndexOrder order) {
-    ScanCursor cursor = OrderedCursor.open(StagedRowIds.lasting(this, request), request, order);
-    if (cursor == null) {
-      indexes.miss(request.schema());
+  public static @Nullable OrderedScan inOrder(List<Chunk> chunks, ScanRequest request, IndexOrder order) {
+    var cursor = new OrderedCursor(request, order);
+    boolean isOpen = false;
+    try {
+      boolean hasAll = true;
+      for (Chunk chunk : chunks) {
+        if (!cursor.add(chunk.info().chunkId(), StagedRowIds.lasting(chunk, request))) {
+          chunk.indexes.miss(request.schema());
+          hasAll = false;
+        }
+      }
+      isOpen = hasAll;
+    } finally {
+      if (!isOpen) {
+        cursor.close();
+      }
     }
-    return cursor;
+    return isOpen ? cursor : null;
   }
 
   /** A token that changes whenever rows may have got other ids. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.scan;
 
+import org.orrery.storage.api.OrderedScan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,12 @@ public final class ScanSplits {
   private volatile boolean isClosed;
 
   /** What one operator reads; it alone moves the cursor. */
-  record Reading(long chunkId, ScanCursor cursor) {}
+  record Reading(long chunkId, ScanCursor cursor) {
+    /** The chunk of the cursor's block. */
+    long chunkOfBlock() {
+      return cursor instanceof OrderedScan merged ? merged.chunkId() : chunkId;
+    }
+  }
 
   /** Opens some rows of a chunk; null from it when there are none. */
   public record Opener(long chunkId, Supplier<@Nullable ScanCursor> cursor) {}
@@ -339,10 +345,10 @@ public final class ScanSplits {
     return isClosed ? List.of() : List.copyOf(readings);
   }
 
-  /** Has a chunk read by a cursor that is open already. */
-  public void begin(long chunkId, ScanCursor cursor) {
-    nextIndex++;
-    opened = new Reading(chunkId, cursor);
+  /** Has all splits read by a cursor that is open already. */
+  public void begin(OrderedScan cursor) {
+    nextIndex = all.size();
+    opened = new Reading(all.getFirst().chunk().chunkId(), cursor);
   }
 
   private synchronized Reading begin(Reading reading) {

@@ -226,7 +226,6 @@ public final class TableScanOperator implements Operator {
       }
       if (scan.withRowIds()) {
         chunkIds = new LongVector(0);
-        context.named(reading.chunkId(), reading.cursor().naming());
       }
     }
   }
@@ -248,12 +247,7 @@ public final class TableScanOperator implements Operator {
       batch.select(block.visible(), block.visibleCount());
     }
     if (scan.withRowIds()) {
-      if (chunkIds.capacity() < block.rowCount()) {
-        chunkIds =
-            new LongVector(block.rowCount() <= SMALL_ROWS ? block.rowCount() : Batch.ROWS_MAX);
-        Arrays.fill(chunkIds.values(), Objects.requireNonNull(reading).chunkId());
-      }
-      columns[columnCount] = chunkIds;
+      columns[columnCount] = chunkIds(block);
       columns[columnCount + 1] = moved(new LongVector(block.rowIds()));
     }
     if (filter != null && !passes) {
@@ -280,6 +274,17 @@ public final class TableScanOperator implements Operator {
     return batch;
   }
 
+  /** The block's chunk for each of its rows. */
+  private LongVector chunkIds(ScanCursor block) {
+    long chunkId = Objects.requireNonNull(reading).chunkOfBlock();
+    if (chunkIds.capacity() < block.rowCount() || chunkIds.values()[0] != chunkId) {
+      context.named(chunkId, block.naming());
+      chunkIds = new LongVector(block.rowCount() <= SMALL_ROWS ? block.rowCount() : Batch.ROWS_MAX);
+      Arrays.fill(chunkIds.values(), chunkId);
+    }
+    return chunkIds;
+  }
+
   private void count(ScanCursor block, int kept) {
     rowsRead += splits.reads().isLookup() ? kept : block.visibleCount();
   }
@@ -297,7 +302,7 @@ public final class TableScanOperator implements Operator {
   private void measure(Vector[] columns, int kept, int removed) {
     if (measure != null && reading != null) {
       int loaded = (int) Arrays.stream(columns).filter(Objects::nonNull).count();
-      measure.read(reading.chunkId(), loaded, kept, removed);
+      measure.read(reading.chunkOfBlock(), loaded, kept, removed);
     }
   }
 

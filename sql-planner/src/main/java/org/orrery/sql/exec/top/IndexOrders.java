@@ -120,12 +120,18 @@ final class IndexOrders {
     int next = fixed;
     int keys = afterFixed(0);
     SortKey first = null;
+    boolean isDescending = false;
+    var turns = new ArrayList<Integer>(0);
     int padded = -1;
     while (keys < sort.keys().size() && next < index.size() && padded < 0) {
       SortKey key = sort.keys().get(keys);
       if (column(key) != schema.indexOf(index.get(next)) || !isAlong(key, first)) {
         break;
       }
+      if (first != null && key.isDescending() != isDescending) {
+        turns.add(next);
+      }
+      isDescending = key.isDescending();
       first = first == null ? key : first;
       padded = types.get(key.column()) == BuiltinTypes.BPCHAR ? key.column() : -1;
       next++;
@@ -136,7 +142,7 @@ final class IndexOrders {
     return first == null
         ? null
         : new Match(
-            new IndexOrder(index, fixed, first.isDescending(), isAgainstNulls(first), rowsExpected),
+            new IndexOrder(index, fixed, first.isDescending(), turns, isAgainstNulls(first), rowsExpected),
             keys,
             values,
             padded);
@@ -154,7 +160,7 @@ final class IndexOrders {
   /** Whether a walk through the index meets a key's values in its order. */
   private boolean isAlong(SortKey key, @Nullable SortKey first) {
     return OrderedScanOperator.mayOrder(types.get(key.column()))
-        && (first == null || (key.isDescending() == first.isDescending() && !isAgainstNulls(key)));
+        && (first == null || !isAgainstNulls(key));
   }
 
   /** Whether NULLs are wanted at the end at which an index has them not. */

@@ -14,25 +14,29 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.storage.api.IndexOrder;
-import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
- * The rows of a sort's input, chunk by chunk in the order of an index. A chunk that has not the
- * order at hand is read and sorted when its turn comes.
+ * The rows of a sort's input in the order of an index. Chunks that follow each other in this order
+ * are read in turn, and others are merged. Chunks that have not the order at hand are read and
+ * sorted when their turn comes.
  */
 final class OrderedChunks implements Operator {
+
+  /** More chunks are not kept open together. */
+  private static final int MERGED_MAX = 512;
 
   private final PhysicalPlan.Sort sort;
   private final Operators factory;
   private final ScanSplits.Reads reads;
   private final ScanRequest request;
   private final IndexOrder order;
-  private final Iterator<Split> splits;
+  private final Iterator<List<Split>> groups;
   private final LookupBudget budget;
-  private @Nullable ScanCursor opened;
+  private @Nullable OrderedScan opened;
   private @Nullable Operator chunk;
 
   private OrderedChunks(
@@ -41,18 +45,18 @@ final class OrderedChunks implements Operator {
       ScanSplits.Reads reads,
       ScanRequest request,
       IndexOrder order,
-      List<Split> splits,
+      List<List<Split>> groups,
       LookupBudget budget) {
     this.sort = sort;
     this.factory = factory;
     this.reads = reads;
     this.request = request;
     this.order = order;
-    this.splits = splits.iterator();
+    this.groups = groups.iterator();
     this.budget = budget;
   }
 
-  /** The rows; null when the first chunk has not the order at hand. */
+  /** The rows; null when the first chunks have not the order at hand, or are too many. */
   static @Nullable OrderedChunks of(
       PhysicalPlan.Sort sort,
       Operators factory,
@@ -61,36 +65,54 @@ final class OrderedChunks implements Operator {
       IndexOrder order,
       List<Split> all,
       LookupBudget budget) {
-    List<Split> splits = new ArrayList<>(all);
-    if (splits.isEmpty()) {
-      return null;
+    List<List<Split>> groups =
+        all.size() > 1 && isByTime(request.schema(), order) ? overlapping(all) : List.of(all);
+    for (List<Split> group : groups) {
+      if (group.isEmpty() || group.size() > MERGED_MAX) {
+        return null;
+      }
     }
-    Comparator<Split> byStart = Comparator.comparingLong(split -> split.chunk().rangeStart());
-    splits.sort(order.isDescending() ? byStart.reversed() : byStart);
-    var chunks = new OrderedChunks(sort, factory, reads, request, order, splits, budget);
+    var chunks =
+        new OrderedChunks(sort, factory, reads, request, order, order.isDescending() ? groups.reversed() : groups, budget);
     return chunks.openNext() ? chunks : null;
   }
 
-  /** Whether all rows of a chunk come before all of the next. */
-  static boolean areInOrder(TableSchema schema, IndexOrder order) {
+  /** The chunks in groups whose times do not overlap, the oldest first. */
+  private static List<List<Split>> overlapping(List<Split> all) {
+    var splits = new ArrayList<>(all);
+    splits.sort(Comparator.comparingLong(split -> split.chunk().rangeStart()));
+    var groups = new ArrayList<List<Split>>();
+    int first = 0;
+    long end = Long.MIN_VALUE;
+    for (int next = 1; next <= splits.size(); next++) {
+      end = Math.max(end, splits.get(next - 1).chunk().rangeEnd());
+      if (next == splits.size() || splits.get(next).chunk().rangeStart() >= end) {
+        groups.add(splits.subList(first, next));
+        first = next;
+      }
+    }
+    return groups;
+  }
+
+  /** Whether the order is first by a hypertable's time. */
+  private static boolean isByTime(TableSchema schema, IndexOrder order) {
     TableSchema.Partitioning partitioning = schema.partitioning();
     return partitioning != null
-        && partitioning.further().isEmpty()
         && order.fixedCount() < order.columnIds().size()
         && order.columnIds().get(order.fixedCount()) == partitioning.timeColumnId();
   }
 
-  /** Turns to the next chunk; false when it has not the order at hand. */
+  /** Turns to the next chunks; false when they have not the order at hand. */
   private boolean openNext() {
-    Split split = splits.next();
-    opened = factory.context().access().openInOrder(request, split, order);
-    ScanSplits one = new ScanSplits(request, List.of(split), opened == null ? null : budget, reads);
+    List<Split> splits = groups.next();
+    opened = factory.context().access().openInOrder(request, splits, order);
+    ScanSplits one = new ScanSplits(request, splits, opened == null ? null : budget, reads);
     if (opened == null) {
       Operator plain = Pipelines.create(sort.input(), factory, one);
       chunk = new SortOperator(plain, sort, factory.context());
       return false;
     }
-    one.begin(split.chunk().chunkId(), opened);
+    one.begin(opened);
     budget.watch(one);
     chunk = Pipelines.create(sort.input(), factory, one);
     return true;
@@ -104,7 +126,7 @@ final class OrderedChunks implements Operator {
         return batch;
       }
       closeChunk();
-      if (splits.hasNext()) {
+      if (groups.hasNext()) {
         openNext();
       }
     }

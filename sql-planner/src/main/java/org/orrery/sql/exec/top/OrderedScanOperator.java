@@ -38,7 +38,7 @@ import org.orrery.storage.api.Split;
 public final class OrderedScanOperator implements Operator {
 
   /** Tables with fewer rows are read as fast. */
-  private static final int TABLE_ROWS_MIN = 2 * Batch.ROWS_MAX;
+  private static final int TABLE_ROWS_MIN = Batch.ROWS_MAX / 2;
 
   /** The part of the rows that another index finds, roughly. */
   private static final int SHARE = 64;
@@ -196,28 +196,11 @@ public final class OrderedScanOperator implements Operator {
             ? splits.reads()
             : new ScanSplits.Reads(
                 factory.context().session(TransactionCounters.class).lookupsBy(oid), true);
-    if (splits.all().size() > 1 && !OrderedChunks.areInOrder(request.schema(), index)) {
-      return demand != Demand.NO_MORE || scan.withRowIds() || !factory.context().isParallelSafe()
-          ? null
-          : topOfChunks(sort, scan, splits.all(), rowsNeeded, factory);
-    }
     OrderedChunks input =
         OrderedChunks.of(sort, factory, reads, request, index, splits.all(), budget);
     return input == null
         ? null
         : new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
-  }
-
-  private static @Nullable Operator topOfChunks(
-      PhysicalPlan.Sort sort,
-      PhysicalPlan.TableScan scan,
-      List<Split> chunks,
-      long rows,
-      Operators factory) {
-    PhysicalPlan parts = TopOfParts.cut(sort, scan, chunks, rows);
-    return parts == null
-        ? null
-        : new TopOperator(factory.create(parts), sort, (int) rows, factory.context(), null);
   }
 
   @Override
@@ -344,7 +327,7 @@ public final class OrderedScanOperator implements Operator {
 
   /**
    * Reads the rows that are equal to the last one in the index's keys in an order of their own, if
-   * an index has the next key behind these, as in {@code ORDER BY priority DESC, due}.
+   * another index has the next key, or the same index has its NULLs at the other end.
    */
   private boolean startGroup(RowStore read, long wanted) {
     if (!mayGroup) {

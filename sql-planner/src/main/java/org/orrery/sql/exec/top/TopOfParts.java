@@ -29,8 +29,6 @@ import org.orrery.storage.api.Split;
  * partitions are read first, and no more of them than it takes. One execution, one thread.
  */
 public final class TopOfParts {
-  /** With more chunks, reading each chunk's first row costs too much. */
-  private static final int CHUNKS_MAX = 64;
 
   private final PhysicalPlan.Sort sort;
   private final int rows;
@@ -116,7 +114,7 @@ public final class TopOfParts {
     Part part = parts[position];
     if (part == null) {
       PhysicalPlan plan = Pipelines.with(sort.input(), append.inputs().get(position));
-      PhysicalPlan first = first(plan, sort, rows);
+      PhysicalPlan first = Plans.first(new PhysicalPlan.Sort(plan, sort.keys()), rows);
       ColumnRange range = range(plan, position);
       boolean isDescending = sort.keys().getFirst().isDescending();
       part =
@@ -214,23 +212,5 @@ public final class TopOfParts {
         current = null;
       }
     }
-  }
-
-  private static PhysicalPlan first(PhysicalPlan part, PhysicalPlan.Sort sort, int rows) {
-    return Plans.first(new PhysicalPlan.Sort(part, sort.keys()), rows);
-  }
-
-  /** The first rows of each chunk of a scan; null when there are too many chunks. */
-  static @Nullable PhysicalPlan cut(
-      PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, List<Split> chunks, long rows) {
-    if (chunks.size() > CHUNKS_MAX || rows > SortOperator.TOP_ROWS_MAX) {
-      return null;
-    }
-    List<PhysicalPlan> parts = new ArrayList<>();
-    for (Split chunk : chunks) {
-      PhysicalPlan.TableScan one = scan.withChunks(List.of(chunk.chunk().chunkId()));
-      parts.add(first(Pipelines.with(sort.input(), one), sort, (int) rows));
-    }
-    return new PhysicalPlan.Append(parts, sort.types(), null);
   }
 }

@@ -1,5 +1,8 @@
 package org.orrery.storage.chunk.scan;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -10,7 +13,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.IndexOrder;
-import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
@@ -18,19 +21,30 @@ import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.chunk.index.WantedRows;
 
 /**
- * Rows of a {@link ChunkVersion} in the order of an index: sorted runs of all its containers,
+ * Rows of {@link ChunkVersion}s in the order of an index: sorted runs of all their containers,
  * merged as far as they are read. Blocks begin small and grow, since most readers want few rows.
  */
-public final class OrderedCursor implements ScanCursor {
+public final class OrderedCursor implements OrderedScan {
 
   private static final int BLOCK_ROWS_MIN = 16;
 
-  private final ChunkVersion version;
   private final ScanRequest request;
-  private final OrderedRuns runs;
-  private final boolean isDescending;
+  private final IndexOrder order;
+  private final List<Source> sources = new ArrayList<>(1);
   private final Iterator<IndexPlace.Window> windows;
-  private final PriorityQueue<SortedRun> heads;
+
+  /** For each of the index's columns, whether its greatest values come first. */
+  private final boolean[] descending;
+
+  /** The runs that have entries left, but for {@link #first}. */
+  private final PriorityQueue<Head> heads = new PriorityQueue<>(this::compare);
+
+  /** The run that has the next row; null when a window is to be begun. */
+  private @Nullable Head first;
+
+  /** The chunk of the block. */
+  private @Nullable Source source;
+
   private long[] rowIds = new long[BLOCK_ROWS_MIN];
 
   /** The block's columns that were read for all rows. */
@@ -39,24 +53,31 @@ public final class OrderedCursor implements ScanCursor {
   private int rowCount;
   private int rowsWanted;
 
-  private OrderedCursor(
-      ChunkVersion version, ScanRequest request, IndexOrder order, OrderedRuns runs) {
-    this.version = version;
+  private record Source(long chunkId, ChunkVersion version, OrderedRuns runs) {}
+
+  private record Head(Source source, SortedRun run) {}
+
+  /** A cursor without chunks. */
+  public OrderedCursor(ScanRequest request, IndexOrder order) {
     this.request = request;
-    this.runs = runs;
-    this.isDescending = order.isDescending();
+    this.order = order;
     this.rowsWanted = Math.clamp(order.rowsExpected(), 1, WantedRows.FEW);
     this.whole = new @Nullable Vector[request.columns().length];
     this.windows = IndexPlace.windows(request, order).iterator();
-    this.heads =
-        new PriorityQueue<>(isDescending ? (a, b) -> b.compare(a) : (a, b) -> a.compare(b));
+    this.descending = new boolean[order.columnIds().size()];
+    for (int i = 0; i < descending.length; i++) {
+      descending[i] = i == 0 ? order.isDescending() : descending[i - 1] ^ order.turns().contains(i);
+    }
   }
 
-  /** A cursor; null when a container has not the order at hand. */
-  public static @Nullable OrderedCursor open(
-      ChunkVersion version, ScanRequest request, IndexOrder order) {
+  /** Adds a chunk before any row is read; false when a container has not the order at hand. */
+  public boolean add(long chunkId, ChunkVersion version) {
     OrderedRuns runs = OrderedRuns.open(version, request, order);
-    return runs == null ? null : new OrderedCursor(version, request, order, runs);
+    return runs != null && sources.add(new Source(chunkId, version, runs));
+  }
+
+  private int compare(Head a, Head b) {
+    return a.run.compare(b.run, descending);
   }
 
   @Override
@@ -67,29 +88,45 @@ public final class OrderedCursor implements ScanCursor {
       rowIds = new long[rowsWanted];
     }
     while (rowCount < rowsWanted) {
-      SortedRun head = heads.poll();
-      if (head == null) {
-        if (!windows.hasNext()) {
-          break;
-        }
+      Head head = first;
+      if (head == null && windows.hasNext()) {
         begin(windows.next());
-        continue;
-      }
-      rowIds[rowCount++] = head.name();
-      if (head.next()) {
-        heads.add(head);
+      } else if (head == null || (rowCount > 0 && head.source.chunkId != chunkId())) {
+        return rowCount > 0;
+      } else {
+        source = head.source;
+        rowIds[rowCount++] = head.run.name();
+        advance(head);
       }
     }
     rowsWanted = Math.clamp(2L * rowsWanted, BLOCK_ROWS_MIN, Batch.ROWS_MAX);
-    return rowCount > 0;
+    return true;
+  }
+
+  /** A run stays the first among equal entries, so that blocks seldom end at another chunk. */
+  private void advance(Head head) {
+    if (!head.run.next()) {
+      first = heads.poll();
+    } else if (!heads.isEmpty() && compare(heads.element(), head) < 0) {
+      first = heads.remove();
+      heads.add(head);
+    }
   }
 
   private void begin(IndexPlace.Window window) {
-    for (SortedRun run : runs.all()) {
-      if (run.begin(window, isDescending)) {
-        heads.add(run);
+    for (Source each : sources) {
+      for (SortedRun run : each.runs.all()) {
+        if (run.begin(window, order)) {
+          heads.add(new Head(each, run));
+        }
       }
     }
+    first = heads.poll();
+  }
+
+  @Override
+  public long chunkId() {
+    return requireNonNull(source).chunkId;
   }
 
   @Override
@@ -139,7 +176,7 @@ public final class OrderedCursor implements ScanCursor {
       }
     }
     Batch rows =
-        RowFetch.read(version, List.of(column), request.snapshot().transactionId(), read, count);
+        RowFetch.read(requireNonNull(source).version, List.of(column), request.snapshot().transactionId(), read, count);
     if (rows == null) {
       throw Invariant.broken("a segment was let go while it is read");
     }
@@ -165,12 +202,13 @@ public final class OrderedCursor implements ScanCursor {
 
   @Override
   public Object naming() {
-    return version.translations();
+    return requireNonNull(source).version.translations();
   }
 
   @Override
   public void close() {
-    runs.close();
+    sources.forEach(each -> each.runs.close());
+    first = null;
     heads.clear();
   }
 }
