@@ -1,6 +1,5 @@
 package org.orrery.cluster;
 
-import org.orrery.storage.api.OrderedScan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.ReadWatch;
 import org.orrery.storage.api.ScanCursor;
@@ -398,7 +398,8 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order) {
+  public @Nullable OrderedScan openInOrder(
+      ScanRequest request, List<Split> splits, IndexOrder order) {
     var chunks = new ArrayList<Chunk>(splits.size());
     for (Split split : splits) {
       ChunkPlace place = context.meta().place(split.chunk().chunkId());

@@ -2,6 +2,7 @@ package org.orrery.sql.exec;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,8 @@ import org.orrery.base.seam.Rng;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.data.Batch;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
@@ -51,6 +54,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final Map<Long, Object> namings = new ConcurrentHashMap<>();
   private final List<Runnable> closings = new ArrayList<>();
   private @Nullable Map<Object, Object> kept;
+  private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
   private @Nullable PlanMeasures measures;
   private boolean isUndone;
 
@@ -358,6 +362,12 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** Registers an action for the end of the execution. */
   public void whenClosed(Runnable action) {
     closings.add(action);
+  }
+
+  /** What matters of a plan that runs again and again; found out once. */
+  public Reruns reruns(PhysicalPlan plan) {
+    reruns = reruns == null ? new IdentityHashMap<>(1) : reruns;
+    return reruns.computeIfAbsent(plan, Reruns::of);
   }
 
   /** What all calls of a function share during this execution, made by the first of them. */

@@ -17,7 +17,7 @@ public interface Operator extends AutoCloseable {
 
   /**
    * Starts over with the outer rows that are bound now. False when the operator cannot, and a new
-   * one must be made. Only for plans without subqueries in expressions, which keep their rows.
+   * one must be made. Only for plans that {@code Reruns.mayRewind}.
    */
   default boolean rewind() {
     return false;

@@ -178,7 +178,7 @@ final class AggregateLowering {
             each,
             all,
             compared.values(),
-            context.estimates().rows(input.plan()),
+            outer.rowsRead(context.estimates().rows(input.plan())),
             context.estimates().isListable(input.plan(), compared.ofRows(), isOfEdges),
             Long.MAX_VALUE)
         : null;

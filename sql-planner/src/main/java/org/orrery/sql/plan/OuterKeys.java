@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -23,8 +24,9 @@ import org.orrery.sql.rule.OuterValues;
  * @param rows rows that do not depend on rows around, as in {@link CorrelatedRows}
  * @param values expressions over rows around
  * @param ofRows for each of these the expression over {@code rows} that must be equal to it
+ * @param hasLateral whether a LATERAL runs for the rows that the keys find
  */
-record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows) {
+record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boolean hasLateral) {
 
   /** Both sides of the equalities, as keys of a hash table. */
   record Compared(List<Expr> values, List<Expr> ofRows) {}
@@ -62,13 +64,27 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows) {
       values.add(value);
       ofRows.add(ofRow);
     }
-    return new OuterKeys(inner.rows(), values, ofRows);
+    return new OuterKeys(inner.rows(), values, ofRows, hasLateral(query));
+  }
+
+  private static boolean hasLateral(RelNode node) {
+    return OuterValues.isReadBy(node, OuterValues.OF_ANY)
+        && (node instanceof LogicalCorrelate
+            || node.getInputs().stream().anyMatch(OuterKeys::hasLateral));
   }
 
   /** Whether an expression can be computed without rows around, as often as one likes. */
   static boolean isOfRowsAlone(RexNode expression) {
     return Reevaluation.isRepeatable(expression)
         && !OuterValues.isReadBy(expression, OuterValues.OF_ANY);
+  }
+
+  /**
+   * How many rows a plan for all keys reads. A LATERAL among the rows may cost anything for the
+   * keys that nobody asks for, so that only listed keys are read.
+   */
+  double rowsRead(double estimate) {
+    return hasLateral ? Double.POSITIVE_INFINITY : estimate;
   }
 
   /** The equalities, with the columns of {@code rows} where they were lowered to. */

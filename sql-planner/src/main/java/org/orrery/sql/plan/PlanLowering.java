@@ -152,7 +152,12 @@ final class PlanLowering {
     return Plans.isSameThroughout(all)
             && (isListable || rowsMax > 1 || !Plans.has(each, PhysicalPlan.Sort.class::isInstance))
         ? new PhysicalPlan.KeyedRows(
-            each, all, compared.values(), context.estimates().rows(all), isListable, rowsMax)
+            each,
+            all,
+            compared.values(),
+            outer.rowsRead(context.estimates().rows(all)),
+            isListable,
+            rowsMax)
         : each;
   }
 

@@ -7,6 +7,7 @@ import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
+  /** Each LATERAL that is taken apart doubles the planning of those nested in it. */
+  private static final int LATERALS_MAX = 4;
+
   /** Takes a subquery apart; null when outer values are read elsewhere than in such conditions. */
   public static @Nullable CorrelatedRows of(RelNode node, int correlation) {
     if (!OuterValues.isReadBy(node, correlation)) {
@@ -38,6 +42,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
       case LogicalFilter filter -> filter(filter, correlation);
       case LogicalProject project -> project(project, correlation);
       case LogicalJoin join -> join(join, correlation);
+      // Only a reader of keys starts again row by row when a row that nobody wants fails.
+      case LogicalCorrelate lateral when correlation == OuterValues.OF_ANY -> lateral(lateral);
       case LogicalSort sort -> {
         CorrelatedRows input = of(sort.getInput(), correlation);
         yield input == null
@@ -130,16 +136,42 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
             moved(all(own, join), places),
             join.getVariablesSet(),
             join.getJoinType());
-    var joined = new CorrelatedRows(rows, conditions);
+    return new CorrelatedRows(rows, conditions).inOrderOf(join, places);
+  }
+
+  /** A LATERAL whose right side reads only its left row is joined with the rows for all. */
+  private static @Nullable CorrelatedRows lateral(LogicalCorrelate lateral) {
+    CorrelatedRows left = of(lateral.getLeft(), OuterValues.OF_ANY);
+    if (left == null || !lateral.getJoinType().projectsRight() || depth(lateral) > LATERALS_MAX) {
+      return null;
+    }
+    RelNode rows = lateral.copy(lateral.getTraitSet(), List.of(left.rows, lateral.getRight()));
+    int leftWidth = lateral.getLeft().getRowType().getFieldCount();
+    int further = left.rows.getRowType().getFieldCount() - leftWidth;
+    return OuterValues.isReadBy(rows, OuterValues.OF_ANY)
+        ? null
+        : new CorrelatedRows(rows, left.conditions)
+            .inOrderOf(lateral, column -> column < leftWidth ? column : column + further);
+  }
+
+  /** How deep the right sides of LATERALs are nested. */
+  private static int depth(RelNode node) {
+    return node instanceof LogicalCorrelate lateral
+        ? Math.max(depth(lateral.getLeft()), 1 + depth(lateral.getRight()))
+        : node.getInputs().stream().mapToInt(CorrelatedRows::depth).max().orElse(0);
+  }
+
+  /** The rows with the columns of a join first, which they have at some places. */
+  private CorrelatedRows inOrderOf(RelNode join, IntUnaryOperator places) {
     int width = join.getRowType().getFieldCount();
     if (rows.getRowType().getFieldCount() == width) {
-      return joined;
+      return this;
     }
     var columns = new ArrayList<RexNode>();
     for (int column = 0; column < width; column++) {
       columns.add(join.getCluster().getRexBuilder().makeInputRef(rows, places.applyAsInt(column)));
     }
-    return joined.projected(columns, join.getRowType().getFieldNames());
+    return projected(columns, join.getRowType().getFieldNames());
   }
 
   /** Adds the conjuncts that read outer values to {@code correlated}, and gives the others. */

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec;
 
-import org.orrery.storage.api.OrderedScan;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
 import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -88,7 +88,8 @@ public abstract class TablesDouble implements TableAccess {
   public void buildIndexes(TableSchema schema) {}
 
   @Override
-  public @Nullable OrderedScan openInOrder(ScanRequest request, List<Split> splits, IndexOrder order) {
+  public @Nullable OrderedScan openInOrder(
+      ScanRequest request, List<Split> splits, IndexOrder order) {
     return null;
   }
 

@@ -76,6 +76,9 @@ public enum TermKind {
   /** The kind of an index by what storage calls it; null for one by whole columns. */
   public static @Nullable TermKind of(List<Integer> index) {
     int last = index.getLast();
+    if (last >= 0) {
+      return null;
+    }
     for (TermKind kind : values()) {
       if (kind.number == -last) {
         return kind;

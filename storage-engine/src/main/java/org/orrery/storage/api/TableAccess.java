@@ -69,9 +69,9 @@ public interface TableAccess extends ChunkLookup {
   void buildIndexes(TableSchema schema);
 
   /**
-   * Opens splits to be read together in the order of an index. All rows that the cursor gives are visible,
-   * and none has statistics. Rows are looked up one by one: a few cost little, but a whole table
-   * costs more than a scan and a sort.
+   * Opens splits to be read together in the order of an index. All rows that the cursor gives are
+   * visible, and none has statistics. Rows are looked up one by one: a few cost little, but a whole
+   * table costs more than a scan and a sort.
    *
    * @return null when a split has not the order at hand
    */

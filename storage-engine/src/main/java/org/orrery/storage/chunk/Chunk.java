@@ -1,6 +1,5 @@
 package org.orrery.storage.chunk;
 
-import org.orrery.storage.api.OrderedScan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -9,6 +8,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
@@ -297,7 +297,8 @@ public final class Chunk implements AutoCloseable {
   }
 
   /** See {@link org.orrery.storage.api.TableAccess#openInOrder}. */
-  public static @Nullable OrderedScan inOrder(List<Chunk> chunks, ScanRequest request, IndexOrder order) {
+  public static @Nullable OrderedScan inOrder(
+      List<Chunk> chunks, ScanRequest request, IndexOrder order) {
     var cursor = new OrderedCursor(request, order);
     boolean isOpen = false;
     try {

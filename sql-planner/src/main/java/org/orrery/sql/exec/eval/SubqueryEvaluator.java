@@ -35,8 +35,6 @@ final class SubqueryEvaluator implements Evaluator {
   private final Evaluator[] captures;
   private final Evaluator[] operands;
   private final Scratch scratch;
-  private final boolean isRepeatable;
-  private final int[] variantSpools;
 
   /** The values for all outer rows, where they are found by keys. */
   private final Subplans.@Nullable Keyed byKey;
@@ -73,15 +71,12 @@ final class SubqueryEvaluator implements Evaluator {
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
     this.scratch = new Scratch(subquery.type().kind());
-    this.isRepeatable = subquery.correlation() >= 0 && Plans.isRepeatable(subquery.plan());
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS
                 && !subquery.isByKey()
                 && subquery.plan() instanceof PhysicalPlan.KeyedRows keyed
             ? operators.keyed(keyed)
             : null;
-    this.variantSpools =
-        subquery.correlation() >= 0 ? Plans.variantSpools(subquery.plan()) : new int[0];
   }
 
   @Override
@@ -316,7 +311,7 @@ final class SubqueryEvaluator implements Evaluator {
       }
       return kept;
     }
-    if (!isRepeatable) {
+    if (!context.reruns(subquery.plan()).isRepeatable()) {
       return runFor(captured, row);
     }
     if (results == null) {
@@ -333,7 +328,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   private RowStore runFor(Batch captured, int row) {
     context.bindOuter(subquery.correlation(), captured, row);
-    context.forget(variantSpools);
+    context.forget(context.reruns(subquery.plan()).variantSpools());
     return run();
   }
 

@@ -161,6 +161,16 @@ public final class JoinBuild implements AutoCloseable {
     return band;
   }
 
+  /** Whether it holds nothing of one run of the join: no marks of rows, no values of outer rows. */
+  public boolean servesSeveralRuns() {
+    return partitioned == null
+        && band == null
+        && switch (join.kind()) {
+          case INNER, LEFT, SEMI, ANTI -> true;
+          case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
+        };
+  }
+
   /** A table for each alternative of the join. */
   public List<JoinTable> tables() {
     return tables;

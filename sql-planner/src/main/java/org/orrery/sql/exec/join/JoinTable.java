@@ -50,6 +50,9 @@ public final class JoinTable {
   /** The number of each row's key, counted from 1; kept only for {@link Finder#isPartner}. */
   private final int @Nullable [] keyOfRow;
 
+  /** Made when they are first asked for. */
+  private volatile @Nullable List<KeyFilter> filtersOfKeys;
+
   /**
    * Indexes the complete right input of a join by one of its alternatives.
    *
@@ -150,6 +153,15 @@ public final class JoinTable {
 
   /** What the keys say of the columns of the left rows that have partners. */
   List<KeyFilter> filters() {
+    List<KeyFilter> known = filtersOfKeys;
+    if (known == null) {
+      known = newFilters();
+      filtersOfKeys = known;
+    }
+    return known;
+  }
+
+  private List<KeyFilter> newFilters() {
     var filters = new ArrayList<KeyFilter>();
     boolean areFew = keyCount() <= KeyFilter.LISTED_MAX;
     for (int key = 0; key < columns.left().size(); key++) {

@@ -116,7 +116,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun >= cost) {
+    if (!isRead && !isHopeless && runs > 1 && runs * rowsARun > cost) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {

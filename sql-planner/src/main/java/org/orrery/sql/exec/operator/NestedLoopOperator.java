@@ -12,7 +12,7 @@ import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.plan.ElementKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.spool.SpoolOperator;
@@ -56,9 +56,7 @@ final class NestedLoopOperator implements Operator {
   private int rightRow;
 
   /** Found out for the first run: where rows are found by keys there is none. */
-  private int @Nullable [] variantSpools;
-
-  private boolean mayRewind;
+  private @Nullable Reruns reruns;
 
   /** The right input for the current left row. */
   private @Nullable Operator run;
@@ -246,13 +244,12 @@ final class NestedLoopOperator implements Operator {
   }
 
   private Operator startRun(Batch batch, int position) {
-    if (variantSpools == null) {
-      variantSpools = Plans.variantSpools(join.right());
-      mayRewind = !Plans.hasSubqueries(join.right());
+    if (reruns == null) {
+      reruns = factory.context().reruns(join.right());
     }
     factory.context().bindOuter(join.correlation(), batch, position);
-    factory.context().forget(variantSpools);
-    if (run == null || !mayRewind || !run.rewind()) {
+    factory.context().forget(reruns.variantSpools());
+    if (run == null || !reruns.mayRewind() || !run.rewind()) {
       closeRun();
       run = factory.create(join.right());
     }

@@ -83,6 +83,8 @@ public final class OperatorFactory implements Operators {
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
 
+  private @Nullable KeptBuilds builds;
+
   /** The whole plan; null when only parts or expressions are run. */
   private @Nullable PhysicalPlan whole;
 
@@ -395,6 +397,12 @@ public final class OperatorFactory implements Operators {
     RepeatedOrder order = context.isParallelSafe() ? null : order(limit);
     Operator rows = order == null ? null : order.start();
     return rows == null ? null : overSort(limit.input(), _ -> rows);
+  }
+
+  /** The hash tables that serve several runs of their joins. */
+  synchronized KeptBuilds builds() {
+    builds = builds == null ? new KeptBuilds(context) : builds;
+    return builds;
   }
 
   /** What the starts of a limit share; null when they share nothing. */

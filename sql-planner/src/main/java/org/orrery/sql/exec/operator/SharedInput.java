@@ -50,6 +50,10 @@ final class SharedInput implements AutoCloseable {
 
   private final OperatorFactory factory;
   private final List<JoinBuild> builds = new ArrayList<>(0);
+
+  /** The builds that no later run will use. */
+  private final List<JoinBuild> owned = new ArrayList<>(0);
+
   private final PhysicalPlan plan;
   private final @Nullable TopBound bound;
   private final Chain top;
@@ -272,18 +276,16 @@ final class SharedInput implements AutoCloseable {
 
   private Chain join(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
     JoinFilters handed = JoinFilters.of(join, filters);
+    JoinBuild kept = factory.builds().of(join);
     LeftRowsFirst first =
-        LeftRowsFirst.isWorth(join, handed, factory)
+        kept == null && LeftRowsFirst.isWorth(join, handed, factory)
             ? new LeftRowsFirst(join, factory, alone(join.left(), factory, handed.left()))
             : null;
     early = first == null ? early : first;
-    List<KeyFilter> ofRight = first == null ? handed.right() : first.narrow(handed.right());
     JoinBuild build =
-        JoinBuild.of(
-            join,
-            factory,
-            0,
-            reader -> ParallelParts.read(join.right(), factory, ofRight, true, reader));
+        kept != null
+            ? kept
+            : build(join, first == null ? handed.right() : first.narrow(handed.right()));
     builds.add(build);
     PartitionedJoin files = build.partitioned();
     if (files != null) {
@@ -315,12 +317,26 @@ final class SharedInput implements AutoCloseable {
         join.residual() == null || Pipelines.isParallelSafe(join.residual()) ? left.splits : null);
   }
 
+  /** Reads the right input of a join. */
+  private JoinBuild build(HashJoin join, List<KeyFilter> filters) {
+    JoinBuild build =
+        JoinBuild.of(
+            join,
+            factory,
+            0,
+            reader -> ParallelParts.read(join.right(), factory, filters, true, reader));
+    if (!filters.isEmpty() || !factory.builds().keep(join, build)) {
+      owned.add(build);
+    }
+    return build;
+  }
+
   /** Frees what the joins hold, after all readers have ended. */
   @Override
   public void close() {
     if (early != null) {
       early.close();
     }
-    builds.forEach(JoinBuild::close);
+    owned.forEach(JoinBuild::close);
   }
 }

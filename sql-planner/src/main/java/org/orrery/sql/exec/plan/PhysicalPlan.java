@@ -493,7 +493,8 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill {
    * @param all reads it for all at once: the keys, then the columns of {@code each}. It reads
    *     nothing that changes during an execution.
    * @param keys expressions over rows around, comparable with the key columns in a hash table
-   * @param rowsRead how many rows {@code all} reads, roughly
+   * @param rowsRead how many rows {@code all} reads, roughly; infinite if it runs only for listed
+   *     keys
    * @param isListable whether each key has so few rows that the keys of a batch are best looked up
    *     together
    * @param rowsMax how many of each key's rows in {@code all} count: the first ones

@@ -380,8 +380,13 @@ public final class Plans {
 
   /** Whether a plan itself binds all outer rows and rounds of recursions that it reads. */
   public static boolean isClosed(PhysicalPlan plan) {
+    return isClosed(plan, -1);
+  }
+
+  /** The same, but for one outer row that the caller binds. */
+  static boolean isClosed(PhysicalPlan plan, int bound) {
     var rounds = new HashSet<Integer>();
-    var correlations = new HashSet<Integer>();
+    var correlations = new HashSet<>(List.of(bound));
     visit(
         plan,
         node -> {

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.scan;
 
-import org.orrery.storage.api.OrderedScan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.HeldScan;
+import org.orrery.storage.api.OrderedScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;

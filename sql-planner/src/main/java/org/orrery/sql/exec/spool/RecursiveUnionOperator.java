@@ -9,7 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
@@ -20,14 +20,11 @@ public final class RecursiveUnionOperator implements Operator {
   private final PhysicalPlan.RecursiveUnion union;
   private final Operators factory;
   private final List<SqlType> types;
-  private final int[] variantSpools;
-  private final boolean hasSubqueries;
+  private final Reruns rounds;
   private final QueryMemory.Share memory;
   private final QueryMemory.Share known;
   private final List<Integer> keys;
   private final @Nullable KeyTable seen;
-  private final int[] numbers = new int[Batch.ROWS_MAX];
-  private final int[] selection = new int[Batch.ROWS_MAX];
   private @Nullable Operator current;
 
   /** Whether the first rows have been read, and {@link #current} reads the rounds. */
@@ -46,8 +43,7 @@ public final class RecursiveUnionOperator implements Operator {
         union.isAll() || types.isEmpty()
             ? null
             : new KeyTable(given.subList(firstKey, given.size()));
-    this.variantSpools = Plans.variantSpools(union.recursive());
-    this.hasSubqueries = Plans.hasSubqueries(union.recursive());
+    this.rounds = factory.context().reruns(union.recursive());
     this.memory = factory.context().memory().share("WITH RECURSIVE");
     this.known = factory.context().memory().share("WITH RECURSIVE");
     this.current = factory.create(union.initial());
@@ -78,9 +74,9 @@ public final class RecursiveUnionOperator implements Operator {
     current = null;
     if (round.rowCount() > 0) {
       factory.context().store(union.number(), round, null);
-      factory.context().forget(variantSpools);
+      factory.context().forget(rounds.variantSpools());
       round = new RowStore(types);
-      if (isRecursive && !hasSubqueries && last != null && last.rewind()) {
+      if (isRecursive && rounds.mayRewind() && last != null && last.rewind()) {
         current = last;
         return;
       }
@@ -94,6 +90,8 @@ public final class RecursiveUnionOperator implements Operator {
 
   private Batch unseen(KeyTable known, Batch batch) {
     int next = known.count();
+    var numbers = new int[batch.size()];
+    var selection = new int[batch.size()];
     known.assign(batch.columns(keys), batch.selection(), batch.size(), numbers);
     int kept = 0;
     for (int i = 0; i < batch.size(); i++) {

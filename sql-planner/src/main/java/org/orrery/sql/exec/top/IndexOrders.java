@@ -142,7 +142,8 @@ final class IndexOrders {
     return first == null
         ? null
         : new Match(
-            new IndexOrder(index, fixed, first.isDescending(), turns, isAgainstNulls(first), rowsExpected),
+            new IndexOrder(
+                index, fixed, first.isDescending(), turns, isAgainstNulls(first), rowsExpected),
             keys,
             values,
             padded);

@@ -73,7 +73,14 @@ final class OrderedChunks implements Operator {
       }
     }
     var chunks =
-        new OrderedChunks(sort, factory, reads, request, order, order.isDescending() ? groups.reversed() : groups, budget);
+        new OrderedChunks(
+            sort,
+            factory,
+            reads,
+            request,
+            order,
+            order.isDescending() ? groups.reversed() : groups,
+            budget);
     return chunks.openNext() ? chunks : null;
   }
 

@@ -19,9 +19,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
-import org.orrery.storage.api.Split;
 
 /**
  * The first rows of a sort over several parts, such as partitions, are among the first rows of each

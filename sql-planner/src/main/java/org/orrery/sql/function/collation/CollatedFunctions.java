@@ -1,6 +1,5 @@
 package org.orrery.sql.function.collation;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -253,9 +252,7 @@ public final class CollatedFunctions {
   }
 
   private static int compare(SortKeys keys, Vector a, int rowA, Vector b, int rowB) {
-    return Integer.signum(
-        Arrays.compareUnsigned(
-            keys.ofOrder((BytesVector) a, rowA), keys.ofOrder((BytesVector) b, rowB)));
+    return Integer.signum(keys.compare((BytesVector) a, rowA, (BytesVector) b, rowB));
   }
 
   private static ScalarKernel comparison(Collation collation, SqlType type) {

@@ -3,6 +3,7 @@ package org.orrery.sql.function.collation;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
@@ -110,8 +111,19 @@ public final class SortKeys {
     }
   }
 
+  /** Compares two values as their keys do. ICU stops at the first difference of two texts. */
+  int compare(BytesVector a, int rowA, BytesVector b, int rowB) {
+    if (collator == null || (type != BuiltinTypes.TEXT && type != BuiltinTypes.VARCHAR)) {
+      return Arrays.compareUnsigned(ofOrder(a, rowA), ofOrder(b, rowB));
+    }
+    int order = collator.compare(a.getString(rowA), b.getString(rowB));
+    return order == 0 && collation.isDeterministic()
+        ? BytesVector.compare(a, rowA, b, rowB)
+        : order;
+  }
+
   /** The key that orders a value. Stored keys of a citext keep its case; this key does not. */
-  byte[] ofOrder(BytesVector values, int row) {
+  private byte[] ofOrder(BytesVector values, int row) {
     if (type != BuiltinTypes.CITEXT) {
       return of(values, row);
     }

@@ -176,7 +176,12 @@ public final class OrderedCursor implements OrderedScan {
       }
     }
     Batch rows =
-        RowFetch.read(requireNonNull(source).version, List.of(column), request.snapshot().transactionId(), read, count);
+        RowFetch.read(
+            requireNonNull(source).version,
+            List.of(column),
+            request.snapshot().transactionId(),
+            read,
+            count);
     if (rows == null) {
       throw Invariant.broken("a segment was let go while it is read");
     }

@@ -1,9 +1,9 @@
 package org.orrery.storage.chunk.scan;
 
-import org.orrery.storage.api.IndexOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.chunk.container.SeenRows;
 import org.orrery.storage.chunk.index.DeletedStretches;
 import org.orrery.storage.chunk.index.IndexPlace;

@@ -2,7 +2,6 @@ package org.orrery.storage.chunk.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.orrery.storage.chunk.Chunk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,6 +19,7 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.ScanRequest.FirstOf;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.chunk.ShardDouble;
 import org.orrery.storage.chunk.Tables;
 import org.orrery.storage.chunk.Tables.Named;
@@ -107,16 +107,38 @@ class OrderedCursorTest {
     boolean isDescending = random.nextBoolean();
     boolean areMoved = random.nextBoolean();
     check(snapshot, List.of(1), 0, isDescending, List.of(), false, BY_TIME);
-    check(snapshot, List.of(3, 1), 0, isDescending, List.of(), areMoved, BY_VALUE.thenComparing(BY_TIME));
+    check(
+        snapshot,
+        List.of(3, 1),
+        0,
+        isDescending,
+        List.of(),
+        areMoved,
+        BY_VALUE.thenComparing(BY_TIME));
     var low = new ColumnRange(2, (double) random.nextInt(300), null);
     Comparator<Row> byValue = BY_VALUE.thenComparing(BY_TIME);
     check(snapshot, List.of(3, 1), 0, isDescending, List.of(), false, byValue, low);
     byte[] tag = Tables.utf8("tag" + random.nextInt(6));
-    check(snapshot, List.of(2, 1), 1, isDescending, List.of(), false, BY_TIME, new ColumnRange(1, tag, tag));
+    check(
+        snapshot,
+        List.of(2, 1),
+        1,
+        isDescending,
+        List.of(),
+        false,
+        BY_TIME,
+        new ColumnRange(1, tag, tag));
     Comparator<Row> turned = BY_VALUE.thenComparing(BY_TIME.reversed());
     check(snapshot, List.of(3, 1), 0, isDescending, List.of(1), areMoved, turned);
     check(snapshot, List.of(3, 1), 0, isDescending, List.of(1), false, turned, low);
-    check(snapshot, List.of(2, 1), 0, isDescending, List.of(1), false, BY_TAG.thenComparing(BY_TIME.reversed()));
+    check(
+        snapshot,
+        List.of(2, 1),
+        0,
+        isDescending,
+        List.of(1),
+        false,
+        BY_TAG.thenComparing(BY_TIME.reversed()));
     checkFirst(snapshot, isDescending);
   }
 
@@ -130,9 +152,11 @@ class OrderedCursorTest {
       Comparator<Row> ascending,
       ColumnRange... ranges) {
     ScanRequest request = Tables.request(snapshot, ranges);
-    var order = new IndexOrder(columnIds, fixed, isDescending, turns, areNullsMoved, 1 + 20 * fixed);
+    var order =
+        new IndexOrder(columnIds, fixed, isDescending, turns, areNullsMoved, 1 + 20 * fixed);
     List<Row> found = new ArrayList<>();
-    try (ScanCursor cursor = Objects.requireNonNull(Chunk.inOrder(List.of(shard.chunk), request, order))) {
+    try (ScanCursor cursor =
+        Objects.requireNonNull(Chunk.inOrder(List.of(shard.chunk), request, order))) {
       Tables.drain(cursor).forEach(each -> found.add(each.row()));
     }
     List<Row> expected =

@@ -1,0 +1,115 @@
+-- Plans that run for each outer row or round share what stays the same, and nothing else.
+CREATE TABLE parents (id int PRIMARY KEY, up int, divisor int);
+CREATE TABLE children (id int PRIMARY KEY, parent int, divisor int);
+CREATE TABLE leaves (id int PRIMARY KEY, child int, amount int);
+CREATE INDEX ON children (parent);
+CREATE INDEX ON leaves (child);
+INSERT INTO parents SELECT g, nullif(g / 2, 0), g % 3 FROM generate_series(1, 300) g;
+--> 300 rows
+INSERT INTO children SELECT g, nullif(g % 2000, 3), g % 2000 - 25 FROM generate_series(1, 6000) g WHERE g % 2000 <> 4;
+--> 5997 rows
+INSERT INTO leaves SELECT g, nullif(g % 5000, 7), g FROM generate_series(1, 12000) g WHERE g % 2000 <> 5;
+--> 11994 rows
+CHECKPOINT;
+ANALYZE;
+
+-- Nested LATERALs
+CREATE VIEW nested AS SELECT p.id, x.* FROM parents p, LATERAL (
+  SELECT count(*) AS children, sum(y.total), json_agg(y.ids ORDER BY c.id)::text AS ids FROM children c LEFT JOIN LATERAL (
+    SELECT sum(amount * 1000 / c.divisor) AS total, array_agg(id ORDER BY id) AS ids FROM leaves WHERE child = c.id) y ON true
+  WHERE c.parent = p.id) x;
+SELECT * FROM nested WHERE id < 9 ORDER BY id;
+--> (id int4, children int8, sum numeric, ids text)
+--> 1 | 3 | -1541956 | [[1,5001,10001], ¶ [2001,7001], ¶ [4001,9001]]
+--> 2 | 3 | -1609301 | [[2,5002,10002], ¶ [2002,7002], ¶ [4002,9002]]
+--> 3 | 0 | NULL | NULL
+--> 4 | 0 | NULL | NULL
+--> 5 | 3 | -1050750 | [[5005], ¶ [7005], ¶ [9005]]
+--> 6 | 3 | -1949575 | [[6,5006,10006], ¶ [2006,7006], ¶ [4006,9006]]
+--> 7 | 3 | -1223776 | [null, ¶ [2007,7007], ¶ [4007,9007]]
+--> 8 | 3 | -2179761 | [[8,5008,10008], ¶ [2008,7008], ¶ [4008,9008]]
+SELECT count(*), sum(sum) FROM nested WHERE id <> 25;
+--> (count int8, sum numeric)
+--> 299 | 97131409
+SELECT count(*), sum(sum) FROM nested WHERE id < 30;
+--> ERROR | 22012 | division by zero
+BEGIN;
+DELETE FROM leaves WHERE child = 1;
+--> 3 rows
+UPDATE children SET parent = 3 WHERE id = 2002;
+--> 1 row
+INSERT INTO children VALUES (7000, 4, 1);
+--> 1 row
+SELECT * FROM nested WHERE id < 9 ORDER BY id;
+--> (id int4, children int8, sum numeric, ids text)
+--> 1 | 3 | -916832 | [null, ¶ [2001,7001], ¶ [4001,9001]]
+--> 2 | 2 | -1217824 | [[2,5002,10002], ¶ [4002,9002]]
+--> 3 | 1 | -391477 | [[2002,7002]]
+--> 4 | 1 | NULL | [null]
+--> 5 | 3 | -1050750 | [[5005], ¶ [7005], ¶ [9005]]
+--> 6 | 3 | -1949575 | [[6,5006,10006], ¶ [2006,7006], ¶ [4006,9006]]
+--> 7 | 3 | -1223776 | [null, ¶ [2007,7007], ¶ [4007,9007]]
+--> 8 | 3 | -2179761 | [[8,5008,10008], ¶ [2008,7008], ¶ [4008,9008]]
+ROLLBACK;
+SELECT p.id, x.* FROM parents p LEFT JOIN LATERAL (SELECT c.id, y.amount FROM children c, LATERAL (
+    SELECT amount FROM leaves WHERE child = c.id ORDER BY amount DESC LIMIT 1) y WHERE c.parent = p.id) x ON true
+  WHERE p.id < 7 ORDER BY 1, 2;
+--> (id int4, id int4, amount int4)
+--> 1 | 1 | 10001
+--> 1 | 2001 | 7001
+--> 1 | 4001 | 9001
+--> 2 | 2 | 10002
+--> 2 | 2002 | 7002
+--> 2 | 4002 | 9002
+--> 3 | NULL | NULL
+--> 4 | NULL | NULL
+--> 5 | 5 | 5005
+--> 5 | 2005 | 7005
+--> 5 | 4005 | 9005
+--> 6 | 6 | 10006
+--> 6 | 2006 | 7006
+--> 6 | 4006 | 9006
+SELECT sum(x.n) FROM parents p, LATERAL (SELECT sum(y.n) AS n FROM children c, LATERAL (
+    SELECT count(*) AS n FROM leaves WHERE child = c.id AND amount % 3 = p.divisor) y WHERE c.parent = p.id) x;
+--> (sum numeric)
+--> 594
+SELECT sum((SELECT sum(g) FROM children c, generate_series(1, c.id % 4) g WHERE c.parent = p.id)) FROM parents p;
+--> (sum numeric)
+--> 2232
+
+-- Subqueries in the rounds of a recursion, and in the runs of a LATERAL
+WITH RECURSIVE t AS (SELECT min(parent) AS p FROM children UNION ALL
+  SELECT (SELECT min(parent) FROM children WHERE parent > t.p) FROM t WHERE p < 40) SELECT count(*), sum(p) FROM t;
+--> (count int8, sum int8)
+--> 39 | 813
+SELECT p.id, (WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL
+  SELECT n + (SELECT count(*)::int FROM leaves WHERE id <= p.id) FROM t WHERE n < 9) SELECT sum(n) FROM t)
+  FROM parents p WHERE id < 5 ORDER BY 1;
+--> (id int4, sum int8)
+--> 1 | 45
+--> 2 | 25
+--> 3 | 22
+--> 4 | 15
+SELECT sum(x.n) FROM parents p, LATERAL (SELECT (SELECT count(*) FROM leaves WHERE id < g + p.id) AS n,
+  (SELECT max(id) FROM leaves WHERE id < g) FROM generate_series(1, 3) g OFFSET 0) x WHERE p.id < 50;
+--> (sum numeric)
+--> 3684
+
+-- Hash tables in the rounds of a recursion
+CREATE VIEW depths AS SELECT sum(x.n) FROM generate_series(100, 140) g, LATERAL (
+  WITH RECURSIVE t AS (SELECT g AS id UNION ALL SELECT p.up FROM t JOIN parents p ON p.id + 0 = t.id) SELECT count(*) AS n FROM t) x;
+SELECT * FROM depths;
+--> (sum numeric)
+--> 341
+SELECT sum(x.n) FROM generate_series(100, 140) g, LATERAL (
+  WITH RECURSIVE t AS (SELECT g AS id UNION ALL SELECT p.up FROM t JOIN parents p ON p.id = t.id AND p.id > g % 20) SELECT count(*) AS n FROM t) x;
+--> (sum numeric)
+--> 221
+WITH RECURSIVE t AS (SELECT 300 AS id UNION ALL SELECT p.up FROM t LEFT JOIN parents p ON p.id = t.id WHERE t.id IS NOT NULL)
+  SELECT array_agg(id ORDER BY id) FROM t;
+--> (array_agg _int4)
+--> {1,2,4,9,18,37,75,150,300,NULL}
+SELECT sum((SELECT count(*) FROM generate_series(g, g + 5) s FULL JOIN parents p ON p.id = s WHERE s IS NULL OR p.id IS NULL))
+  FROM generate_series(290, 305) g;
+--> (sum numeric)
+--> 4794

@@ -1,0 +1,65 @@
+-- Bounds on the scans and rows that queries need.
+CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint) LANGUAGE plpgsql AS $$
+BEGIN
+  SELECT -(seq_scan + coalesce(idx_scan, 0)), -(seq_tup_read + coalesce(idx_tup_fetch, 0)) INTO scans, rows_read
+    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+  EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
+  SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0) INTO scans, rows_read
+    FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+END $$;
+CREATE TABLE parents (id int PRIMARY KEY, up int);
+CREATE TABLE children (id int PRIMARY KEY, parent int);
+CREATE INDEX ON children (parent);
+INSERT INTO parents SELECT g, nullif(g / 2, 0) FROM generate_series(1, 300) g;
+--> 300 rows
+INSERT INTO children SELECT g, g % 2000 FROM generate_series(1, 6000) g;
+--> 6000 rows
+
+-- Nested LATERALs run once for a batch of outer rows.
+SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(x.n) FROM parents p, LATERAL (SELECT sum(y.n) AS n FROM children c,
+  LATERAL (SELECT count(*) AS n FROM children WHERE parent = c.id) y WHERE c.parent = p.id) x', 'children');
+--> (answer text, few bool)
+--> {(900)} | t
+
+-- The rounds of a recursion share a hash table.
+SELECT answer, scans < 10 AS few FROM work_of('SELECT sum(x.n) FROM generate_series(100, 140) g, LATERAL (WITH RECURSIVE t AS (
+  SELECT g AS id UNION ALL SELECT p.up FROM t LEFT JOIN parents p ON p.id = t.id WHERE t.id > 0) SELECT count(*) AS n FROM t) x', 'parents');
+--> (answer text, few bool)
+--> {(341)} | t
+
+-- Chunks are merged in the order of an index, whether compressed, hot or partitioned by space.
+CREATE TABLE readings (at int NOT NULL, device int, site int NOT NULL);
+SELECT table_name FROM create_hypertable('readings', 'at', 'site', 2, chunk_time_interval => 3000);
+--> (table_name name)
+--> readings
+CREATE INDEX ON readings (device, at DESC);
+INSERT INTO readings SELECT g, nullif(g % 1000, 0), g % 7 FROM generate_series(0, 11999) g;
+--> 12000 rows
+ALTER TABLE readings SET (timescaledb.compress, timescaledb.compress_segmentby = 'site');
+SELECT count(compress_chunk(c)) FROM show_chunks('readings', older_than => 6000) c;
+--> (count int8)
+--> 4
+DELETE FROM readings WHERE at IN (1, 7001);
+--> 2 rows
+SELECT answer, scans, rows_read < 100 AS few FROM work_of('SELECT device, at FROM readings ORDER BY device, at DESC LIMIT 12', 'readings');
+--> (answer text, scans int8, few bool)
+--> {"(1,11001)","(1,10001)","(1,9001)","(1,8001)","(1,6001)","(1,5001)","(1,4001)","(1,3001)","(1,2001)","(1,1001)","(2,11002)","(2,10002)"} | 1 | t
+BEGIN;
+INSERT INTO readings VALUES (4500, NULL, 1), (4501, 1, 2);
+--> 2 rows
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT device, at FROM readings ORDER BY device DESC, at LIMIT 7', 'readings');
+--> (answer text, few bool)
+--> {"(,0)","(,1000)","(,2000)","(,3000)","(,4000)","(,4500)","(,5000)"} | t
+SELECT answer FROM work_of('SELECT at FROM readings WHERE at < 6002 ORDER BY at DESC LIMIT 5', 'readings');
+--> (answer text)
+--> {(6001),(6000),(5999),(5998),(5997)}
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT device, at FROM readings ORDER BY device, at LIMIT 6 FOR UPDATE', 'readings');
+--> (answer text, few bool)
+--> {"(1,1001)","(1,2001)","(1,3001)","(1,4001)","(1,4501)","(1,5001)"} | t
+DELETE FROM readings WHERE (tableoid, ctid) IN (SELECT tableoid, ctid FROM readings ORDER BY device, at DESC LIMIT 9);
+--> 9 rows
+SELECT at FROM readings WHERE device = 1 ORDER BY at;
+--> (at int4)
+--> 1001
+--> 2001
+ROLLBACK;
