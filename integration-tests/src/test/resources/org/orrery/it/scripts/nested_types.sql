@@ -186,3 +186,21 @@ insert into more_aboves values (0);
 --> constraint: above_check
 insert into aboves values (2::above), (3::above);
 --> 2 rows
+
+-- Enums keep their order inside the rows and ranges that an array holds.
+CREATE TYPE grade AS ENUM ('poor', 'fair', 'best');
+CREATE TYPE graded AS (g grade);
+CREATE TYPE grades AS RANGE (subtype = grade);
+CREATE TABLE gradings (id int, marks graded[], spans grades[]);
+INSERT INTO gradings VALUES (1, '{(best)}', '{"[fair,best]"}'), (2, '{(poor)}', '{"[poor,best]"}');
+--> 2 rows
+SELECT min(marks), max(marks), min(spans), max(spans) FROM gradings;
+--> (min _graded, max _graded, min _grades, max _grades)
+--> {(poor)} | {(best)} | {"[poor,best]"} | {"[fair,best]"}
+SELECT id, min(marks) OVER (ORDER BY id) FROM gradings ORDER BY ROW(spans);
+--> (id int4, min _graded)
+--> 2 | {(poor)}
+--> 1 | {(best)}
+SELECT width_bucket('(fair)'::graded, '{(poor),(fair),(best)}');
+--> (width_bucket int4)
+--> 2

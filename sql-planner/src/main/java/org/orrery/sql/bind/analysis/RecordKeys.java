@@ -57,7 +57,7 @@ public final class RecordKeys {
             each ->
                 each.collationOid() != 0
                     || placesOf(each.type()) != null
-                    || isUsersRange(each.type())
+                    || isUsersRange(elementOf(each.type()))
                     || elementOf(each.type()).variety() == SqlType.Variety.COMPOSITE
                     || needKeys(each.fields()));
   }
@@ -118,6 +118,11 @@ public final class RecordKeys {
 
   /** What is ordered like a field that an anonymous record holds as a text; else null. */
   private static @Nullable RexNode inOrder(Analysis analysis, RexNode field, SqlType type) {
+    if (type.isArray() && isUsersRange(elementOf(type))) {
+      RexNode element = analysis.rex.makeInputRef(analysis.relType(elementOf(type)), 0);
+      RexNode key = Objects.requireNonNull(inOrder(analysis, element, elementOf(type)));
+      return analysis.form(new PgForm.ArrayCast(key), BuiltinTypes.RECORD_ARRAY, List.of(field));
+    }
     SqlType places = placesOf(type);
     if (!isUsersRange(type)) {
       return places == null ? null : analysis.relabel(field, places);

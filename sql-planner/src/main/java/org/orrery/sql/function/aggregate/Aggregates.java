@@ -10,11 +10,11 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.FoldedText;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.array.ArrayElements;
 import org.orrery.sql.function.math.MoneyFunctions;
 import org.orrery.sql.function.time.TimetzFunctions;
 
@@ -216,8 +216,11 @@ public final class Aggregates {
             new ExtremeAccumulator.OfRows(isMax, PhysicalKind.BYTES, TimetzFunctions::compare),
         name + "(timetz)");
     to.aggregate(
-        (_, _, _) ->
-            new ExtremeAccumulator.OfRows(isMax, PhysicalKind.BYTES, ArrayElements::compareArrays),
+        (_, types, _) ->
+            new ExtremeAccumulator.OfRows(
+                isMax,
+                PhysicalKind.BYTES,
+                (a, rowA, b, rowB) -> TypeOrder.compare(types.getFirst(), a, rowA, b, rowB)),
         name + "(anyarray)");
     to.aggregate(
         (_, _, _) ->

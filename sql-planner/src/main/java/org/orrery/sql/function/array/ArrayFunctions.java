@@ -159,7 +159,8 @@ public final class ArrayFunctions {
         "array_fill(anyelement,_int4)",
         "array_fill(anyelement,_int4,_int4)");
     to.scalar(
-        Kernels.rows((_, a, row, result) -> result.set(row, (long) bucket(a, row))),
+        Kernels.typed(
+            (types, _) -> Kernels.toLong((_, a, row) -> bucket(types.getFirst(), a, row))),
         "width_bucket(anycompatible,anycompatiblearray)");
   }
 
@@ -344,8 +345,8 @@ public final class ArrayFunctions {
   }
 
   /** How many thresholds of a sorted array are at most a value. */
-  private static int bucket(Vector[] a, int row) {
-    ArrayValue thresholds = read(a, 1, row);
+  private static int bucket(SqlType type, Vector[] a, int row) {
+    ArrayValue thresholds = ArrayValue.read(type, (BytesVector) a[1], row);
     if (thresholds.dimensions() > 1) {
       throw OrreryException.of(
           SqlState.ARRAY_SUBSCRIPT_ERROR, "thresholds must be one-dimensional array");
@@ -360,8 +361,7 @@ public final class ArrayFunctions {
     int high = thresholds.count();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      boolean isBelow =
-          TypeOrder.compare(thresholds.elementType(), a[0], row, thresholds.elements(), middle) < 0;
+      boolean isBelow = TypeOrder.compare(type, a[0], row, thresholds.elements(), middle) < 0;
       high = isBelow ? middle : high;
       low = isBelow ? low : middle + 1;
     }
