@@ -143,3 +143,30 @@ SELECT count(*) FROM waiting LEFT JOIN LATERAL generate_series(2, id) n ON true 
 SELECT count(*) FROM waiting, generate_series(1, id) WHERE nextval('tossed') % 2 = 0;
 --> (count int8)
 --> 18
+
+-- A stable condition that reads no row is asked once.
+CREATE SEQUENCE times_asked;
+CREATE FUNCTION is_allowed() RETURNS bool STABLE LANGUAGE plpgsql AS $$ BEGIN RETURN nextval('times_asked') > 0; END $$;
+CREATE TABLE allowed_rows AS SELECT g FROM generate_series(1, 3000) g;
+--> 3000 rows
+SELECT count(*) FROM allowed_rows WHERE g > 1 AND is_allowed();
+--> (count int8)
+--> 2999
+SELECT count(*) FROM generate_series(1, 3000) g WHERE is_allowed() AND g > 1;
+--> (count int8)
+--> 2999
+SELECT currval('times_asked');
+--> (currval int8)
+--> 2
+
+-- The arguments of CALL have one value each.
+CREATE PROCEDURE take_one(bigint) LANGUAGE sql AS 'SELECT 1';
+CALL take_one(generate_series(1, 2));
+--> ERROR | 0A000 | set-returning functions are not allowed in CALL arguments
+--> position: 15
+CALL take_one(count(*));
+--> ERROR | 42803 | aggregate functions are not allowed in CALL arguments
+--> position: 15
+CALL take_one(row_number() OVER ());
+--> ERROR | 42P20 | window functions are not allowed in CALL arguments
+--> position: 15

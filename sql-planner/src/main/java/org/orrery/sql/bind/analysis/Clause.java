@@ -33,6 +33,7 @@ public enum Clause {
   COPY_WHERE("COPY FROM WHERE conditions"),
   MERGE_WHEN("MERGE WHEN conditions"),
   POLICY("policy expressions"),
+  CALL("CALL arguments"),
   EXECUTE_PARAMETER("EXECUTE parameters");
 
   private final String label;

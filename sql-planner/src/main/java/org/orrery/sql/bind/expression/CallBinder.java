@@ -57,7 +57,10 @@ public final class CallBinder {
     if (call.over() != null) {
       return new WindowCallBinder(binder, this).bind(call);
     }
-    List<Bound> arguments = arguments(call);
+    List<Bound> arguments =
+        isCalled(call)
+            ? ExpressionBinder.plain(binder.scope, Clause.CALL).calls().arguments(call)
+            : arguments(call);
     ResolvedCall resolved;
     try {
       resolved = resolve(call, arguments, !isPlain(call));

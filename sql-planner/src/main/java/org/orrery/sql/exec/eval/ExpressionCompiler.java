@@ -92,6 +92,16 @@ public final class ExpressionCompiler {
     return evaluators;
   }
 
+  /** An evaluator for the condition of a filter. */
+  public Evaluator compileFilter(Expr condition) {
+    if (variables == null && OneTimeCondition.is(condition)) {
+      return new OneTimeCondition(compile(condition));
+    }
+    return condition instanceof Expr.And(var operands)
+        ? new LogicEvaluator(operands.stream().map(this::compileFilter).toList(), true)
+        : compile(condition);
+  }
+
   /** An evaluator for an expression. */
   public Evaluator compile(Expr expression) {
     return switch (expression) {

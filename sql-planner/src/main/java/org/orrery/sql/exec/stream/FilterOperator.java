@@ -21,7 +21,7 @@ public final class FilterOperator implements Operator {
 
   public FilterOperator(Operator input, Expr condition, ExpressionCompiler compiler) {
     this.input = input;
-    this.condition = compiler.compile(condition);
+    this.condition = compiler.compileFilter(condition);
     this.late = new LateError(List.of(condition));
   }
 
