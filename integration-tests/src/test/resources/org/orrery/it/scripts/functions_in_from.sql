@@ -193,3 +193,16 @@ select unnest(array(select b from b where i = 1)), generate_series(1,2) order by
 --> (unnest b, generate_series int4)
 --> (1,-1) | 1
 --> NULL | 2
+
+-- Rows without fields.
+CREATE TYPE no_fields AS ();
+CREATE FUNCTION two_empty_rows() RETURNS SETOF no_fields LANGUAGE sql AS 'SELECT UNION ALL SELECT';
+SELECT e FROM two_empty_rows() e;
+--> (e no_fields)
+--> ()
+--> ()
+SELECT * FROM ROWS FROM (two_empty_rows(), generate_series(1, 3), coalesce('()'::no_fields)) WITH ORDINALITY;
+--> (generate_series int4, ordinality int8)
+--> 1 | 1
+--> 2 | 2
+--> 3 | 3

@@ -50,3 +50,11 @@ insert into parts (id, n) values (1, 3) on conflict (id) do update set arr[1] = 
 --> (arr _int4, d ct)
 --> {3} | (77,src)
 drop table parts, src; drop type ct;
+
+-- A negative index makes the first element of a missing inner array.
+CREATE TABLE missing_arrays (doc jsonb);
+INSERT INTO missing_arrays VALUES ('{}');
+--> 1 row
+UPDATE missing_arrays SET doc['a'][-2]['b'] = '1' RETURNING doc;
+--> (doc jsonb)
+--> {"a": [{"b": 1}]}

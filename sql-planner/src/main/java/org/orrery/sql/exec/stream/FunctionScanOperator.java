@@ -29,7 +29,7 @@ public final class FunctionScanOperator implements Operator {
     this.scan = scan;
     int firstColumn = 0;
     for (Expr.Call call : scan.calls()) {
-      int width = Math.max(1, call.function().outputs().size());
+      int width = call.function().isComposite() ? call.function().outputs().size() : 1;
       calls.add(
           new FunctionRows(call, factory, scan.types().subList(firstColumn, firstColumn + width)));
       firstColumn += width;

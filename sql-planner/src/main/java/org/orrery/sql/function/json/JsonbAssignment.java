@@ -59,6 +59,10 @@ public final class JsonbAssignment {
     }
     String step = path.get(level);
     Integer index = Jsons.index(step);
+    if (here == null && index != null && index < 0 && level > 0) {
+      // A missing inner array gets its first element for any negative index.
+      return new JsonArray(List.of(at(null, level + 1)));
+    }
     return switch (here) {
       case null ->
           index == null ? inObject(new LinkedHashMap<>(), level) : inArray(List.of(), level);
