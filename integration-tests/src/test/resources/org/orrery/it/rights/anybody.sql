@@ -53,7 +53,7 @@ SELECT pg_blocking_pids(0), pg_export_snapshot(), pg_xact_status('3'), txid_stat
 SELECT pg_is_in_recovery(), pg_jit_available(), pg_stat_clear_snapshot(), pg_stat_force_next_flush();
 SELECT pg_stat_get_xact_function_calls(1), pg_stat_get_xact_function_self_time(1), pg_stat_get_xact_function_total_time(1);
 SELECT pg_stat_get_xact_tuples_inserted(1), pg_stat_get_xact_tuples_updated(1), pg_stat_get_xact_tuples_hot_updated(1), pg_stat_get_xact_tuples_deleted(1);
-SELECT pg_stat_get_xact_numscans(1), pg_stat_get_xact_tuples_returned(1), pg_isolation_test_session_is_blocked(0, '{}');
+SELECT pg_stat_get_xact_numscans(1), pg_stat_get_xact_tuples_returned(1), pg_stat_get_xact_tuples_fetched(1), pg_isolation_test_session_is_blocked(0, '{}');
 SELECT pg_is_wal_replay_paused(), pg_get_wal_replay_pause_state() WHERE pg_is_in_recovery();
 SELECT pg_xact_commit_timestamp('3'), pg_xact_commit_timestamp_origin('3'), pg_last_committed_xact() WHERE false;
 SELECT pg_database_collation_actual_version(1);

@@ -59,3 +59,24 @@ SELECT o.*, pg_walfile_name_offset(l) FROM (VALUES ('1/2000000'::pg_lsn), ('1/20
 --> 00000001FFFFFFFF000000FF | 16777215 | (00000001FFFFFFFF000000FF,16777215)
 SELECT * FROM pg_ls_archive_statusdir();
 --> (name text, size int8, modification timestamptz)
+
+-- The functions behind system views, and those of a standby.
+SELECT pid, status FROM pg_stat_get_wal_receiver();
+--> (pid int4, status text)
+--> NULL | NULL
+SELECT count(*), pg_stat_get_xact_tuples_fetched(0) FROM pg_stat_get_subscription(NULL);
+--> (count int8, pg_stat_get_xact_tuples_fetched int8)
+--> 0 | 0
+SELECT (SELECT count(*) FROM pg_hba_file_rules()) = (SELECT count(*) FROM pg_hba_file_rules) AS same_rules,
+  (SELECT count(*) FROM pg_show_all_file_settings()) = (SELECT count(*) FROM pg_file_settings) AS same_settings;
+--> (same_rules bool, same_settings bool)
+--> t | t
+SELECT pg_promote();
+--> ERROR | 55000 | recovery is not in progress
+--> hint: Recovery control functions can only be executed during recovery.
+SELECT pg_wal_replay_resume();
+--> ERROR | 55000 | recovery is not in progress
+--> hint: Recovery control functions can only be executed during recovery.
+SELECT anyarray_out(ARRAY[1, 2])::text, anyrange_out(int4range(1, 2))::text, format_type('bit[]'::regtype, -1);
+--> (anyarray_out text, anyrange_out text, format_type text)
+--> {1,2} | [1,2) | "bit"[]

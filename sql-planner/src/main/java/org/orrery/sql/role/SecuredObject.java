@@ -76,19 +76,29 @@ public record SecuredObject(
       Map.ofEntries(
           Map.entry("lo_export", 0),
           Map.entry("lo_import", 0),
+          Map.entry("pg_config", 0),
           Map.entry("pg_current_logfile", 0),
+          Map.entry("pg_get_backend_memory_contexts", PredefinedRoles.READ_ALL_STATS),
+          Map.entry("pg_get_shmem_allocations", PredefinedRoles.READ_ALL_STATS),
+          Map.entry("pg_hba_file_rules", 0),
+          Map.entry("pg_ident_file_mappings", 0),
           Map.entry("pg_ls_archive_statusdir", PredefinedRoles.MONITOR),
           Map.entry("pg_ls_dir", 0),
           Map.entry("pg_ls_tmpdir", PredefinedRoles.MONITOR),
           Map.entry("pg_ls_waldir", PredefinedRoles.MONITOR),
+          Map.entry("pg_promote", 0),
           Map.entry("pg_read_binary_file", 0),
           Map.entry("pg_read_file", 0),
           Map.entry("pg_reload_conf", 0),
+          Map.entry("pg_show_all_file_settings", 0),
+          Map.entry("pg_show_replication_origin_status", 0),
           Map.entry("pg_stat_file", 0),
           Map.entry("pg_stat_reset", 0),
           Map.entry("pg_stat_reset_single_table_counters", 0),
           Map.entry("pg_stat_reset_single_function_counters", 0),
-          Map.entry("pg_stat_statements_reset", 0));
+          Map.entry("pg_stat_statements_reset", 0),
+          Map.entry("pg_wal_replay_pause", 0),
+          Map.entry("pg_wal_replay_resume", 0));
 
   /** A relation. */
   public static SecuredObject of(Catalog catalog, Relation relation) {

@@ -323,3 +323,34 @@ FROM pg_replication_slots
 SELECT oid FROM pg_database
 WHERE dattablespace = $1
   OR datname = current_database() AND $1 NOT IN (0, 1664) AND EXISTS (SELECT FROM pg_class WHERE reltablespace = $1)
+
+-- name: pg_stat_get_xact_tuples_fetched(oid)
+SELECT coalesce((SELECT idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relid = $1), 0)
+
+-- name: pg_stat_get_wal_receiver() rows
+SELECT w.* FROM (SELECT) one LEFT JOIN pg_stat_wal_receiver w ON true
+
+-- name: pg_stat_get_subscription(oid) rows
+SELECT subid, relid, pid, received_lsn, last_msg_send_time, last_msg_receipt_time, latest_end_lsn, latest_end_time
+FROM pg_stat_subscription WHERE pid IS NOT NULL AND subid = coalesce($1, subid)
+
+-- name: pg_config() rows
+TABLE pg_config
+
+-- name: pg_hba_file_rules() rows
+TABLE pg_hba_file_rules
+
+-- name: pg_ident_file_mappings() rows
+TABLE pg_ident_file_mappings
+
+-- name: pg_show_all_file_settings() rows
+TABLE pg_file_settings
+
+-- name: pg_get_backend_memory_contexts() rows
+TABLE pg_backend_memory_contexts
+
+-- name: pg_get_shmem_allocations() rows
+TABLE pg_shmem_allocations
+
+-- name: pg_show_replication_origin_status() rows
+TABLE pg_replication_origin_status

@@ -56,6 +56,9 @@ public final class TypeNames {
     if (typmod == Typmods.NONE && type == BuiltinTypes.BIT) {
       return "\"bit\"";
     }
+    if (typmod == Typmods.NONE && type == BuiltinTypes.BIT_ARRAY) {
+      return "\"bit\"[]";
+    }
     if (typmod == Typmods.NONE && type == BuiltinTypes.BPCHAR) {
       return "bpchar";
     }

@@ -24,6 +24,16 @@ SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'rights_o
 
 SELECT pg_reload_conf();
 SELECT pg_current_logfile();
+SELECT pg_config();
+SELECT pg_hba_file_rules();
+SELECT pg_ident_file_mappings();
+SELECT pg_show_all_file_settings();
+SELECT pg_show_replication_origin_status();
+SELECT pg_get_backend_memory_contexts();
+SELECT pg_get_shmem_allocations();
+SELECT pg_promote();
+SELECT pg_wal_replay_pause();
+SELECT pg_wal_replay_resume();
 SELECT pg_ls_tmpdir();
 SELECT pg_ls_waldir();
 SELECT pg_ls_dir('.');

@@ -65,6 +65,10 @@ final class TypeForms {
     }
     to.scalar(OUTPUT, "enum_out(anyenum)", "record_out(record)");
     to.scalar(SEND, "enum_send(anyenum)", "record_send(record)");
+    for (String kind : List.of("anyarray", "anyenum", "anyrange", "anymultirange")) {
+      to.scalar(OUTPUT, kind + "_out(" + kind + ")");
+    }
+    to.scalar(SEND, "anyarray_send(anyarray)");
   }
 
   private static void bind(Bindings to, String prefix, String more) {

@@ -47,7 +47,10 @@ public final class WalFunctions {
         "recovery is not in progress",
         "Recovery control functions can only be executed during recovery.",
         "pg_is_wal_replay_paused()",
-        "pg_get_wal_replay_pause_state()");
+        "pg_get_wal_replay_pause_state()",
+        "pg_wal_replay_pause()",
+        "pg_wal_replay_resume()",
+        "pg_promote(bool,int4)");
     refuse(
         to,
         "could not get commit timestamp data",
