@@ -61,6 +61,8 @@ class DumpIT {
           "SELECT * FROM heard",
           "SELECT last_value FROM _timescaledb_catalog.hypertable_id_seq",
           "SELECT last_value FROM _timescaledb_catalog.bgw_job_id_seq",
+          "SELECT last_value FROM _timescaledb_catalog.chunk_id_seq",
+          "SELECT id, table_name FROM _timescaledb_catalog.chunk ORDER BY id",
           "SELECT * FROM remarks",
           "SELECT * FROM days ORDER BY day",
           "SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'remarked'",

@@ -51,3 +51,8 @@ CREATE TABLE public.endless (time timestamptz NOT NULL, tags jsonb, value int);
 SELECT create_hypertable('endless', 'time', 'tags', 2);
 INSERT INTO endless VALUES ('-infinity', '1', -1), ('2024-01-01', '2', 0), ('infinity', '3', 1);
 ALTER TABLE endless ADD CHECK (value > 0) NOT VALID;
+-- name: an attached chunk, whose name has the number that it had before
+CREATE TABLE public.returned (n int NOT NULL);
+SELECT create_hypertable('returned', 'n', chunk_time_interval => 10);
+INSERT INTO returned VALUES (1);
+DO $$ DECLARE c text := show_chunks('returned'); BEGIN CALL detach_chunk(c::regclass); CALL attach_chunk('returned', c::regclass, '{"n": [0, 10]}'); END $$;

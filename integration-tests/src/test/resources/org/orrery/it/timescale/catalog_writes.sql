@@ -29,10 +29,19 @@ INSERT INTO _timescaledb_catalog.metadata VALUES ('mine', 'x', false);
 --> detail: The table takes rows only while a dump is loaded.
 --> hint: Call timescaledb_pre_restore() before loading a dump.
 SET check_function_bodies = false;
+INSERT INTO _timescaledb_catalog.metadata VALUES ('mine', 'x', false);
+--> ERROR | 42501 | permission denied for table metadata
+--> detail: The table takes rows only while a dump is loaded.
+--> hint: Call timescaledb_pre_restore() before loading a dump.
+SET row_security = off;
+INSERT INTO _timescaledb_catalog.metadata VALUES ('mine', 'x', false);
+--> 1 rows
 INSERT INTO _timescaledb_catalog.metadata VALUES ('install_timestamp', '2024-01-01 00:00:00+00', true);
 --> 1 rows
 RESET check_function_bodies;
+RESET row_security;
 SELECT count(*) FROM written;
+--> WARNING | 01000 | rows of "metadata" were not restored: 1
 --> (count int8)
 --> 0
 DROP TABLE written;

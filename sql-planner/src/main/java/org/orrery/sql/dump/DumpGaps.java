@@ -1,6 +1,9 @@
 package org.orrery.sql.dump;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -22,6 +25,18 @@ record DumpGaps(SessionAccess session, LoadedCatalog loaded) {
 
   /** The classes of errors that come of what was loaded, and so would come again. */
   private static final List<String> LASTING = List.of("0A", "22", "23", "2B", "3F", "42", "TS");
+
+  private static final List<DumpedCatalog> ABOUT_HYPERTABLES =
+      List.of(
+          DumpedCatalog.DIMENSION,
+          DumpedCatalog.CHUNK,
+          DumpedCatalog.CHUNK_COLUMN_STATS,
+          DumpedCatalog.TABLESPACE,
+          DumpedCatalog.DATA_NODE);
+
+  /** The keys of {@code metadata} that each database has its own values for. */
+  private static final Set<String> OWN_KEYS =
+      Set.of("timescaledb_version", "uuid", "exported_uuid", "install_timestamp");
 
   /**
    * Restores something in a sub-transaction, or warns that it cannot be restored.
@@ -99,6 +114,30 @@ record DumpGaps(SessionAccess session, LoadedCatalog loaded) {
       return view;
     }
     throw lack("view " + name + " does not exist");
+  }
+
+  /** Warns of loaded rows that nothing keeps: they are about no hypertable or are a user's own. */
+  void warnOfStrayRows() {
+    Set<Long> ids =
+        loaded.hypertables().stream().map(each -> each.number("id")).collect(Collectors.toSet());
+    for (DumpedCatalog relation : ABOUT_HYPERTABLES) {
+      warnOf(
+          relation,
+          row ->
+              !ids.contains(row.number("hypertable_id"))
+                  && numbered(row.number("hypertable_id")) == null);
+    }
+    warnOf(DumpedCatalog.METADATA, row -> !row.has("key") || !OWN_KEYS.contains(row.text("key")));
+  }
+
+  private void warnOf(DumpedCatalog relation, Predicate<LoadedRow> isStray) {
+    long count = LoadedCatalog.rows(session, relation, "id").stream().filter(isStray).count();
+    if (count > 0) {
+      session.notice(
+          Notice.warning(
+              SqlState.WARNING,
+              "rows of \"" + relation.relation() + "\" were not restored: " + count));
+    }
   }
 
   /** Deletes the jobs of hypertables that are not there: a later table could get the number. */

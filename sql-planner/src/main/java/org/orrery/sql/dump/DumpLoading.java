@@ -153,11 +153,14 @@ public final class DumpLoading {
     }
   }
 
-  /** Whether a load was announced, or the session is set as every dump of pg_dump sets it. */
+  /** Whether a load was announced, or the session is set as a dump of pg_dump sets it. */
   private boolean isOfDump() {
-    return isRestoring()
-        || session.settings().isOn(EncodedNumbers.RESTORING)
-        || !session.settings().isOn("check_function_bodies");
+    // Migrations switch the check off, too. Users edit the path out of dumps, or keep row security.
+    boolean hasPreamble =
+        !session.settings().isOn("check_function_bodies")
+            && (!session.settings().isOn("row_security")
+                || session.settings().text("search_path").isEmpty());
+    return hasPreamble || isRestoring() || session.settings().isOn(EncodedNumbers.RESTORING);
   }
 
   /**
@@ -295,6 +298,8 @@ public final class DumpLoading {
   }
 
   private void convert(LoadedCatalog loaded, EncodedChunks encoded) {
+    var gaps = new DumpGaps(session, loaded);
+    gaps.warnOfStrayRows();
     // Nothing is being loaded while this runs.
     statements.run("ALTER TABLE _timescaledb_cache.hypertable RENAME TO loaded_hypertable");
     List<LoadedRow> whole = encoded.others(loaded);
@@ -305,7 +310,6 @@ public final class DumpLoading {
     // As while other rows are loaded: what triggers did when they were written is in the dump.
     Runnable asBefore = session.settings().setWhile("session_replication_role", "replica");
     Runnable restored = session.settings().setWhile(EncodedNumbers.RESTORING, "on");
-    var gaps = new DumpGaps(session, loaded);
     Set<Long> made = new HashSet<>();
     try {
       raiseNumbers(loaded);

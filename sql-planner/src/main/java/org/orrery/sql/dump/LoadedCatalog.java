@@ -57,8 +57,8 @@ record LoadedCatalog(
     return byChunk;
   }
 
-  private static List<LoadedRow> rows(
-      TransactionAccess session, DumpedCatalog relation, String key) {
+  /** The loaded rows of one of its relations, ordered by a column. */
+  static List<LoadedRow> rows(TransactionAccess session, DumpedCatalog relation, String key) {
     TableEntry table = table(session, relation);
     return table == null ? List.of() : LoadedRow.all(session, table, key);
   }

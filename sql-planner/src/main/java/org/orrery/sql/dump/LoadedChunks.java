@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.chunk.ChunkAdoption;
+import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.lock.LockMode;
@@ -52,14 +53,19 @@ final class LoadedChunks {
           && from.hypertable() == null
           && session.catalog().relation(tableOid) instanceof TableEntry target) {
         session.lock(from, LockMode.ACCESS_EXCLUSIVE);
-        Slice time = slices(hypertable, chunk, target).getFirst();
-        if (time.start() >= time.end()) {
-          // Microseconds cannot say the range of an infinite date: its rows make their chunk anew.
+        List<Slice> slices = slices(hypertable, chunk, target);
+        Slice time = slices.getFirst();
+        // Microseconds cannot say the range of infinite dates, nor of dates after the last
+        // timestamp.
+        if (time.start() >= time.end() && isInfinite(from, target)) {
+          long date = InternalTime.value(BuiltinTypes.DATE, time.start());
+          slices.set(0, new Slice(time.dimensionId(), date, date + 1));
+        } else if (time.start() >= time.end()) {
           TableRows.copy(session, from, target);
           statements.run("DROP TABLE " + chunk.qualifiedName());
           continue;
         }
-        ChunkInfo placed = place(hypertable, chunk, from, target);
+        ChunkInfo placed = place(chunk, slices, from, target);
         ChunkRelation made = session.catalog().chunk(placed);
         if (made != null && (chunk.number("status") & DumpLoading.COMPRESSED) != 0) {
           String oid = Integer.toUnsignedString(made.oid());
@@ -69,16 +75,19 @@ final class LoadedChunks {
     }
   }
 
-  private ChunkInfo place(
-      LoadedRow hypertable, LoadedRow chunk, TableEntry from, TableEntry target) {
-    List<Slice> slices = slices(hypertable, chunk, target);
+  /** Whether the rows of a chunk's table are all at an infinite date. */
+  private boolean isInfinite(TableEntry from, TableEntry target) {
+    TableEntry.Hypertable hypertable = Objects.requireNonNull(target.hypertable());
+    String column = Deparser.identifier(Hypertables.timeColumn(target).name());
+    return hypertable.timeFunction() == null
+        && target.valuesOf(hypertable.time()).type() == BuiltinTypes.DATE
+        && TableRows.exist(session, from)
+        && !new RowChecks(session).breaks(from, "NOT pg_catalog.isfinite(" + column + ")");
+  }
+
+  private ChunkInfo place(LoadedRow chunk, List<Slice> slices, TableEntry from, TableEntry target) {
     List<Slice> beside = slices.subList(1, slices.size());
-    long number = ChunkNames.number(chunk.text("table_name"));
-    boolean isUsual =
-        chunk
-            .text("table_name")
-            .equals(hypertable.text("associated_table_prefix") + "_" + number + "_chunk");
-    long given = isUsual ? number : chunk.number("id");
+    long given = chunk.number("id");
     List<ChunkInfo> stored = session.tables().chunks(from.storageId(), session.snapshot());
     var adoption = new ChunkAdoption(session, from);
     if (stored.size() == 1 && isStoredAlike(from, target)) {
