@@ -70,6 +70,43 @@ SELECT points -> stats_agg() -> average() AS mean, points -> abs() -> counter_ag
 --> (mean float8, resets int8, n float8, of_none statssummary1d)
 --> 3.125 | 2 | 4 | null
 
+-- Lambdas, and elements in parentheses.
+SELECT (points -> unnest()).* FROM series;
+--> (time timestamptz, value float8)
+--> 2026-01-01 00:00:00+00 | 4
+--> 2026-01-02 00:00:00+00 | 9
+--> 2026-01-05 00:00:00+00 | -3
+--> 2026-01-06 00:00:00+00 | 2.5
+SELECT (points -> map($$ let $a = $value + 1; let $b = -$a^2; ($time - 2 * '1 day'i, $b / 2 + abs(-1)) $$) -> unnest()).* FROM series;
+--> (time timestamptz, value float8)
+--> 2025-12-30 00:00:00+00 | -11.5
+--> 2025-12-31 00:00:00+00 | -49
+--> 2026-01-03 00:00:00+00 | -1
+--> 2026-01-04 00:00:00+00 | -5.125
+SELECT (points -> filter($$ NOT $value < 0 and ($time != '2026-01-01't or 1e0 = .5 * 2) $$) -> map('$value * 2') -> unnest()).* FROM series;
+--> (time timestamptz, value float8)
+--> 2026-01-01 00:00:00+00 | 8
+--> 2026-01-02 00:00:00+00 | 18
+--> 2026-01-06 00:00:00+00 | 5
+CREATE VIEW piped AS SELECT points -> add(5) -> (mul(2) -> (add(1) -> sum())) AS total, points -> hyperloglog(1024) -> distinct_count() AS n FROM series;
+SELECT * FROM piped;
+--> (total float8, n int8)
+--> 69 | 4
+SELECT points -> map('$value +') FROM series;
+--> ERROR | 42601 | syntax error at end of lambda
+SELECT points -> map('$other') FROM series;
+--> ERROR | 42601 | syntax error in lambda at or near "$other"
+SELECT points -> map('guess($value)') FROM series;
+--> ERROR | 42883 | lambdas have no function guess of 1 arguments
+SELECT points -> map('$time * 2') FROM series;
+--> ERROR | 42883 | operator does not exist: timestamp with time zone * double precision
+SELECT points -> map('$time') FROM series;
+--> ERROR | 42804 | lambda gives type timestamp with time zone where type double precision is needed
+SELECT points -> filter('$value') FROM series;
+--> ERROR | 42804 | lambda gives type double precision where type boolean is needed
+SELECT points -> filter($$ $time > 'never't $$) FROM series;
+--> ERROR | 22007 | invalid input syntax for type timestamp with time zone: "never"
+
 -- gp_lttb keeps both ends of a gap.
 CREATE TABLE paused AS SELECT timestamptz '2026-01-01 00:00+00' + i * interval '1 minute' AS time, i % 7 AS value FROM generate_series(0, 59) AS i WHERE i NOT BETWEEN 20 AND 39;
 --> 40 rows

@@ -3,6 +3,7 @@ package org.orrery.sql.bind.expression;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -396,10 +397,9 @@ public final class ExpressionBinder {
       return calls.ofOperator(operators.call(name, null, operand, call.position()));
     }
     Bound left = bind(leftExpression);
-    if (call.right() instanceof Expression.FunctionCall accessor
-        && name.equals(OperatorName.of("->"))
+    if (isPipeline(call)
         && AvailableExtension.ofType(left.type().oid()) == AvailableExtension.TIMESCALEDB_TOOLKIT) {
-      return calls.accessor(left, accessor);
+      return piped(left, call.right());
     }
     Bound right =
         left instanceof Bound.Row row && call.right() instanceof Expression.ScalarSubquery subquery
@@ -412,6 +412,24 @@ public final class ExpressionBinder {
     Bound.Value value = calls.ofOperator(operators.call(name, left, right, call.position()));
     return new Bound.Value(
         value.rex(), value.type(), -1, leftmost(call.position(), left), value.declared());
+  }
+
+  /** Whether {@code ->} is followed by a call, or by calls that {@code ->} joins in parentheses. */
+  private static boolean isPipeline(Expression.OperatorCall call) {
+    return call.operator().equals(OperatorName.of("->")) && isElements(call.right());
+  }
+
+  private static boolean isElements(@Nullable Expression expression) {
+    return expression instanceof Expression.FunctionCall
+        || (expression instanceof Expression.OperatorCall group
+            && isPipeline(group)
+            && isElements(group.left()));
+  }
+
+  private Bound piped(Bound summary, Expression elements) {
+    return elements instanceof Expression.OperatorCall group
+        ? piped(piped(summary, Objects.requireNonNull(group.left())), group.right())
+        : calls.accessor(summary, (Expression.FunctionCall) elements);
   }
 
   private void note(Expression.OperatorCall call, @Nullable Bound left, Bound right) {

@@ -57,6 +57,22 @@ final class HyperLogLog implements Summary<HyperLogLog> {
     functions.reader("stderror", FLOAT8, sketch -> 1.04 / Math.sqrt(sketch.registers.length));
   }
 
+  /** The end of a pipeline that counts the different values of a series. */
+  static void declareOfSeries(FunctionList list) {
+    TimeVector.functions(list)
+        .reader(
+            "hyperloglog",
+            SummaryTypes.HYPERLOGLOG,
+            List.of(FunctionList.required("size", INT4)),
+            (series, _, a) -> {
+              var sketch = new HyperLogLog(precision((Long) a[1]));
+              for (int i = 0; i < series.points().count(); i++) {
+                sketch.add(mixed(bits(series.points().value(i))));
+              }
+              return sketch.encode();
+            });
+  }
+
   private static int precision(long size) {
     int precision = size <= 1 ? 0 : 64 - Long.numberOfLeadingZeros(size - 1);
     if (precision < PRECISION_MIN || precision > PRECISION_MAX) {
@@ -73,10 +89,18 @@ final class HyperLogLog implements Summary<HyperLogLog> {
     long hash =
         switch (values) {
           case LongVector longs -> longs.getLong(row);
-          case DoubleVector doubles -> Double.doubleToLongBits(doubles.getDouble(row) + 0.0);
+          case DoubleVector doubles -> bits(doubles.getDouble(row));
           case BytesVector bytes -> hash(bytes.data(), bytes.offsets()[row], bytes.lengths()[row]);
           default -> String.valueOf(values.get(row)).hashCode();
         };
+    return mixed(hash);
+  }
+
+  private static long bits(double value) {
+    return Double.doubleToLongBits(value + 0.0);
+  }
+
+  private static long mixed(long hash) {
     return Hashes.mixed(hash + 0x9E37_79B9_7F4A_7C15L);
   }
 

@@ -9,6 +9,7 @@ import static org.orrery.sql.function.FunctionList.required;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
@@ -43,17 +44,61 @@ final class PipelineElements {
     pipelines.declareEnds();
   }
 
+  /** {@code map} and {@code filter}. */
+  static void declareLambdas(FunctionList list) {
+    var pipelines = new PipelineElements(list);
+    pipelines.withLambda(
+        "map",
+        (points, time, _, result) -> {
+          if (result instanceof List<?> pair
+              && pair.size() == 2
+              && pair.getFirst() instanceof Long moved) {
+            points.add(moved, LambdaValues.number(pair.getLast()));
+          } else {
+            points.add(time, LambdaValues.number(result));
+          }
+        });
+    pipelines.withLambda(
+        "filter",
+        (points, time, value, result) -> {
+          if (LambdaValues.truth(result)) {
+            points.add(time, value);
+          }
+        });
+  }
+
+  /** What becomes of a point, given the result of a lambda for it. */
+  @FunctionalInterface
+  private interface Outcome {
+    void add(Points target, long time, double value, Object result);
+  }
+
+  private void withLambda(String name, Outcome outcome) {
+    functions.reader(
+        name,
+        SummaryTypes.TIMEVECTOR,
+        List.of(required("lambda", TEXT)),
+        (series, context, a) -> {
+          var lambda = new Lambda(context, (byte[]) a[1]);
+          Points points = series.points();
+          var target = new Points();
+          for (int i = 0; i < points.count(); i++) {
+            context.checkCancelled();
+            outcome.add(
+                target,
+                points.time(i),
+                points.value(i),
+                lambda.of(points.time(i), points.value(i)));
+          }
+          return TimeVector.encode(target.sorted());
+        });
+  }
+
   private void declareArithmetic() {
-    unary("abs", Math::abs);
-    unary("cbrt", Math::cbrt);
-    unary("ceil", Math::ceil);
-    unary("floor", Math::floor);
-    unary("ln", Math::log);
-    unary("log10", Math::log10);
-    unary("round", PipelineElements::rounded);
-    unary("sign", value -> Double.isNaN(value) ? value : Math.copySign(1, value));
-    unary("sqrt", Math::sqrt);
-    unary("trunc", value -> value < 0 ? Math.ceil(value) : Math.floor(value));
+    for (String name :
+        List.of("abs", "cbrt", "ceil", "floor", "ln", "log10", "round", "sign", "sqrt", "trunc")) {
+      unary(name, Objects.requireNonNull(LambdaValues.UNARY.get(name)));
+    }
     binary("add", Double::sum);
     binary("sub", (value, other) -> value - other);
     binary("mul", (value, other) -> value * other);
@@ -61,11 +106,6 @@ final class PipelineElements {
     binary("mod", (value, other) -> value % other);
     binary("power", Math::pow);
     binary("logn", (value, base) -> Math.log(value) / Math.log(base));
-  }
-
-  /** Halves go away from zero. */
-  private static double rounded(double value) {
-    return Math.abs(value % 1) == 0.5 ? value + Math.copySign(0.5, value) : Math.rint(value);
   }
 
   private void unary(String name, DoubleUnaryOperator operation) {

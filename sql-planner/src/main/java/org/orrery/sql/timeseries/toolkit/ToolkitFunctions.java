@@ -34,5 +34,7 @@ public final class ToolkitFunctions {
     SaturatingMath.declare(list);
     PipelineElements.declare(list);
     TimeVector.declareWithGaps(list);
+    PipelineElements.declareLambdas(list);
+    HyperLogLog.declareOfSeries(list);
   }
 }
