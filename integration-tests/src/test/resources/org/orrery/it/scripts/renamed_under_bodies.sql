@@ -4,66 +4,47 @@ create table other (id int, name text);
 insert into other values (7, 'seven');
 --> 1 row
 create procedure changes(k int) begin atomic
-  insert into part values (k, 'z');
---> ERROR | 42601 | syntax error at end of input
---> position: 80
-  insert into part (id, name) values (k, 'x') on conflict (id) do update set n = part.n + 1, name = excluded.name;
---> ERROR | 42703 | column "k" does not exist
---> position: 39
-  update part set name = name || 'y' where id = k;
---> ERROR | 42703 | column "k" does not exist
---> position: 49
-  delete from part where id = k - 1;
---> ERROR | 42703 | column "k" does not exist
---> position: 31
-end;
---> WARNING | 25P01 | there is no transaction in progress
+  insert into part values (k, 'z'); insert into part (id, name) values (k, 'x') on conflict (id) do update set n = part.n + 1, name = excluded.name; update part set name = name || 'y' where id = k; delete from part where id = k - 1; end;
 create function copied(int) returns setof part begin atomic
-  insert into part select id + $1, name from other returning *;
---> ERROR | 42601 | syntax error at end of input
---> position: 123
-end;
---> WARNING | 25P01 | there is no transaction in progress
+  insert into part select id + $1, name from other returning *; end;
 create function bumped(id int) returns int begin atomic
-  update part p set n = p.n + o.id from other o where p.id = bumped.id returning p.n;
---> ERROR | 42601 | syntax error at end of input
---> position: 141
-end;
---> WARNING | 25P01 | there is no transaction in progress
+  update part p set n = p.n + o.id from other o where p.id = bumped.id returning p.n; end;
+create function whole() returns table (r text, j json) begin atomic
+  update part set n = n + 1 where part is not null and id = 7 returning part::text, row_to_json(part); end;
+create function itself() returns part begin atomic
+  delete from part where id = 7 and exists (select from part where part is not null) returning part; end;
 call changes(1);
---> ERROR | 42883 | procedure changes(integer) does not exist
---> position: 6
---> hint: No procedure matches the given name and argument types. You might need to add explicit type casts.
 select * from copied(0);
---> ERROR | 42883 | function copied(integer) does not exist
---> position: 15
---> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+--> (id int4, name text, n int4)
+--> 7 | seven | 0
 select bumped(7);
---> ERROR | 42883 | function bumped(integer) does not exist
---> position: 8
---> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+--> (bumped int4)
+--> 7
 alter table part rename name to label;
 alter table part rename n to total;
 alter table part rename to piece;
 alter table other rename to another;
 call changes(3);
---> ERROR | 42883 | procedure changes(integer) does not exist
---> position: 6
---> hint: No procedure matches the given name and argument types. You might need to add explicit type casts.
 select * from copied(1);
---> ERROR | 42883 | function copied(integer) does not exist
---> position: 15
---> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+--> (id int4, label text, total int4)
+--> 8 | seven | 0
 select bumped(8);
---> ERROR | 42883 | function bumped(integer) does not exist
---> position: 8
---> hint: No function matches the given name and argument types. You might need to add explicit type casts.
+--> (bumped int4)
+--> 7
+select * from whole();
+--> (r text, j json)
+--> (7,seven,8) | {"id":7,"label":"seven","total":8}
+select * from itself();
+--> (id int4, label text, total int4)
+--> 7 | seven | 8
 select * from piece order by id;
 --> (id int4, label text, total int4)
-select pg_get_function_sqlbody('changes'::regproc);
---> ERROR | 42883 | function "changes" does not exist
---> position: 32
-drop table piece;
+--> 1 | xy | 1
+--> 3 | xy | 1
+--> 8 | seven | 7
+select pg_get_function_sqlbody('changes'::regproc) ~ 'part|name';
+--> (?column? bool)
+--> f
 
 -- A star over columns of one name is shown as columns that can be told apart.
 create table a (i int, j int);

@@ -418,6 +418,9 @@ public final class Scope {
     }
     Found row = onlyItem(List.of(name), position);
     if (row != null) {
+      if (analysis.storedNames != null) {
+        analysis.storedNames.noteWholeRow(reference, row.item());
+      }
       return wholeRow(row, position);
     }
     OrreryException missing = ColumnErrors.undefined(name);

@@ -52,6 +52,7 @@ public final class StoredNames implements NamesInQuery {
       new IdentityHashMap<>();
 
   private final IdentityHashMap<Expression.ColumnRef, Item> items = new IdentityHashMap<>();
+  private final IdentityHashMap<Expression.ColumnRef, Item> wholeRows = new IdentityHashMap<>();
   private final IdentityHashMap<Expression.FunctionCall, FunctionDef> functions =
       new IdentityHashMap<>();
 
@@ -211,6 +212,18 @@ public final class StoredNames implements NamesInQuery {
       name.add(column.name());
       names.add(name);
     }
+  }
+
+  /** Notes that a single name means the whole row of an item. */
+  void noteWholeRow(Expression.ColumnRef reference, Item item) {
+    wholeRows.put(reference, item);
+  }
+
+  /** Whether a single name means the whole row of a relation. */
+  public boolean isWholeRow(Expression.ColumnRef reference, Relation relation) {
+    Item item = wholeRows.get(reference);
+    Relation owner = item == null ? null : item.relation();
+    return owner != null && owner.oid() == relation.oid();
   }
 
   /** Whether a reference names a column of a relation that has no alias there. */

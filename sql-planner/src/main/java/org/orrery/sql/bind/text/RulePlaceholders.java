@@ -349,6 +349,12 @@ public final class RulePlaceholders implements NamesInQuery {
           false,
           written.position());
     }
+    if (unaliased != null && noted.isWholeRow(written, unaliased) && isUnaliased(names.getLast())) {
+      return new Expression.ColumnRef(
+          List.of(RuleEntry.placeholder(unaliased, RuleEntry.BARE_NAME)),
+          false,
+          written.position());
+    }
     Relation relation =
         names.size() == (qualified.star() ? 1 : 2) ? qualifiers.get(names.getFirst()) : null;
     if (relation == null) {
