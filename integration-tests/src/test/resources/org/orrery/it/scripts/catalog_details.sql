@@ -155,3 +155,70 @@ SELECT 'plpgsql_call_handler()'::regprocedure, typinput::regprocedure FROM pg_ty
 SELECT relpages, reltuples FROM pg_class WHERE oid = 'parted_a_seq'::regclass;
 --> (relpages int4, reltuples float4)
 --> 1 | 1
+
+-- Only a column's own declaration counts its dimensions.
+create table grid (cells int[][], tags text[], place point, words tsvector, n int);
+create table grid_child () inherits (grid);
+create table grid_like (like grid);
+create table grid_copy as select * from grid;
+alter table grid add more int[];
+select attrelid::regclass::text, attname, attndims from pg_attribute
+  where attrelid in ('grid'::regclass, 'grid_child'::regclass, 'grid_like'::regclass, 'grid_copy'::regclass)
+  and attname in ('cells', 'more') order by 1, 2;
+--> (attrelid text, attname name, attndims int4)
+--> grid | cells | 2
+--> grid | more | 1
+--> grid_child | cells | 0
+--> grid_child | more | 1
+--> grid_copy | cells | 0
+--> grid_like | cells | 0
+
+-- An index's columns have the types that its operator classes keep.
+create index grid_gin on grid using gin (tags, words);
+create index grid_gist on grid using gist (place, words tsvector_ops (siglen = 100)) include (n);
+create index grid_hash on grid using hash (tags);
+select attrelid::regclass::text, attname, atttypid::regtype::text, attoptions from pg_attribute
+  where attrelid in ('grid_gin'::regclass, 'grid_gist'::regclass, 'grid_hash'::regclass)
+  and attoptions is null order by 1, attnum;
+--> (attrelid text, attname name, atttypid text, attoptions _text)
+--> grid_gin | tags | text | NULL
+--> grid_gin | words | text | NULL
+--> grid_gist | place | box | NULL
+--> grid_gist | n | integer | NULL
+--> grid_hash | tags | integer | NULL
+
+select attoptions from pg_attribute where attrelid = 'grid_gist'::regclass and attname = 'words';
+--> (attoptions _text)
+--> {siglen=100}
+
+select count(*) from pg_get_catalog_foreign_keys();
+--> (count int8)
+--> 219
+select * from pg_get_catalog_foreign_keys() where fktable = 'pg_attrdef'::regclass order by 2;
+--> (fktable regclass, fkcols _text, pktable regclass, pkcols _text, is_array bool, is_opt bool)
+--> pg_attrdef | {adrelid} | pg_class | {oid} | f | f
+--> pg_attrdef | {adrelid,adnum} | pg_attribute | {attrelid,attnum} | f | f
+select pg_settings_get_flags('Work_Mem'), pg_settings_get_flags('role'), pg_settings_get_flags('port'), pg_settings_get_flags('none');
+--> (pg_settings_get_flags _text, pg_settings_get_flags _text, pg_settings_get_flags _text, pg_settings_get_flags _text)
+--> {EXPLAIN} | {NO_RESET_ALL,NO_SHOW_ALL,NOT_IN_SAMPLE} | {} | NULL
+
+create domain numbers as int[] constraint one check (value <> '{1}') constraint two check (value <> '{2}');
+select data_type from information_schema.domains where domain_name = 'numbers';
+--> (data_type varchar)
+--> integer[]
+alter domain numbers rename constraint two to one;
+--> ERROR | 42710 | constraint "one" for domain numbers already exists
+create view grid_view as select n, tags from grid;
+create trigger on_column after update of n on grid_view execute function suppress_redundant_updates_trigger();
+select event_object_column from information_schema.triggered_update_columns where trigger_name = 'on_column';
+--> (event_object_column name)
+--> n
+create or replace view grid_view as select tags from grid;
+--> ERROR | 42P16 | cannot drop columns from view
+
+-- The directions of keys do not keep an index from being a partition of another.
+create table sorted (k int) partition by range (k);
+create table sorted_rest partition of sorted default;
+create index sorted_down on only sorted (k desc);
+create index sorted_rest_up on sorted_rest (k);
+alter index sorted_down attach partition sorted_rest_up;

@@ -97,5 +97,16 @@ CREATE POLICY p ON t FOR SELECT USING (tableoid > 0 AND ctid IS NOT NULL AND t I
 ALTER POLICY p ON t WITH CHECK (true);
 --> ERROR | 42601 | only USING expression allowed for SELECT, DELETE
 
+-- The owner has every grant option anyway, so none goes in a circle.
+CREATE TABLE circled (n int);
+ALTER TABLE circled OWNER TO grant_forms_a;
+GRANT SELECT ON circled TO grant_forms_b WITH GRANT OPTION;
+GRANT USAGE ON SCHEMA grant_forms TO grant_forms_b;
+SET ROLE grant_forms_b;
+GRANT SELECT ON circled TO grant_forms_a WITH GRANT OPTION;
+RESET ROLE;
+
+-- A policy that goes with its only role does not keep the role's table.
+CREATE POLICY of_a ON t TO grant_forms_a USING (EXISTS (SELECT FROM circled));
 DROP OWNED BY grant_forms_a, grant_forms_b;
 DROP ROLE grant_forms_a, grant_forms_b;

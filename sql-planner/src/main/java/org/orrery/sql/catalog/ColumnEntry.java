@@ -16,7 +16,8 @@ import org.orrery.data.type.SqlType;
  * @param missingText what rows older than the column hold, in the type's text form; null for NULL
  * @param domainOid the domain that it was declared with; 0 for none
  * @param collationOid its collation, which may be its domain's; 0 for the default one and for none
- * @param dimensions the pairs of brackets behind its type, which limit nothing; 0 when not known
+ * @param dimensions the pairs of brackets behind its type, which limit nothing; 0 when not known,
+ *     or {@link #DERIVED}
  */
 public record ColumnEntry(
     int number,
@@ -30,6 +31,9 @@ public record ColumnEntry(
     int domainOid,
     int collationOid,
     int dimensions) {
+
+  /** The dimensions of a column whose type comes from a parent, LIKE or a query. */
+  public static final int DERIVED = -1;
 
   /** A column as it is declared; its type may be a domain. */
   public ColumnEntry(

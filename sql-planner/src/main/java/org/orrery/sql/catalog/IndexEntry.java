@@ -333,6 +333,14 @@ public record IndexEntry(
       return copy.build();
     }
 
+    /** A copy in the default direction, with NULLs last. */
+    public Key ascending() {
+      var copy = new KeyCopy();
+      copy.isDescending = false;
+      copy.nullsFirst = false;
+      return copy.build();
+    }
+
     /** A copy for a column with another number. */
     public Key withColumn(int number) {
       var copy = new KeyCopy();

@@ -37,7 +37,8 @@ public final class OperatorClasses {
       int type,
       boolean isDefault,
       int familyOid,
-      String family) {}
+      String family,
+      int keyType) {}
 
   private final Map<String, Integer> methods = new HashMap<>();
   private final Map<Integer, List<OperatorClass>> classes = new HashMap<>();
@@ -64,7 +65,8 @@ public final class OperatorClasses {
                   number(row, "opcintype"),
                   "t".equals(row.get("opcdefault")),
                   number(row, "opcfamily"),
-                  families.getOrDefault(number(row, "opcfamily"), "")));
+                  families.getOrDefault(number(row, "opcfamily"), ""),
+                  number(row, "opckeytype")));
     }
   }
 
@@ -164,6 +166,11 @@ public final class OperatorClasses {
   /** OID of the type that a class takes; 0 when there is no such class. */
   public int typeOf(int classOid) {
     return withOid(classOid).mapToInt(OperatorClass::type).findAny().orElse(0);
+  }
+
+  /** OID of the type that PostgreSQL's index keeps for a class; 0 for the column's own. */
+  public int keyTypeOf(int classOid) {
+    return withOid(classOid).mapToInt(OperatorClass::keyType).findAny().orElse(0);
   }
 
   /** The name of a class's family. */

@@ -65,7 +65,7 @@ public record Acl(List<AclItem> items) {
    *     from
    */
   public Acl grant(int owner, int grantee, int grantor, int privileges, int options) {
-    if (options != 0 && grantor != owner && isFrom(grantee, grantor, options)) {
+    if (options != 0 && grantor != owner && grantee != owner && isFrom(grantee, grantor, options)) {
       throw OrreryException.of(
           SqlState.INVALID_GRANT_OPERATION,
           "grant options cannot be granted back to your own grantor");

@@ -71,7 +71,8 @@ public final class NewColumns {
     checkType(name, result.type());
     return new ColumnEntry(
             number, name, result.declared(), result.typmod(), false, null, false, null)
-        .withCollation(collationOf(result, name, false));
+        .withCollation(collationOf(result, name, false))
+        .withDimensions(ColumnEntry.DERIVED);
   }
 
   /** Refuses a type that no column can have. */

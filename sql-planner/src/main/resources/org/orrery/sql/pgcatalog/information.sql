@@ -85,7 +85,8 @@ SELECT b.schema AS udt_schema, b.typname AS udt_name, t.schema AS domain_schema,
 FROM types t JOIN types b ON b.oid = t.typbasetype WHERE b.is_own
 
 -- name: domains
-SELECT t.schema AS domain_schema, t.typname AS domain_name, b.sql_name AS data_type,
+SELECT t.schema AS domain_schema, t.typname AS domain_name,
+  CASE WHEN b.schema = 'pg_catalog' THEN format_type(b.oid, NULL) ELSE 'USER-DEFINED' END AS data_type,
   information_schema._pg_char_max_length(b.oid, t.typtypmod) AS character_maximum_length,
   information_schema._pg_char_octet_length(b.oid, t.typtypmod) AS character_octet_length,
   c.schema AS collation_schema, c.name AS collation_name,

@@ -69,6 +69,8 @@ final class OwnedObjects {
 
   String drop(RoleStatement.DropOwned drop) {
     List<RoleEntry> roles = roles(drop.roles(), "drop");
+    // First, as a policy that goes with its role may need one of the role's objects.
+    roles.forEach(role -> leavePolicies(role.oid()));
     List<ObjectAddress> owned =
         roles.stream()
             .flatMap(role -> owned(role).stream())
@@ -136,8 +138,11 @@ final class OwnedObjects {
       }
     }
     session.apply(change);
+  }
+
+  private void leavePolicies(int role) {
     for (ObjectAddress policy :
-        catalog.dependencies().dependents(ObjectAddress.role(role), Dependency.Kind.POLICY)) {
+        session.catalog().dependencies().dependents(ObjectAddress.role(role), Dependency.Kind.POLICY)) {
       leave(policy, role);
     }
   }

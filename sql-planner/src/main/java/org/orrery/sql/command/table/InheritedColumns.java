@@ -64,7 +64,7 @@ final class InheritedColumns {
     TypeFinder.use(session, TableDefinition.declared(session.catalog(), column));
     int at = indexOf(column.name());
     if (at < 0) {
-      columns.add(column.withMissing(null));
+      columns.add(column.withMissing(null).withDimensions(ColumnEntry.DERIVED));
       return;
     }
     session.notice(

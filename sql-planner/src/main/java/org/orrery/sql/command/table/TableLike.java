@@ -81,7 +81,7 @@ final class TableLike {
       SequenceEntry identity = session.catalog().identity(sourceOid, column.number());
       boolean keepsDefault =
           including.contains(column.isGenerated() ? LikeOption.GENERATED : LikeOption.DEFAULTS);
-      ColumnEntry copied = column.withMissing(null);
+      ColumnEntry copied = column.withMissing(null).withDimensions(ColumnEntry.DERIVED);
       if (!keepsDefault) {
         copied = column.isGenerated() ? copied.asGenerated(null) : copied.withDefault(null);
       }

@@ -260,6 +260,13 @@ public final class DomainCommands {
             name,
             Deparser.identifier(type.name()));
       }
+      if (find(domain, rename.newName()) != null) {
+        throw OrreryException.of(
+            SqlState.DUPLICATE_OBJECT,
+            "constraint \"%s\" for domain %s already exists",
+            rename.newName(),
+            Deparser.identifier(type.name()));
+      }
       var checks = new ArrayList<>(domain.checks());
       checks.set(checks.indexOf(check), check.withName(rename.newName()));
       new TypeCommands(session).put(type.with(domain.withChecks(checks)));

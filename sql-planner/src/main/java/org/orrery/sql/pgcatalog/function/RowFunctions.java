@@ -42,10 +42,22 @@ final class RowFunctions {
           BuiltinTypes.OID,
           BuiltinTypes.OID);
 
+  private static final List<SqlType> CATALOG_KEY_TYPES =
+      List.of(
+          BuiltinTypes.REGCLASS,
+          BuiltinTypes.TEXT_ARRAY,
+          BuiltinTypes.REGCLASS,
+          BuiltinTypes.TEXT_ARRAY,
+          BuiltinTypes.BOOL,
+          BuiltinTypes.BOOL);
+
   private RowFunctions() {}
 
   static void addTo(Contributions to) {
     to.set("pg_get_keywords()", (_, _, _) -> Contributions.rows(keywords(), KEYWORD_TYPES));
+    to.set(
+        "pg_get_catalog_foreign_keys()",
+        (_, _, _) -> Contributions.rows(catalogKeys(), CATALOG_KEY_TYPES));
     to.set(
         "pg_options_to_table(_text)",
         (_, arguments, _) ->
@@ -107,6 +119,17 @@ final class RowFunctions {
               each.preparedMicros(),
               each.ownerOid(),
               each.databaseOid()));
+    }
+    return rows;
+  }
+
+  /** Which columns of the system catalogs name rows of which others. */
+  private static List<List<@Nullable Object>> catalogKeys() {
+    var rows = new ArrayList<List<@Nullable Object>>();
+    for (String[] line : Resources.rows("catalog_key.tsv")) {
+      rows.add(
+          List.<@Nullable Object>of(
+              Integer.valueOf(line[0]), line[1], Integer.valueOf(line[2]), line[3], line[4], line[5]));
     }
     return rows;
   }

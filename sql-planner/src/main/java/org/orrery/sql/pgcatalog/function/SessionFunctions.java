@@ -4,6 +4,8 @@ import static org.orrery.sql.function.kernel.Kernels.boolAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import org.orrery.sql.catalog.Resources;
+import org.orrery.base.setting.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -154,8 +156,25 @@ final class SessionFunctions {
     to.text(
         "current_setting(text)",
         (context, a, row) -> HiddenSettings.show(SessionInfo.of(context), textAt(a, 0, row)));
+    to.scalar(
+        "pg_settings_get_flags(text)",
+        Kernels.rows(
+            (context, a, row, result) ->
+                RowWriter.put(
+                    BuiltinTypes.TEXT_ARRAY, flags(context, textAt(a, 0, row)), result, row)));
     to.text("current_setting(text,bool)", SessionFunctions::settingIfKnown);
     to.text("set_config(text,text,bool)", SessionFunctions::setConfig);
+  }
+
+  /** PostgreSQL's flags of a setting; null when there is no such setting. */
+  private static @Nullable List<String> flags(EvaluationContext context, String name) {
+    Setting setting = SessionInfo.of(context).settings().registry().find(name);
+    return setting == null
+        ? null
+        : Resources.rows("setting_flag.tsv").stream()
+            .filter(line -> line[0].equals(setting.name()))
+            .map(line -> line[1])
+            .toList();
   }
 
   /** Clients read the leading {@code PostgreSQL} and number; the rest says what it really is. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.information;
 
+import org.orrery.sql.catalog.ColumnEntry;
 import java.util.HashMap;
 import java.util.Map;
 import org.orrery.sql.catalog.Catalog;
@@ -29,10 +30,13 @@ final class TriggerViews {
   private static void columns(EvaluationContext context, RowWriter rows) {
     SessionInfo session = SessionInfo.of(context);
     for (TriggerEntry trigger : session.catalog().triggers()) {
-      if (session.catalog().relation(trigger.tableOid()) instanceof TableEntry table
+      if (session.catalog().relation(trigger.tableOid()) instanceof Relation table
           && session.permissions().changes(table)) {
         String schema = SqlNames.schema(session.catalog(), table.schemaOid());
-        for (int column : trigger.columns()) {
+        for (ColumnEntry column : table.columns()) {
+          if (!trigger.columns().contains(column.number())) {
+            continue;
+          }
           rows.row()
               .set("trigger_catalog", session.databaseName())
               .set("trigger_schema", schema)
@@ -40,7 +44,7 @@ final class TriggerViews {
               .set("event_object_catalog", session.databaseName())
               .set("event_object_schema", schema)
               .set("event_object_table", table.name())
-              .set("event_object_column", table.column(column).name());
+              .set("event_object_column", column.name());
         }
       }
     }

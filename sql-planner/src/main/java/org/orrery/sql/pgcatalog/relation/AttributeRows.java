@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import org.orrery.sql.catalog.OperatorClasses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
@@ -80,7 +81,10 @@ final class AttributeRows {
             .set("attmissingval", missing(column.missingText()))
             .set(
                 "attndims",
-                isTable && column.type().isArray() && column.domainOid() == 0
+                isTable
+                        && column.type().isArray()
+                        && column.domainOid() == 0
+                        && column.dimensions() != ColumnEntry.DERIVED
                     ? Math.max(1, column.dimensions())
                     : 0)
             .set("attcollation", types.collation(column.type(), isSystem, column.collationOid()));
@@ -160,17 +164,32 @@ final class AttributeRows {
   private void indexColumns(Catalog catalog, IndexEntry index, RowWriter rows) {
     for (int i = 0; i < IndexColumns.count(index); i++) {
       ColumnEntry column = IndexColumns.column(catalog, index, i);
-      SqlType type = IndexColumns.type(catalog, index, i);
+      boolean isKey = i < index.keys().size();
+      SqlType kept = isKey ? keptType(catalog, index, i) : null;
       attribute(
               rows,
               index.oid(),
               i + 1,
               IndexColumns.name(catalog, index, i),
-              type,
-              column == null ? -1 : column.typmod())
+              kept == null ? IndexColumns.type(catalog, index, i) : kept,
+              column == null || kept != null ? -1 : column.typmod())
           .set("attcollation", types.collation(catalog, index, i));
       storage(catalog, rows, index.oid(), i + 1);
+      if (isKey && !index.keys().get(i).classOptions().isEmpty()) {
+        rows.set("attoptions", index.keys().get(i).classOptions());
+      }
     }
+  }
+
+  /** The type that a key's method or operator class shows in place of the key's; else null. */
+  private static @Nullable SqlType keptType(Catalog catalog, IndexEntry index, int key) {
+    if (index.method().equals("hash")) {
+      return BuiltinTypes.INT4;
+    }
+    int oid = OperatorClasses.BUILT_IN.keyTypeOf(IndexColumns.operatorClass(catalog, index, key));
+    SqlType type = IndexColumns.type(catalog, index, key);
+    SqlType kept = oid == 0 || oid == type.oid() ? null : catalog.type(oid);
+    return kept != null && kept.name().equals("anyelement") ? type.element() : kept;
   }
 
   private RowWriter attribute(

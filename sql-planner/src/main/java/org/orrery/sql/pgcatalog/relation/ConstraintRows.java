@@ -26,7 +26,6 @@ import org.orrery.sql.pgcatalog.text.StoredText;
 final class ConstraintRows {
 
   private final TypeFacts types;
-  private final OperatorClasses classes = new OperatorClasses();
 
   ConstraintRows(TypeFacts types) {
     this.types = types;
@@ -165,14 +164,7 @@ final class ConstraintRows {
 
   private List<Integer> classes(Catalog catalog, IndexEntry index) {
     return IntStream.range(0, index.keys().size())
-        .map(
-            i ->
-                index.keys().get(i).classOid() != 0
-                    ? index.keys().get(i).classOid()
-                    : classes.find(
-                        index.method(),
-                        index.keys().get(i).operatorClass(),
-                        IndexColumns.type(catalog, index, i)))
+        .map(i -> IndexColumns.operatorClass(catalog, index, i))
         .boxed()
         .toList();
   }

@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.text;
 
+import org.orrery.sql.catalog.OperatorClasses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -44,6 +45,15 @@ public final class IndexColumns {
     }
     SqlType type = index.keys().get(key).type();
     return type == null ? BuiltinTypes.TEXT : type;
+  }
+
+  /** OID of the operator class of a key. */
+  public static int operatorClass(Catalog catalog, IndexEntry index, int key) {
+    IndexEntry.Key written = index.keys().get(key);
+    return written.classOid() != 0
+        ? written.classOid()
+        : OperatorClasses.BUILT_IN.find(
+            index.method(), written.operatorClass(), type(catalog, index, key));
   }
 
   /** The name of an index's column. */
