@@ -93,6 +93,22 @@ class SessionsIT {
   }
 
   @Test
+  void anIndexThatIsBuiltBesideAnOpenWriterFindsItsRows() throws SQLException {
+    subject().execute("CREATE TABLE busy AS SELECT g AS id, g AS v FROM generate_series(1, 99) g");
+    try (Connection writer = subject().connect();
+        Connection other = subject().connect()) {
+      execute(writer, "BEGIN", "INSERT INTO busy VALUES (100, 7)", "DELETE FROM busy WHERE id = 7");
+
+      execute(other, "SET lock_timeout = '10s'", "CREATE INDEX CONCURRENTLY ON busy (v)");
+      execute(other, "INSERT INTO busy VALUES (101, 7)");
+      execute(writer, "UPDATE busy SET v = 7 WHERE id = 1", "COMMIT");
+
+      assertThat(RowSet.of(other, "SELECT id FROM busy WHERE v = 7 ORDER BY id").rows())
+          .containsExactly(List.of("1"), List.of("100"), List.of("101"));
+    }
+  }
+
+  @Test
   void anOlderSnapshotNeverTakesARewrittenTableForEmpty() throws SQLException {
     subject()
         .execute(
@@ -318,6 +334,38 @@ class SessionsIT {
         assertThat(Outcome.of(guest, refused.formatted(place)).error())
             .containsEntry("state", "42501")
             .containsEntry("message", "permission denied for schema " + place);
+      }
+    }
+  }
+
+  @Test
+  void aDefinitionThatHasWaitedSeesWhatTheOtherTransactionMade() throws Exception {
+    String function = "CREATE OR REPLACE FUNCTION raced() RETURNS int RETURN 1";
+    String[][] races = {
+      {"CREATE TABLE IF NOT EXISTS raced (id serial PRIMARY KEY)", null},
+      {"CREATE INDEX IF NOT EXISTS raced_index ON raced (id)", null},
+      {"CREATE SCHEMA IF NOT EXISTS raced", null},
+      {"CREATE EXTENSION IF NOT EXISTS hstore", null},
+      {"CREATE OR REPLACE VIEW raced_view AS SELECT 1", null},
+      {function, null},
+      {function, null},
+      {"GRANT SELECT ON raced TO guest", null},
+      {"COMMENT ON FUNCTION raced IS 'twice'", null},
+      {"CREATE SEQUENCE raced_sequence", "42P07"},
+      {"CREATE TYPE raced_type AS ENUM ('a')", "42710"},
+      {"CREATE ROLE raced", "42710"}
+    };
+    try (Connection first = subject().connect();
+        Connection watcher = subject().connect();
+        Connection second = named("racer")) {
+      for (String[] race : races) {
+        execute(first, "BEGIN", race[0]);
+        var later = CompletableFuture.supplyAsync(() -> outcome(second, race[0]));
+        awaitLock(watcher, "racer");
+        execute(first, "COMMIT");
+
+        var error = later.get().error();
+        assertThat(error == null ? null : error.get("state")).as(race[0]).isEqualTo(race[1]);
       }
     }
   }

@@ -22,6 +22,7 @@ final class PreparedCodec {
   private static final byte ROW = 3;
   private static final byte TRANSACTION = 4;
   private static final byte ADVISORY = 5;
+  private static final byte DEFINITION = 6;
 
   /** Modes are kept as their places here. */
   private static final List<LockMode> LOCK_MODES =
@@ -116,6 +117,10 @@ final class PreparedCodec {
         sink.writeByte(TRANSACTION);
         sink.writeLong(id);
       }
+      case LockTag.Definition(long hash) -> {
+        sink.writeByte(DEFINITION);
+        sink.writeLong(hash);
+      }
       case LockTag.Advisory(int database, int classId, int objectId, int form) -> {
         sink.writeByte(ADVISORY);
         sink.writeInt(database);
@@ -134,6 +139,7 @@ final class PreparedCodec {
           case CHUNK -> new LockTag.Chunk(source.getLong());
           case ROW -> new LockTag.Row(source.getLong(), source.getLong());
           case TRANSACTION -> new LockTag.Transaction(source.getLong());
+          case DEFINITION -> new LockTag.Definition(source.getLong());
           case ADVISORY ->
               new LockTag.Advisory(
                   source.getInt(), source.getInt(), source.getInt(), source.getInt());

@@ -1,5 +1,6 @@
 package org.orrery.cluster.txn;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -30,6 +31,10 @@ final class LockQueue {
   private final int[] holders = new int[MODES.length];
 
   private final List<Waiter> waiters = new ArrayList<>();
+
+  /** Waiters that only outlast certain holders. Nobody queues behind them. */
+  private final List<Waiter> bystanders = new ArrayList<>(0);
+
   private long passCount;
 
   LockQueue(LockTag tag) {
@@ -45,7 +50,7 @@ final class LockQueue {
   }
 
   boolean isEmpty() {
-    return held.isEmpty() && waiters.isEmpty();
+    return held.isEmpty() && waiters.isEmpty() && bystanders.isEmpty();
   }
 
   /** Whether a session may have a mode without waiting for a holder or for a queued session. */
@@ -104,7 +109,8 @@ final class LockQueue {
   boolean hasStrong() {
     return Arrays.stream(MODES)
             .anyMatch(mode -> LockGroup.isStrong(mode) && holders[mode.ordinal()] > 0)
-        || waiters.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode));
+        || waiters.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode))
+        || bystanders.stream().anyMatch(waiter -> LockGroup.isStrong(waiter.mode));
   }
 
   /** Another session, which holds nothing here, takes all over that one holds. */
@@ -112,6 +118,11 @@ final class LockQueue {
     Integer modes = held.remove(from);
     if (modes != null) {
       held.put(to, modes);
+    }
+    for (Waiter each : bystanders) {
+      if (each.awaited.remove(from)) {
+        each.awaited.add(to);
+      }
     }
   }
 
@@ -128,7 +139,24 @@ final class LockQueue {
     } else {
       held.put(session, own & ~modes);
     }
+    if (!bystanders.isEmpty()) {
+      outlasted(session, own & ~modes);
+    }
     serve();
+  }
+
+  /** Lets the bystanders go on that waited only for more than the modes that a session keeps. */
+  private void outlasted(LockSession session, int kept) {
+    for (Iterator<Waiter> each = bystanders.iterator(); each.hasNext(); ) {
+      Waiter waiter = each.next();
+      if ((waiter.mode.conflicts() & kept) == 0) {
+        waiter.awaited.remove(session);
+      }
+      if (waiter.awaited.isEmpty()) {
+        each.remove();
+        done(waiter);
+      }
+    }
   }
 
   /**
@@ -147,12 +175,17 @@ final class LockQueue {
   }
 
   void enqueue(Waiter waiter) {
-    waiters.add(place(waiter.session), waiter);
+    if (waiter.awaited.isEmpty()) {
+      waiters.add(place(waiter.session), waiter);
+    } else {
+      bystanders.add(waiter);
+    }
   }
 
   /** A waiter gives up. */
   void leave(Waiter waiter) {
     waiters.remove(waiter);
+    bystanders.remove(waiter);
     serve();
   }
 
@@ -192,8 +225,8 @@ final class LockQueue {
     waiter.ready.signal();
   }
 
-  /** The sessions that a waiter waits for: the holders, and earlier waiters. */
-  Set<LockSession> blockers(Waiter waiter) {
+  /** The other sessions that hold a mode in conflict with a waiter's. */
+  Set<LockSession> holdersAgainst(Waiter waiter) {
     Set<LockSession> blockers = new LinkedHashSet<>();
     held.forEach(
         (session, modes) -> {
@@ -201,6 +234,15 @@ final class LockQueue {
             blockers.add(session);
           }
         });
+    return blockers;
+  }
+
+  /** The sessions that a waiter waits for: the holders, and earlier waiters. */
+  Set<LockSession> blockers(Waiter waiter) {
+    if (!waiter.awaited.isEmpty()) {
+      return new LinkedHashSet<>(waiter.awaited);
+    }
+    Set<LockSession> blockers = holdersAgainst(waiter);
     for (Waiter each : waiters) {
       if (each.equals(waiter)) {
         break;
@@ -222,7 +264,7 @@ final class LockQueue {
             }
           }
         });
-    for (Waiter each : waiters) {
+    for (Waiter each : Stream.concat(waiters.stream(), bystanders.stream()).toList()) {
       int processId = each.session.waits().processId();
       to.add(new LockInfo(tag, each.mode, processId, false, each.sinceMicros));
     }

@@ -103,6 +103,11 @@ final class LockSession implements SessionLocks {
     }
   }
 
+  @Override
+  public void awaitHolders(LockTag.Relation tag, LockMode mode) {
+    table.awaitHolders(this, tag, mode);
+  }
+
   private void acquireEach(LockGroup group) {
     group.locks().forEach(lock -> acquire(lock.tag(), lock.mode(), Scope.TRANSACTION, true));
   }

@@ -70,6 +70,9 @@ public final class LockTable implements LockSpace {
     /** Whether the lock is only waited for, not taken. */
     final boolean isPassing;
 
+    /** The holders that it waits for outside the queue's order; empty for a waiter in order. */
+    final Set<LockSession> awaited = new LinkedHashSet<>();
+
     final long sinceMicros;
     final Condition ready;
     boolean isDone;
@@ -131,7 +134,7 @@ public final class LockTable implements LockSpace {
       return true;
     }
     if (wait) {
-      await(queue, session, mode, false);
+      await(queue, waiter(session, queue, mode, false));
     }
     return wait;
   }
@@ -175,9 +178,31 @@ public final class LockTable implements LockSpace {
         return 0;
       }
       if (queue.passCount() == knownPasses && !queue.isFree(session, mode)) {
-        await(queue, session, mode, true);
+        await(queue, waiter(session, queue, mode, true));
       }
       return queue.passCount();
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** As {@link SessionLocks#awaitHolders}. */
+  void awaitHolders(LockSession session, LockTag.Relation tag, LockMode mode) {
+    mutex.lock();
+    try {
+      LockQueue queue = queue(tag);
+      if (LockGroup.isStrong(mode)) {
+        groups.contest(queue);
+      }
+      try {
+        Waiter waiter = waiter(session, queue, mode, true);
+        waiter.awaited.addAll(queue.holdersAgainst(waiter));
+        if (!waiter.awaited.isEmpty()) {
+          await(queue, waiter);
+        }
+      } finally {
+        tidy(queues.getOrDefault(tag, queue));
+      }
     } finally {
       mutex.unlock();
     }
@@ -263,10 +288,14 @@ public final class LockTable implements LockSpace {
 
   // ---------------------------------------------------------------- waiting
 
+  private Waiter waiter(LockSession session, LockQueue queue, LockMode mode, boolean isPassing) {
+    return new Waiter(
+        session, queue.tag(), mode, isPassing, clock.wallMicros(), mutex.newCondition());
+  }
+
   @GuardedBy("mutex")
-  private void await(LockQueue queue, LockSession session, LockMode mode, boolean isPassing) {
-    var waiter =
-        new Waiter(session, queue.tag(), mode, isPassing, clock.wallMicros(), mutex.newCondition());
+  private void await(LockQueue queue, Waiter waiter) {
+    LockSession session = waiter.session;
     Waiter opponent = queue.opponent(waiter);
     if (opponent != null && !opponent.session.waits().givesWay()) {
       throw Deadlocks.error(List.of(waiter, opponent));

@@ -1,5 +1,8 @@
 package org.orrery.sql.catalog;
 
+import org.orrery.storage.api.lock.LockMode;
+import org.orrery.storage.api.lock.HeldLock;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -31,6 +34,11 @@ public final class CatalogChange {
   /** A change derived from {@code base}. */
   public CatalogChange(CatalogValue base) {
     this.base = base;
+  }
+
+  /** The catalog that the change was derived from. */
+  public CatalogValue base() {
+    return base;
   }
 
   /** Creates or replaces an entry. */
@@ -135,6 +143,44 @@ public final class CatalogChange {
     if (table.hypertable() != null) {
       ChunkObjects.ofTable(base, table.oid()).forEach(this::remove);
     }
+  }
+
+  /** What a transaction locks before it applies this change; see {@link DefinitionLocks}. */
+  public List<HeldLock> locks() {
+    var locks = new DefinitionLocks(base);
+    for (CatalogObject.Key key : readVersions.keySet()) {
+      LockMode kept = upserts.containsKey(key) ? LockMode.EXCLUSIVE : LockMode.ROW_SHARE;
+      locks.add(key, removals.contains(key) ? LockMode.ACCESS_EXCLUSIVE : kept);
+    }
+    newNames().forEach(locks::add);
+    return locks.inOrder();
+  }
+
+  /**
+   * Whether another transaction has changed an entry that this change was derived from.
+   *
+   * @param own {@code committed} with the transaction's earlier changes
+   */
+  public boolean isOutdatedIn(CatalogValue committed, CatalogValue own) {
+    return readVersions.entrySet().stream()
+        .anyMatch(
+            read ->
+                read.getValue() != committed.versionOf(read.getKey())
+                    && read.getValue() != own.versionOf(read.getKey()));
+  }
+
+  /** The names that objects get by this change. */
+  public List<UniqueName> newNames() {
+    var names = new ArrayList<UniqueName>();
+    upserts.forEach(
+        (key, entry) -> {
+          UniqueName name = UniqueName.of(entry);
+          CatalogEntry before = base.entry(key);
+          if (!name.name().isEmpty() && (before == null || !name.equals(UniqueName.of(before)))) {
+            names.add(name);
+          }
+        });
+    return names;
   }
 
   /** Whether an entry is removed. */

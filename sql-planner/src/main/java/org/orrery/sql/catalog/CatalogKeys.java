@@ -1,5 +1,6 @@
 package org.orrery.sql.catalog;
 
+import java.util.List;
 import java.util.StringJoiner;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.CatalogObject;
@@ -113,16 +114,16 @@ public final class CatalogKeys {
   /** The name that no other object of the kind has in its schema or table. */
   static String name(CatalogEntry entry) {
     return switch (entry) {
-      case RoutineEntry routine -> storedName(routine);
+      case RoutineEntry routine -> routineName(routine.name(), routine.inputTypes());
       case ObjectEntry object -> object.storedName();
       default -> entry.name();
     };
   }
 
   /** Routines of one name differ in their inputs: {@code name(23,25)}. */
-  private static String storedName(RoutineEntry routine) {
-    var name = new StringJoiner(",", routine.name() + "(", ")");
-    for (SqlType type : routine.inputTypes()) {
+  static String routineName(String routine, List<SqlType> inputs) {
+    var name = new StringJoiner(",", routine + "(", ")");
+    for (SqlType type : inputs) {
       name.add(Integer.toUnsignedString(type.oid()));
     }
     return name.toString();

@@ -185,7 +185,7 @@ final class DropCommands {
     if (extension != null) {
       throw Cascade.required(noun + " " + name.display(), "extension " + extension);
     }
-    IndexEntry index = relation == null ? lockedIndex(name) : null;
+    IndexEntry index = relation == null ? lockedIndex(name, drop.concurrently()) : null;
     NamedRelation found = NamedRelation.find(session, name);
     if (found == null) {
       if (name.schema() != null
@@ -240,11 +240,14 @@ final class DropCommands {
   }
 
   /** An index by name, its table locked. */
-  private @Nullable IndexEntry lockedIndex(QualifiedName name) {
+  private @Nullable IndexEntry lockedIndex(QualifiedName name, boolean isConcurrent) {
     IndexEntry index = Names.findIndex(session, name);
     Relation table = index == null ? null : session.catalog().relation(index.tableOid());
     if (table != null) {
       requireOwner(null, index);
+      if (isConcurrent) {
+        session.awaitHolders(table, LockMode.ACCESS_EXCLUSIVE);
+      }
       session.lock(table, LockMode.ACCESS_EXCLUSIVE);
     }
     return new ChunkEdits(session).findIndex(name);

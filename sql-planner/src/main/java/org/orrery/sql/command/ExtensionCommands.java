@@ -1,5 +1,7 @@
 package org.orrery.sql.command;
 
+import org.orrery.sql.catalog.CatalogKeys;
+import org.orrery.sql.catalog.UniqueName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -72,6 +74,9 @@ final class ExtensionCommands {
           .withDetail("Orrery has no extension of that name.")
           .withHint(
               "The extension must first be installed on the system where PostgreSQL is running.");
+    }
+    if (session.catalog().extension(name) == null) {
+      session.reserve(new UniqueName(CatalogKeys.EXTENSION, 0, name));
     }
     if (session.catalog().extension(name) != null) {
       if (!create.ifNotExists()) {

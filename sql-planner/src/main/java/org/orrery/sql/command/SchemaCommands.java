@@ -1,5 +1,7 @@
 package org.orrery.sql.command;
 
+import org.orrery.sql.catalog.CatalogKeys;
+import org.orrery.sql.catalog.UniqueName;
 import java.util.Comparator;
 import java.util.List;
 import org.orrery.base.error.Notice;
@@ -40,6 +42,9 @@ final class SchemaCommands {
     session.permissions().require(session.database(), Privilege.CREATE.bit());
     session.permissions().requireMember(role);
     checkName(name);
+    if (session.catalog().schema(name) == null) {
+      session.reserve(new UniqueName(CatalogKeys.SCHEMA, 0, name));
+    }
     if (session.catalog().schema(name) != null) {
       if (!create.ifNotExists()) {
         throw OrreryException.of(SqlState.DUPLICATE_SCHEMA, "schema \"%s\" already exists", name);

@@ -1,5 +1,8 @@
 package org.orrery.sql.node;
 
+import org.orrery.sql.catalog.EventTriggerEntry;
+import org.orrery.sql.parser.ast.Definition;
+import java.util.function.Supplier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -250,8 +253,16 @@ final class StatementRouter {
     boolean isBlock =
         (needsBlock ? transaction.outlastsStatement() : transaction.isBlock())
             || session.access().routines().isAtomic();
-    return EventTriggers.of(session.access())
-        .around(statement, () -> commands.run(statement, isBlock));
+    Supplier<String> command =
+        () ->
+            EventTriggers.of(session.access())
+                .around(statement, () -> commands.run(statement, isBlock));
+    // Triggers must not fire twice.
+    boolean isRepeatable =
+        statement instanceof Definition
+            && !(statement instanceof DdlStatement.Truncate)
+            && transaction.catalog().all(EventTriggerEntry.class).isEmpty();
+    return isRepeatable ? transaction.races().repeatIfOvertaken(command) : command.get();
   }
 
   /** Starts a planned statement. */

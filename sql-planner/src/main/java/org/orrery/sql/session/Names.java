@@ -1,5 +1,6 @@
 package org.orrery.sql.session;
 
+import org.orrery.sql.catalog.UniqueName;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -303,6 +304,9 @@ public final class Names {
   /** Whether the name of a new index is taken; unlike a table, an index has no type. */
   public static boolean isIndexThere(
       SessionAccess session, int schemaOid, String name, boolean ifNotExists) {
+    if (!isTaken(session.catalog(), schemaOid, name)) {
+      session.reserve(UniqueName.ofRelation(schemaOid, name));
+    }
     if (!isTaken(session.catalog(), schemaOid, name)) {
       return false;
     }

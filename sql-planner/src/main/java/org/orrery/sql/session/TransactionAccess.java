@@ -1,5 +1,7 @@
 package org.orrery.sql.session;
 
+import org.orrery.sql.catalog.DefinitionLocks;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -107,8 +109,24 @@ public interface TransactionAccess extends SessionInfo {
     locks().acquire(lockTag(relation.oid()), mode, Scope.TRANSACTION, true);
   }
 
+  /**
+   * Waits for the sessions that now hold a relation against {@code mode}, and keeps no other
+   * session waiting. After it, a command with CONCURRENTLY mostly gets its lock at once.
+   */
+  default void awaitHolders(Relation relation, LockMode mode) {
+    locks().awaitHolders(lockTag(relation.oid()), mode);
+  }
+
+  /**
+   * Locks a name until the transaction ends. {@link #apply} does so for each new name; a command
+   * does it earlier if what it does depends on whether the name is taken.
+   */
+  default void reserve(UniqueName name) {
+    locks().acquire(DefinitionLocks.tag(catalog(), name), LockMode.EXCLUSIVE, Scope.TRANSACTION, true);
+  }
+
   /** The tag under which a relation of the database is locked. */
-  default LockTag lockTag(int relationOid) {
+  default LockTag.Relation lockTag(int relationOid) {
     return new LockTag.Relation(catalog().database().oid(), relationOid);
   }
 

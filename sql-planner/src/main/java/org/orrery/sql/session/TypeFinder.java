@@ -1,5 +1,6 @@
 package org.orrery.sql.session;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -64,7 +65,7 @@ public final class TypeFinder {
       if (entry != null && mode != LockMode.ACCESS_SHARE && !mayLock(session, entry)) {
         return entry;
       }
-      lock(session, type, mode);
+      boolean _ = tryLock(session, type, mode);
       if (type.equals(find(session.catalog(), session.searchPath(), name))) {
         return session.catalog().definedType(type.oid());
       }
@@ -117,6 +118,15 @@ public final class TypeFinder {
    * @throws OrreryException {@code 42704} when it went while the lock was waited for
    */
   public static void lock(SessionAccess session, SqlType type, LockMode mode) {
+    if (!tryLock(session, type, mode)) {
+      SqlType gone = type.isArray() ? Objects.requireNonNullElse(type.element(), type) : type;
+      throw OrreryException.of(
+          SqlState.UNDEFINED_OBJECT, "type \"%s\" does not exist", gone.name());
+    }
+  }
+
+  /** Locks a type; false when it went while the lock was waited for. */
+  private static boolean tryLock(SessionAccess session, SqlType type, LockMode mode) {
     SqlType element = type.isArray() ? type.element() : null;
     SqlType locked = element == null ? type : element;
     Relation relation = RowTypes.relation(session.catalog(), locked);
@@ -126,11 +136,9 @@ public final class TypeFinder {
       session
           .locks()
           .acquire(session.lockTag(locked.oid()), mode, SessionLocks.Scope.TRANSACTION, true);
-      if (session.catalog().type(locked.oid()) == null) {
-        throw OrreryException.of(
-            SqlState.UNDEFINED_OBJECT, "type \"%s\" does not exist", locked.name());
-      }
+      return session.catalog().type(locked.oid()) != null;
     }
+    return true;
   }
 
   /**

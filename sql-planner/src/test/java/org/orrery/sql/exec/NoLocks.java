@@ -34,6 +34,9 @@ public final class NoLocks implements LockSpace, SessionLocks {
   }
 
   @Override
+  public void awaitHolders(LockTag.Relation tag, LockMode mode) {}
+
+  @Override
   public boolean release(LockTag tag, LockMode mode) {
     return true;
   }

@@ -2,6 +2,7 @@ package org.orrery.sql.command.routine;
 
 import static org.orrery.sql.command.routine.RoutineDeclaration.invalid;
 
+import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class RoutineCommands {
     RoutineDeclaration declaration = RoutineDeclaration.of(create, language, session);
     List<SqlType> types =
         declaration.parameters().stream().filter(Parameter::isInput).map(Parameter::type).toList();
+    session.reserve(UniqueName.ofRoutine(schema.oid(), create.name().name(), types));
     RoutineEntry existing = find(schema, create.name().name(), types);
     int oid = existing == null ? (int) session.tables().catalog().allocateOids(1) : existing.oid();
     var plain =

@@ -1,5 +1,6 @@
 package org.orrery.sql.command.table;
 
+import org.orrery.storage.api.lock.LockMode;
 import java.util.ArrayList;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
@@ -40,6 +41,13 @@ public final class AlterTableCommands {
 
   /** Runs the statement and returns its tag. */
   public String alter(AlterStatement.AlterTable alter) {
+    if (alter.commands().getFirst() instanceof AlterTableCommand.DetachPartition detach
+        && detach.concurrently()
+        && session.mayCommit()
+        && Names.find(session, alter.name()) instanceof TableEntry parent
+        && session.permissions().mayLock(parent)) {
+      session.awaitHolders(parent, LockMode.ACCESS_EXCLUSIVE);
+    }
     NamedRelation target =
         NamedRelation.altered(
             session,

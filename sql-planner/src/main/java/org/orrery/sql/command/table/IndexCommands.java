@@ -1,5 +1,6 @@
 package org.orrery.sql.command.table;
 
+import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,9 +50,6 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
 /** CREATE INDEX, and the indexes behind PRIMARY KEY and UNIQUE. */
 public final class IndexCommands {
 
-  /** Tells these locks from those that applications ask for. */
-  private static final int LOCK_FORM = 4;
-
   private final SessionAccess session;
 
   public IndexCommands(SessionAccess session) {
@@ -63,9 +61,20 @@ public final class IndexCommands {
    * PostgreSQL, but each makes the table's next version.
    */
   private void awaitTurn(TableEntry table) {
-    int database = session.catalog().database().oid();
-    var tag = new LockTag.Advisory(database, SystemClasses.PG_CLASS, table.oid(), LOCK_FORM);
-    session.locks().acquire(tag, LockMode.EXCLUSIVE, Scope.TRANSACTION, true);
+    session.reserve(UniqueName.ofNextVersion(table));
+  }
+
+  /**
+   * Writers may go on under an index that is built concurrently and only finds rows: storage reads
+   * the rows that lack it, and indexes them later.
+   */
+  private static LockMode lockFor(CreateIndex create, boolean mayRewrite) {
+    if (mayRewrite) {
+      return LockMode.ACCESS_EXCLUSIVE;
+    }
+    return create.concurrently() && !create.unique()
+        ? LockMode.SHARE_UPDATE_EXCLUSIVE
+        : LockMode.SHARE;
   }
 
   private TableEntry locked(QualifiedName name, LockMode mode) {
@@ -126,7 +135,10 @@ public final class IndexCommands {
     session.permissions().requireOwner(indexed);
     requireRows(indexed);
     boolean mayRewrite = new StoredKeyChoice(session).mayRewrite(create, indexed);
-    LockMode mode = mayRewrite ? LockMode.ACCESS_EXCLUSIVE : LockMode.SHARE;
+    LockMode mode = lockFor(create, mayRewrite);
+    if (create.concurrently()) {
+      session.awaitHolders(indexed, mode);
+    }
     ChunkRelation chunk =
         indexed instanceof ChunkRelation
             ? new ChunkCommands(session).locked(create.table(), LockMode.SHARE)

@@ -133,7 +133,7 @@ public final class ReindexCommand {
     }
     session.permissions().requireOwner(SecuredObject.of(session.catalog(), index));
     if (session.catalog().relation(index.tableOid()) instanceof TableEntry table) {
-      session.lock(table, LockMode.SHARE);
+      lock(table);
       rebuild(table.oid(), index.oid());
     } else if (isConcurrent && SystemIndexes.find(index.oid()) != null) {
       throw OrreryException.notSupported("cannot reindex system catalogs concurrently");
@@ -166,6 +166,9 @@ public final class ReindexCommand {
       ChunkRelation _ = new ChunkCommands(session).locked(name, LockMode.SHARE);
       return;
     }
+    if (isConcurrent) {
+      session.awaitHolders(Names.relation(session, name), LockMode.SHARE);
+    }
     TableEntry table = Names.withRows(session, name, LockMode.SHARE);
     session.permissions().requireOwner(table);
     if (session.catalog().allIndexes(table.oid()).isEmpty()
@@ -188,7 +191,7 @@ public final class ReindexCommand {
       }
     }
     for (TableEntry table : tables) {
-      session.lock(table, LockMode.SHARE);
+      lock(table);
       rebuild(table.oid(), 0);
     }
   }
@@ -276,6 +279,13 @@ public final class ReindexCommand {
     }
   }
 
+  private void lock(TableEntry table) {
+    if (isConcurrent) {
+      session.awaitHolders(table, LockMode.SHARE);
+    }
+    session.lock(table, LockMode.SHARE);
+  }
+
   /** Builds the invalid indexes that {@link #rebuild} is asked for. */
   private void repairInvalid(int tableOid, int indexOid) {
     for (IndexEntry index : session.catalog().invalidIndexes(tableOid)) {
@@ -326,7 +336,7 @@ public final class ReindexCommand {
         TableTree.isPartitioned(session.catalog(), table)
             ? TableTree.children(session.catalog(), table)
             : List.<TableEntry>of()) {
-      session.lock(partition, LockMode.SHARE);
+      lock(partition);
       rebuild(partition.oid(), 0);
     }
   }

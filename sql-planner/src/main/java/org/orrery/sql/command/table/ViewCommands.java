@@ -1,5 +1,6 @@
 package org.orrery.sql.command.table;
 
+import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class ViewCommands {
     SchemaEntry schema =
         TemporaryTables.creationSchema(session, create.name(), persistence(create, plan));
     String name = create.name().name();
+    session.reserve(UniqueName.ofRelation(schema.oid(), name));
     Relation existing = session.catalog().relation(schema.oid(), name);
     boolean isTaken = Names.isTaken(session.catalog(), schema.oid(), name);
     if (isTaken && !(create.orReplace() && existing instanceof ViewEntry)) {
@@ -119,11 +121,10 @@ public final class ViewCommands {
   }
 
   private void checkReplaces(ViewEntry old, ViewEntry view) {
+    if (view.columns().size() < old.columns().size()) {
+      throw OrreryException.of(SqlState.INVALID_TABLE_DEFINITION, "cannot drop columns from view");
+    }
     for (int i = 0; i < old.columns().size(); i++) {
-      if (i >= view.columns().size()) {
-        throw OrreryException.of(
-            SqlState.INVALID_TABLE_DEFINITION, "cannot drop columns from view");
-      }
       ColumnEntry before = old.columns().get(i);
       ColumnEntry after = view.columns().get(i);
       if (!before.name().equals(after.name())) {

@@ -1,5 +1,9 @@
 package org.orrery.sql.node.transaction;
 
+import java.util.function.Supplier;
+import org.orrery.storage.api.lock.SessionLocks.Scope;
+import org.orrery.storage.api.lock.LockMode;
+import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -81,6 +85,7 @@ public final class SessionTransaction {
   private final DatabaseEntry database;
   private final SessionSettings settings;
   private final SessionLocks locks;
+  private final DefinitionRaces races;
   private final SessionChannels channels;
   private final DatabaseCounters counters;
   private final TransactionCounters ownCounters;
@@ -123,6 +128,7 @@ public final class SessionTransaction {
     this.counters = counters;
     this.ownCounters = new TransactionCounters(counters);
     this.locks = locks;
+    this.races = new DefinitionRaces(locks, this::committed, this::catalog);
     this.channels = channels;
     this.access = access;
     this.shared = shared;
@@ -133,6 +139,10 @@ public final class SessionTransaction {
 
   public TransactionCounters counters() {
     return ownCounters;
+  }
+
+  public DefinitionRaces races() {
+    return races;
   }
 
   public State state() {
@@ -393,6 +403,7 @@ public final class SessionTransaction {
   }
 
   public void apply(CatalogChange change) {
+    races.admit(change);
     // Chunks may have seen a version that was rolled back: no other change may have its number.
     change.renumber(() -> (int) access.catalog().allocateOids(1));
     CatalogValue before = catalog();

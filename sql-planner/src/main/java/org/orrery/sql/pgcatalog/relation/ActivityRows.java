@@ -94,6 +94,7 @@ final class ActivityRows {
       case LockTag.Relation _, LockTag.Chunk _ -> "relation";
       case LockTag.Transaction _ -> "transactionid";
       case LockTag.Row _ -> "tuple";
+      case LockTag.Definition _ -> "object";
       case LockTag.Advisory _ -> "advisory";
     };
   }

@@ -37,6 +37,10 @@ final class LockRows {
     SessionAccess session = SessionAccess.of(context);
     var ownTransaction = new LockTag.Transaction(session.snapshot().transactionId());
     for (LockInfo lock : context.session(TableAccess.class).locks().list()) {
+      if (lock.isGranted() && lock.tag() instanceof LockTag.Definition) {
+        // It stands for an uncommitted row of the catalog, which is no lock in PostgreSQL.
+        continue;
+      }
       boolean isOnOwn = lock.tag().equals(ownTransaction);
       if (!isOnOwn || lock.processId() != session.processId()) {
         add(lock.processId(), lock.mode(), lock.isGranted(), rows);
@@ -110,6 +114,7 @@ final class LockRows {
           row.set("locktype", "transactionid").set("transactionid", shown(id));
       case LockTag.Row(long chunkId, long _) ->
           row.set("locktype", "tuple").set("database", databaseOf(catalog, chunkId));
+      case LockTag.Definition _ -> row.set("locktype", "object");
       case LockTag.Advisory(int database, int classId, int objectId, int form) ->
           row.set("locktype", "advisory")
               .set("database", database)

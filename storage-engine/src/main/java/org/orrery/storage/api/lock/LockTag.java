@@ -29,6 +29,13 @@ public sealed interface LockTag {
   record Transaction(long id) implements LockTag {}
 
   /**
+   * The right to write a name, or an object's next version, into the catalog.
+   *
+   * @param hash of what is defined; two definitions that share it only wait for each other
+   */
+  record Definition(long hash) implements LockTag {}
+
+  /**
    * What an application says.
    *
    * @param database OID of the database that it uses

@@ -30,6 +30,12 @@ public interface SessionLocks extends AutoCloseable {
    */
   void acquire(LockGroup group);
 
+  /**
+   * Waits until the sessions that now hold a relation against {@code mode} have let it go. Takes no
+   * lock, and keeps no other session waiting.
+   */
+  void awaitHolders(LockTag.Relation tag, LockMode mode);
+
   /** Releases a lock of {@link Scope#SESSION} once; false when it is not held. */
   boolean release(LockTag tag, LockMode mode);
 
