@@ -1,6 +1,5 @@
 package org.orrery.cluster.txn;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -9,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.cluster.txn.LockTable.Waiter;
 import org.orrery.storage.api.lock.LockGroup;

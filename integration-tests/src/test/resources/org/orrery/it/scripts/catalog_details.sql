@@ -222,3 +222,7 @@ create table sorted_rest partition of sorted default;
 create index sorted_down on only sorted (k desc);
 create index sorted_rest_up on sorted_rest (k);
 alter index sorted_down attach partition sorted_rest_up;
+
+create type grade as enum ('low', 'high');
+create function graded(out n int, g grade default 'high') language sql as 'select 1';
+select pg_get_function_arg_default('graded'::regproc, place) from generate_series(0, 3) place;

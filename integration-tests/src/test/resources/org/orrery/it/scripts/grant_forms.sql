@@ -106,6 +106,17 @@ SET ROLE grant_forms_b;
 GRANT SELECT ON circled TO grant_forms_a WITH GRANT OPTION;
 RESET ROLE;
 
+-- Naming an operator's schema, or all tables of a schema, takes USAGE.
+CREATE SCHEMA closed;
+CREATE OPERATOR closed.+ (LEFTARG = int, RIGHTARG = int, FUNCTION = int4mi);
+SET ROLE grant_forms_b;
+SELECT 1 OPERATOR(closed.+) 1;
+--> ERROR | 42501 | permission denied for schema closed
+--> position: 10
+GRANT SELECT ON ALL TABLES IN SCHEMA closed TO grant_forms_a;
+--> ERROR | 42501 | permission denied for schema closed
+RESET ROLE;
+
 -- A policy that goes with its only role does not keep the role's table.
 CREATE POLICY of_a ON t TO grant_forms_a USING (EXISTS (SELECT FROM circled));
 DROP OWNED BY grant_forms_a, grant_forms_b;

@@ -196,3 +196,9 @@ RESET ROLE;
 DROP SCHEMA name_kit, name_office, name_bobs CASCADE;
 --> NOTICE | 00000 | drop cascades to 4 other objects | drop cascades to type name_kit.pair¶drop cascades to view name_kit.w¶drop cascades to materialized view name_kit.mw¶drop cascades to sequence name_kit.s
 DROP ROLE name_ann, name_bob;
+
+-- A chosen name avoids the constraints of the whole schema, and numbers a column that comes twice.
+create table stock (n int check (n > 0));
+alter table stock rename to former_stock;
+create table stock (n int check (n > 0), m int, unique (m, n) include (n));
+select conname from pg_constraint where conrelid = 'stock'::regclass order by 1;

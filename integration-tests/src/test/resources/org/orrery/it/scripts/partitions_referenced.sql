@@ -274,3 +274,67 @@ INSERT INTO visit_1 VALUES (1, 2);
 --> table: visit_1
 --> constraint: visit_city_fkey
 DROP TABLE visit, visit_1, city;
+
+-- Rows that reference each other move to another partition together.
+create table chain (id int primary key, former int references chain on update cascade) partition by range (id);
+create table chain_low partition of chain for values from (0) to (100);
+create table chain_high partition of chain default;
+insert into chain values (1, null), (2, 1), (3, 2);
+--> 3 rows
+update chain set id = id + 100;
+--> 3 rows
+select * from chain order by id;
+--> (id int4, former int4)
+--> 101 | NULL
+--> 102 | 101
+--> 103 | 102
+update chain set id = id - 100, former = 77 where id = 103;
+--> ERROR | 23503 | insert or update on table "chain_low" violates foreign key constraint "chain_former_fkey"
+--> detail: Key (former)=(77) is not present in table "chain".
+--> schema: partitions_referenced
+--> table: chain_low
+--> constraint: chain_former_fkey
+
+-- A row follows its key once, although another key has had the new value.
+create table step (id int primary key) partition by range (id);
+create table step_low partition of step for values from (0) to (10);
+create table step_high partition of step default;
+create table stander (name int, step int references step on update cascade) partition by list (name);
+create table stander_all partition of stander default;
+insert into step values (2), (3), (4), (10), (11);
+--> 5 rows
+insert into stander select id, id from step;
+--> 5 rows
+update step set id = id - 1;
+--> 5 rows
+select * from stander order by name;
+--> (name int4, step int4)
+--> 2 | 1
+--> 3 | 2
+--> 4 | 3
+--> 10 | 9
+--> 11 | 10
+alter table stander add foreign key (step) references step on update cascade;
+update step set id = id - 1 where id < 5;
+--> 3 rows
+select * from stander order by name;
+--> (name int4, step int4)
+--> 2 | 0
+--> 3 | 1
+--> 4 | 2
+--> 10 | 9
+--> 11 | 10
+begin;
+create table undone (id int primary key);
+insert into undone values (1);
+--> 1 row
+savepoint s;
+truncate undone;
+rollback to s;
+insert into undone values (1);
+--> ERROR | 23505 | duplicate key value violates unique constraint "undone_pkey"
+--> detail: Key (id)=(1) already exists.
+--> schema: partitions_referenced
+--> table: undone
+--> constraint: undone_pkey
+rollback;

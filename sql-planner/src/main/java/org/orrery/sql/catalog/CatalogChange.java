@@ -1,8 +1,5 @@
 package org.orrery.sql.catalog;
 
-import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.HeldLock;
-import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.PlacedChunk;
+import org.orrery.storage.api.lock.HeldLock;
+import org.orrery.storage.api.lock.LockMode;
 
 /**
  * The changes that one DDL statement makes to the catalog. It collects writes, then gives the edit

@@ -3,7 +3,6 @@ package org.orrery.sql.catalog;
 import java.util.List;
 import java.util.stream.Stream;
 import org.orrery.data.type.SqlType;
-import org.orrery.storage.api.lock.LockTag;
 
 /**
  * A name that only one object of a database may have. A transaction locks the names that it gives,

@@ -1,7 +1,5 @@
 package org.orrery.sql.command;
 
-import org.orrery.sql.catalog.CatalogKeys;
-import org.orrery.sql.catalog.UniqueName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,6 +13,7 @@ import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
+import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ExtensionEntry;
 import org.orrery.sql.catalog.ExtensionLinkEntry;
@@ -27,6 +26,7 @@ import org.orrery.sql.catalog.SystemRelation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TypeEntry;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterStatement.AlterExtension;
 import org.orrery.sql.parser.ast.DdlStatement.CreateExtension;

@@ -1,15 +1,15 @@
 package org.orrery.sql.command;
 
-import org.orrery.sql.catalog.CatalogKeys;
-import org.orrery.sql.catalog.UniqueName;
 import java.util.Comparator;
 import java.util.List;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.catalog.CatalogKeys;
 import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.job.JobStore;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;

@@ -35,6 +35,11 @@ public final class ReferencedParts {
     return above(catalog, key) != null;
   }
 
+  /** Whether a partition has a foreign key from its parent, whose key acts on its rows too. */
+  public static boolean isInherited(Catalog catalog, ForeignKeyEntry key) {
+    return parent(catalog, key) != null && !isPart(catalog, key);
+  }
+
   /** The foreign key that a part belongs to; others themselves. */
   public static ForeignKeyEntry whole(Catalog catalog, ForeignKeyEntry key) {
     ForeignKeyEntry whole = key;

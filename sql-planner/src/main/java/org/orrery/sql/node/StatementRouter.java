@@ -1,17 +1,16 @@
 package org.orrery.sql.node;
 
-import org.orrery.sql.catalog.EventTriggerEntry;
-import org.orrery.sql.parser.ast.Definition;
-import java.util.function.Supplier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink;
+import org.orrery.sql.catalog.EventTriggerEntry;
 import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.command.CommandRunner;
 import org.orrery.sql.copy.CopyCommand;
@@ -23,6 +22,7 @@ import org.orrery.sql.node.portal.QueryExecution;
 import org.orrery.sql.node.portal.UtilityExecution;
 import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.parser.ast.DdlStatement;
+import org.orrery.sql.parser.ast.Definition;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;

@@ -3,6 +3,7 @@ package org.orrery.sql.reference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,12 @@ public final class ReferentialIntegrity implements KeyListener {
     return !changes.watched().isReferenced() || action(key, changes) == Action.NO_ACTION;
   }
 
+  /** Whether changes make a foreign key change other rows. */
+  private boolean isAction(KeyChanges changes) {
+    ForeignKeyEntry key = session.catalog().foreignKey(changes.watched().constraintOid());
+    return key != null && !isCheck(key, changes) && action(key, changes) != Action.RESTRICT;
+  }
+
   private static Action action(ForeignKeyEntry key, KeyChanges changes) {
     return changes.after() == null ? key.onDelete() : key.onUpdate();
   }
@@ -183,11 +190,15 @@ public final class ReferentialIntegrity implements KeyListener {
     try {
       boolean mayBeGone = isLate;
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
-        for (KeyChanges each : next) {
+        boolean hasAction = next.stream().anyMatch(this::isAction);
+        for (KeyChanges each : hasAction ? withCascadesJoined(next) : next) {
           ForeignKeyEntry entry = session.catalog().foreignKey(each.watched().constraintOid());
           IndexEntry index = session.catalog().index(each.watched().constraintOid());
           RowStore after = each.after();
-          if (entry != null) {
+          if (entry != null && hasAction && each.before() == null) {
+            // An action may still change these rows, as when they have moved to another partition.
+            queue.add(List.of(each));
+          } else if (entry != null) {
             run(ForeignKey.of(entry, session.catalog()), each, mayBeGone);
           } else if (index != null && index.exclusion() != null && after != null) {
             excluding.check(index, after);
@@ -199,6 +210,42 @@ public final class ReferentialIntegrity implements KeyListener {
       isRunning = false;
       queue.clear();
     }
+  }
+
+  /**
+   * Joins the updates that several partitions cascade by one foreign key, and leaves out the
+   * updates by a twin of that key. One after the other, a row would follow its key, and then follow
+   * another key that had the same value.
+   */
+  private List<KeyChanges> withCascadesJoined(List<KeyChanges> changes) {
+    CatalogValue catalog = session.catalog();
+    var joined = new ArrayList<KeyChanges>();
+    Map<Integer, KeyChanges> cascades = new HashMap<>();
+    Map<List<?>, Integer> firstTwins = new HashMap<>();
+    for (KeyChanges each : changes) {
+      ForeignKeyEntry key = catalog.foreignKey(each.watched().constraintOid());
+      RowStore before = each.before();
+      RowStore after = each.after();
+      if (key == null || before == null || after == null || key.onUpdate() != Action.CASCADE) {
+        joined.add(each);
+        continue;
+      }
+      ForeignKeyEntry whole = ReferencedParts.whole(catalog, key);
+      List<?> ends =
+          List.of(
+              whole.tableOid(), whole.columns(), whole.referencedOid(), whole.referencedColumns());
+      if (firstTwins.computeIfAbsent(ends, _ -> whole.oid()) != whole.oid()) {
+        continue;
+      }
+      KeyChanges first = cascades.putIfAbsent(whole.oid(), each);
+      if (first == null) {
+        joined.add(each);
+      } else {
+        append(Objects.requireNonNull(first.before()), before);
+        append(Objects.requireNonNull(first.after()), after);
+      }
+    }
+    return joined;
   }
 
   private void run(ForeignKey key, KeyChanges changes, boolean mayBeGone) {

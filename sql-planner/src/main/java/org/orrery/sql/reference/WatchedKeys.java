@@ -52,9 +52,9 @@ public final class WatchedKeys {
     }
     for (ForeignKeyEntry key : catalog.referencing(table.oid())) {
       List<Integer> columns = positions(table, key.referencedColumns());
-      if (kind == Kind.DELETE
-          || kind == Kind.MERGE
-          || columns.stream().anyMatch(changed::contains)) {
+      boolean isWritten =
+          kind == Kind.DELETE || kind == Kind.MERGE || columns.stream().anyMatch(changed::contains);
+      if (isWritten && !ReferencedParts.isInherited(catalog, key)) {
         watched.add(new WatchedKey(key.oid(), true, ReferencedParts.isPart(catalog, key), columns));
       }
     }

@@ -1,6 +1,5 @@
 package org.orrery.sql.session;
 
-import org.orrery.sql.catalog.UniqueName;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +19,7 @@ import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TypeEntry;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.QualifiedName;

@@ -1,14 +1,14 @@
 package org.orrery.sql.session;
 
-import org.orrery.sql.catalog.DefinitionLocks;
-import org.orrery.sql.catalog.UniqueName;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.DatabaseEntry;
+import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
@@ -122,7 +122,8 @@ public interface TransactionAccess extends SessionInfo {
    * does it earlier if what it does depends on whether the name is taken.
    */
   default void reserve(UniqueName name) {
-    locks().acquire(DefinitionLocks.tag(catalog(), name), LockMode.EXCLUSIVE, Scope.TRANSACTION, true);
+    locks()
+        .acquire(DefinitionLocks.tag(catalog(), name), LockMode.EXCLUSIVE, Scope.TRANSACTION, true);
   }
 
   /** The tag under which a relation of the database is locked. */

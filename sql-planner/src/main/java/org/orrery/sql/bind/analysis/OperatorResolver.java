@@ -80,6 +80,7 @@ public final class OperatorResolver {
           : inPath(builtin, users);
     }
     String schema = StoredFunction.schema(analysis.catalog, name.schema().getLast());
+    analysis.names(List.of(schema, symbol), position);
     OperatorDef stored = analysis.functions.operator(StoredFunction.oid(List.of(schema, symbol)));
     if (stored != null) {
       return List.of(stored);

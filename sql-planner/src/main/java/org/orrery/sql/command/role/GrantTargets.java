@@ -94,6 +94,7 @@ final class GrantTargets {
 
   private void addAll(ObjectKind kind, QualifiedName name, List<SecuredObject> found) {
     SchemaEntry schema = schema(name.name());
+    Names.requireUsage(session, schema.name());
     for (Relation relation : session.catalog().relations()) {
       boolean isWanted =
           kind == ObjectKind.SEQUENCE

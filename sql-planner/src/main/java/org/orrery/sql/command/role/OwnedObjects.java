@@ -142,7 +142,10 @@ final class OwnedObjects {
 
   private void leavePolicies(int role) {
     for (ObjectAddress policy :
-        session.catalog().dependencies().dependents(ObjectAddress.role(role), Dependency.Kind.POLICY)) {
+        session
+            .catalog()
+            .dependencies()
+            .dependents(ObjectAddress.role(role), Dependency.Kind.POLICY)) {
       leave(policy, role);
     }
   }

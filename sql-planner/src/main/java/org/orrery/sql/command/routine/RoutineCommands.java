@@ -2,7 +2,6 @@ package org.orrery.sql.command.routine;
 
 import static org.orrery.sql.command.routine.RoutineDeclaration.invalid;
 
-import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +23,7 @@ import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.catalog.RoutineEntry.Parameter;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SystemSchemas;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.command.drop.Drops;
 import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.function.FunctionDef;

@@ -1,6 +1,5 @@
 package org.orrery.sql.command.table;
 
-import org.orrery.storage.api.lock.LockMode;
 import java.util.ArrayList;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
@@ -29,6 +28,7 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreOptions;
+import org.orrery.storage.api.lock.LockMode;
 
 /** ALTER TABLE, VIEW, INDEX and SEQUENCE with a list of actions. */
 public final class AlterTableCommands {

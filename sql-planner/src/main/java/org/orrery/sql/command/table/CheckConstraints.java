@@ -68,7 +68,13 @@ final class CheckConstraints {
       read.removeIf(each -> each.equals(table.name()) && table.column(each) == null);
       String about = read.size() == 1 ? read.iterator().next() : null;
       Set<String> taken = ForeignKeyCommands.namesOf(session.catalog(), table);
-      name = Names.choose(table.name(), about, "check", taken::contains);
+      name =
+          Names.choose(
+              table.name(),
+              about,
+              "check",
+              each ->
+                  taken.contains(each) || session.catalog().hasConstraint(table.schemaOid(), each));
     }
     var check =
         new CheckEntry(

@@ -1,6 +1,5 @@
 package org.orrery.sql.command.table;
 
-import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,9 +20,9 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.SequenceEntry;
-import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.command.object.StorageParameters;
 import org.orrery.sql.inheritance.TableTree;
@@ -44,8 +43,6 @@ import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableKeys;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
-import org.orrery.storage.api.lock.LockTag;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /** CREATE INDEX, and the indexes behind PRIMARY KEY and UNIQUE. */
 public final class IndexCommands {
@@ -366,9 +363,7 @@ public final class IndexCommands {
     HypertableKeys.check(table, keys);
     String name = key.name();
     if (name == null) {
-      var named = new ArrayList<>(key.columns());
-      named.addAll(key.included());
-      String about = key.isPrimary() ? null : Names.joined(named);
+      String about = key.isPrimary() ? null : about(table, keys, key.included());
       name =
           Names.choose(
               table.name(),

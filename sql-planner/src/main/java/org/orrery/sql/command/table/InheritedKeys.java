@@ -259,7 +259,9 @@ final class InheritedKeys {
 
   /** The keys as PostgreSQL compares them: their directions do not count. */
   private static List<IndexEntry.Key> plain(IndexEntry index) {
-    return index.keys().stream().map(key -> key.withStoredAs(0).bySortKey(false).ascending()).toList();
+    return index.keys().stream()
+        .map(key -> key.withStoredAs(0).bySortKey(false).ascending())
+        .toList();
   }
 
   private void attach(IndexEntry index, IndexEntry parent) {

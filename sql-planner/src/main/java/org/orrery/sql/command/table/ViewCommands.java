@@ -1,6 +1,5 @@
 package org.orrery.sql.command.table;
 
-import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
+import org.orrery.sql.catalog.UniqueName;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DdlStatement.CreateView;

@@ -37,7 +37,8 @@ public final class DefinitionRaces {
    * @param committed the newest committed catalog
    * @param own the same with the transaction's changes
    */
-  DefinitionRaces(SessionLocks locks, Supplier<CatalogValue> committed, Supplier<CatalogValue> own) {
+  DefinitionRaces(
+      SessionLocks locks, Supplier<CatalogValue> committed, Supplier<CatalogValue> own) {
     this.locks = locks;
     this.committed = committed;
     this.own = own;
@@ -75,7 +76,8 @@ public final class DefinitionRaces {
       }
     }
     // The transaction that was waited for may have made something that needs what is removed.
-    if (change.isOutdatedIn(committed.get(), own.get()) || (hasWaitedToRemove && committed.get() != seen)) {
+    if (change.isOutdatedIn(committed.get(), own.get())
+        || (hasWaitedToRemove && committed.get() != seen)) {
       throw OrreryException.of(
               SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
           .causedBy(new Overtaken());

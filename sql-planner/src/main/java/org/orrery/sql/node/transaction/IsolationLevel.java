@@ -2,6 +2,7 @@ package org.orrery.sql.node.transaction;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.storage.api.Transaction.Isolation;
 
 /** SQL's isolation levels. */
@@ -38,5 +39,21 @@ public enum IsolationLevel {
       }
     }
     return null;
+  }
+
+  /** How storage runs a transaction of this level, by its session's settings. */
+  Isolation storage(SessionSettings settings, boolean isReadOnly) {
+    if (this != SERIALIZABLE) {
+      return storage();
+    }
+    if (settings.text("orrery.serializable_as").equals("snapshot")) {
+      return Isolation.REPEATABLE_READ;
+    }
+    if (!isReadOnly) {
+      return Isolation.SERIALIZABLE;
+    }
+    return settings.isOn("transaction_deferrable")
+        ? Isolation.SERIALIZABLE_DEFERRABLE
+        : Isolation.SERIALIZABLE_READ_ONLY;
   }
 }

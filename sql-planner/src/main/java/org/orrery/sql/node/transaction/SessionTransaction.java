@@ -1,9 +1,5 @@
 package org.orrery.sql.node.transaction;
 
-import java.util.function.Supplier;
-import org.orrery.storage.api.lock.SessionLocks.Scope;
-import org.orrery.storage.api.lock.LockMode;
-import org.orrery.sql.catalog.UniqueName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +25,6 @@ import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
-import org.orrery.storage.api.Transaction.Isolation;
 import org.orrery.storage.api.lock.HeldLock;
 import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -300,24 +295,9 @@ public final class SessionTransaction {
   /** The storage transaction, started if need be. */
   public Transaction storage() {
     if (transaction == null) {
-      transaction = access.begin(storageIsolation(), locks);
+      transaction = access.begin(isolation.storage(settings, isReadOnly), locks);
     }
     return transaction;
-  }
-
-  private Isolation storageIsolation() {
-    if (isolation != IsolationLevel.SERIALIZABLE) {
-      return isolation.storage();
-    }
-    if (settings.text("orrery.serializable_as").equals("snapshot")) {
-      return Isolation.REPEATABLE_READ;
-    }
-    if (!isReadOnly) {
-      return Isolation.SERIALIZABLE;
-    }
-    return settings.isOn("transaction_deferrable")
-        ? Isolation.SERIALIZABLE_DEFERRABLE
-        : Isolation.SERIALIZABLE_READ_ONLY;
   }
 
   public Snapshot snapshot() {
@@ -670,6 +650,7 @@ public final class SessionTransaction {
     if (changeCount < changes.size()) {
       changes.subList(changeCount, changes.size()).clear();
       ownCatalog = null;
+      shared.setUncommitted(this, changes.isEmpty() ? null : catalog());
     }
     deferred.restore(checks);
     channels.rollbackTo(sent);

@@ -25,6 +25,7 @@ import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.pgcatalog.text.SqlNames;
+import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.pgcatalog.text.ViewText;
 
 /** Functions that describe functions. */
@@ -44,7 +45,12 @@ final class FunctionTexts {
         (context, a, row) -> result(context, function(context, a, row)));
     to.text(
         "pg_get_function_arg_default(oid,int4)",
-        (context, a, row) -> defaultOf(function(context, a, row), intAt(a, 1, row) - 1));
+        (context, a, row) -> {
+          FunctionDef function = function(context, a, row);
+          RoutineEntry routine = routine(context, function);
+          int place = intAt(a, 1, row) - 1;
+          return routine == null ? defaultOf(function, place) : defaultOf(context, routine, place);
+        });
     to.text(
         "pg_get_function_sqlbody(oid)",
         (context, a, row) -> {
@@ -163,6 +169,14 @@ final class FunctionTexts {
     }
     String value = function.defaults().get(argument - first);
     return value.equals("NULL") ? typedNull(function.argumentTypes().get(argument)) : value;
+  }
+
+  /** The default of a user's routine; its outputs count among the places. */
+  private static @Nullable String defaultOf(
+      EvaluationContext context, RoutineEntry routine, int place) {
+    boolean isThere = place >= 0 && place < routine.parameters().size();
+    String sql = isThere ? routine.parameters().get(place).defaultSql() : null;
+    return sql == null ? null : StoredText.shown(context, sql);
   }
 
   /** NULL as PostgreSQL keeps it: nothing gives it a type where the parameter takes any. */

@@ -129,7 +129,12 @@ final class RowFunctions {
     for (String[] line : Resources.rows("catalog_key.tsv")) {
       rows.add(
           List.<@Nullable Object>of(
-              Integer.valueOf(line[0]), line[1], Integer.valueOf(line[2]), line[3], line[4], line[5]));
+              Integer.valueOf(line[0]),
+              line[1],
+              Integer.valueOf(line[2]),
+              line[3],
+              line[4],
+              line[5]));
     }
     return rows;
   }

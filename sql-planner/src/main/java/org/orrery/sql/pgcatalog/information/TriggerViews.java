@@ -1,12 +1,11 @@
 package org.orrery.sql.pgcatalog.information;
 
-import org.orrery.sql.catalog.ColumnEntry;
 import java.util.HashMap;
 import java.util.Map;
 import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.function.EvaluationContext;
@@ -30,8 +29,8 @@ final class TriggerViews {
   private static void columns(EvaluationContext context, RowWriter rows) {
     SessionInfo session = SessionInfo.of(context);
     for (TriggerEntry trigger : session.catalog().triggers()) {
-      if (session.catalog().relation(trigger.tableOid()) instanceof Relation table
-          && session.permissions().changes(table)) {
+      Relation table = session.catalog().relation(trigger.tableOid());
+      if (table != null && session.permissions().changes(table)) {
         String schema = SqlNames.schema(session.catalog(), table.schemaOid());
         for (ColumnEntry column : table.columns()) {
           if (!trigger.columns().contains(column.number())) {

@@ -1,6 +1,5 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import org.orrery.sql.catalog.OperatorClasses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
@@ -16,6 +15,7 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.ObjectAddress;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SequenceEntry;

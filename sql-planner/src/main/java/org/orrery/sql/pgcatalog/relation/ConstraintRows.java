@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
-import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.StorageSettingsEntry;

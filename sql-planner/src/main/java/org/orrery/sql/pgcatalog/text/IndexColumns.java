@@ -1,6 +1,5 @@
 package org.orrery.sql.pgcatalog.text;
 
-import org.orrery.sql.catalog.OperatorClasses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,6 +9,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.OperatorClasses;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.parser.ColumnNames;
 
