@@ -3,7 +3,6 @@ package org.orrery.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
 import org.orrery.server.command.CheckCommand;
@@ -27,36 +26,17 @@ public final class Main {
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     var out = new PrintWriter(System.out, true, UTF_8);
     var error = new PrintWriter(System.err, true, UTF_8);
-    int exitCode = run(NodeAssembly::start, System.getenv(), out, error, arguments);
+    int exitCode = commandLine(NodeAssembly::start, System.getenv(), out, error).execute(arguments);
     ServerLog.flush();
     System.exit(exitCode);
   }
 
-  /** Runs a command, with everything it touches passed in; returns its exit code. */
-  static int run(
-      NodeLauncher launcher,
-      Map<String, String> environment,
-      PrintWriter out,
-      PrintWriter error,
-      String... arguments) {
-    var server = new ServerCommand(launcher, environment, out, ServerCommand.FirstTask.none());
-    int first = arguments.length > 0 && arguments[0].equals("server") ? 1 : 0;
-    if (!server.readPlain(List.of(arguments).subList(first, arguments.length))) {
-      return commandLine(launcher, environment, out, error).execute(arguments);
-    }
-    try {
-      return server.call();
-    } catch (RuntimeException | InterruptedException e) {
-      return failed(e, error);
-    }
-  }
-
-  private static CommandLine commandLine(
+  /** The command line, with everything it touches passed in. */
+  static CommandLine commandLine(
       NodeLauncher launcher, Map<String, String> environment, PrintWriter out, PrintWriter error) {
     // Options without a command are the server's: `orrery -p 5433` as `postgres -p 5433`.
     var commands =
-        new CommandLine(
-            new ServerCommand(launcher, environment, out, ServerCommand.FirstTask.none()));
+        new CommandLine(new ServerCommand(launcher, environment, ServerCommand.FirstTask.none()));
     commands.setCommandName("orrery");
     commands
         .getCommandSpec()
@@ -64,14 +44,13 @@ public final class Main {
         .description("A time-series database that speaks PostgreSQL and TimescaleDB.");
     commands.addSubcommand(
         "server",
-        new CommandLine(
-            new ServerCommand(launcher, environment, out, ServerCommand.FirstTask.none())));
-    var demo = new CommandLine(new ServerCommand(launcher, environment, out, new Demo()));
+        new CommandLine(new ServerCommand(launcher, environment, ServerCommand.FirstTask.none())));
+    var demo = new CommandLine(new ServerCommand(launcher, environment, new Demo()));
     demo.getCommandSpec()
         .usageMessage()
         .description("Runs the server with a real data set loaded, and shows queries to try.");
     commands.addSubcommand("demo", demo);
-    var rehearsal = new CommandLine(new ServerCommand(launcher, environment, out, new Rehearsal()));
+    var rehearsal = new CommandLine(new ServerCommand(launcher, environment, new Rehearsal()));
     rehearsal
         .getCommandSpec()
         .usageMessage()
@@ -89,18 +68,15 @@ public final class Main {
           error.println("orrery: " + exception.getMessage() + " (try \"orrery --help\")");
           return ServerCommand.FAILURE;
         });
-    commands.setExecutionExceptionHandler((exception, _, _) -> failed(exception, error));
+    commands.setExecutionExceptionHandler(
+        (exception, _, _) -> {
+          if (exception instanceof OrreryException known) {
+            error.println("orrery: " + oneLine(known));
+            return ServerCommand.FAILURE;
+          }
+          throw exception;
+        });
     return commands;
-  }
-
-  /** Reports why a command has failed; returns the exit code. */
-  private static int failed(Exception cause, PrintWriter error) {
-    if (cause instanceof OrreryException known) {
-      error.println("orrery: " + oneLine(known));
-    } else {
-      cause.printStackTrace(error);
-    }
-    return ServerCommand.FAILURE;
   }
 
   private static String oneLine(OrreryException error) {

@@ -17,7 +17,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.cluster.raft.Peer;
 import org.orrery.cluster.replica.ClusterDirectory;
-import org.orrery.server.cluster.Peers;
 import org.orrery.server.command.NodeLauncher;
 import org.orrery.server.config.DataDirectory;
 import org.orrery.server.config.ServerConfig;
@@ -37,8 +36,9 @@ class MainTest {
   @TempDir private Path directory = Path.of("");
 
   private int run(Map<String, String> environment, String... arguments) {
-    return Main.run(
-        refuse, environment, new PrintWriter(out, true), new PrintWriter(error, true), arguments);
+    return Main.commandLine(
+            refuse, environment, new PrintWriter(out, true), new PrintWriter(error, true))
+        .execute(arguments);
   }
 
   @Test
@@ -119,45 +119,6 @@ class MainTest {
     assertThat(config.settings().text("listen_addresses")).isEqualTo("*");
     assertThat(config.settings().text("data_directory")).isEqualTo(directory.toString());
     assertThat(config.initialPassword()).isEqualTo("secret");
-  }
-
-  @Test
-  void optionsMeanTheSameWithTheirValuesAttached() {
-    String data = directory.toString();
-    String peers = "a=127.0.0.1:1,b=127.0.0.1:2,c=127.0.0.1:3";
-    String rest =
-        " -p 3 -h ::1 -c work_mem=1MB -c work_mem=2MB -c lock_timeout=7 --node b --peers ";
-
-    run(Map.of(), ("-D " + data + rest + peers).split(" "));
-    run(Map.of(), ("--data=" + data + rest + peers).split(" "));
-
-    List<String> names =
-        List.of(
-            "data_directory",
-            "port",
-            "listen_addresses",
-            "work_mem",
-            "lock_timeout",
-            Peers.NODE,
-            Peers.PEERS);
-    assertThat(started)
-        .hasSize(2)
-        .allSatisfy(
-            config ->
-                assertThat(names.stream().map(config.settings()::show))
-                    .containsExactly(data, "3", "::1", "2MB", "7ms", "b", peers));
-  }
-
-  @Test
-  void anOptionNeedsOneValue() {
-    String data = directory.toString();
-
-    assertThat(run(Map.of(), "-D", data, "-p")).isEqualTo(1);
-    assertThat(run(Map.of(), "-D", data, "-p", "-h")).isEqualTo(1);
-    assertThat(run(Map.of(), "-D", data, "-p", "1", "-p", "2")).isEqualTo(1);
-
-    assertThat(error.toString().lines()).hasSize(3).allMatch(line -> line.contains("'--port'"));
-    assertThat(started).isEmpty();
   }
 
   @Test

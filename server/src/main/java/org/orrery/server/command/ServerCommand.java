@@ -2,15 +2,12 @@ package org.orrery.server.command;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +34,12 @@ import org.orrery.server.config.ServerConfig;
 import org.orrery.server.log.ServerLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code orrery [server]}: runs a node until it is told to stop. An engine that has failed because
@@ -75,7 +75,6 @@ public final class ServerCommand implements Callable<Integer> {
   private final Clock clock = new SystemClock();
   private final NodeLauncher launcher;
   private final Map<String, String> environment;
-  private final PrintWriter out;
   private final FirstTask task;
 
   private long recoveredNanos = clock.nanos() - RETRY_NANOS;
@@ -87,6 +86,8 @@ public final class ServerCommand implements Callable<Integer> {
 
   /** The settings of the node that was started last. */
   private volatile @Nullable ServerSettings settings;
+
+  @Spec private @Nullable CommandSpec spec;
 
   @Option(
       names = {"-D", "--data"},
@@ -111,7 +112,7 @@ public final class ServerCommand implements Callable<Integer> {
       names = "-c",
       paramLabel = "name=value",
       description = "Sets a parameter; may be repeated.")
-  private List<String> parameters = new ArrayList<>();
+  private List<String> parameters = List.of();
 
   @Option(names = "--node", paramLabel = "name", description = "Which of the peers this node is.")
   private @Nullable String node;
@@ -141,44 +142,10 @@ public final class ServerCommand implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // picocli acts on it
   private boolean isVersion;
 
-  public ServerCommand(
-      NodeLauncher launcher, Map<String, String> environment, PrintWriter out, FirstTask task) {
+  public ServerCommand(NodeLauncher launcher, Map<String, String> environment, FirstTask task) {
     this.launcher = launcher;
     this.environment = environment;
-    this.out = out;
     this.task = task;
-  }
-
-  /**
-   * Reads arguments that are only pairs of an option and its value. The JVM's cache cannot hold
-   * picocli's classes, and loading them is a fifth of a start's work.
-   *
-   * @return false when the arguments are for picocli to read or refuse, with a new command
-   */
-  public boolean readPlain(List<String> arguments) {
-    Set<String> given = new HashSet<>();
-    for (int i = 0; i + 1 < arguments.size(); i += 2) {
-      String option = arguments.get(i);
-      String value = arguments.get(i + 1);
-      if (value.startsWith("-") || value.startsWith("@")) {
-        return false;
-      }
-      switch (option) {
-        case "-D" -> directory = value;
-        case "-p" -> port = value;
-        case "-h" -> addresses = value;
-        case "-c" -> parameters.add(value);
-        case "--node" -> node = value;
-        case "--peers" -> peers = value;
-        default -> {
-          return false;
-        }
-      }
-      if (!given.add(option) && !option.equals("-c")) {
-        return false;
-      }
-    }
-    return arguments.size() % 2 == 0;
   }
 
   /** What a command does beyond running a node. */
@@ -226,6 +193,7 @@ public final class ServerCommand implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "shutdown"));
     String more = task.run(node, new Starter());
     node = Objects.requireNonNull(running);
+    PrintWriter out = out();
     out.println(
         READY
             + node.address()
@@ -313,6 +281,14 @@ public final class ServerCommand implements Callable<Integer> {
   private void end() {
     ServerLog.flush();
     Runtime.getRuntime().halt(exitCode);
+  }
+
+  private PrintWriter out() {
+    if (spec == null) {
+      throw new IllegalStateException("not run by picocli");
+    }
+    CommandLine commandLine = spec.commandLine();
+    return commandLine.getOut();
   }
 
   /** Reads all that was said about how to run; takes the data directory's lock. */
