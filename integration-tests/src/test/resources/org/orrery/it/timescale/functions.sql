@@ -112,3 +112,10 @@ INSERT INTO changes VALUES (1, '1999-01-01', 5, '1/0', '{-1}'), (2, '2026-01-01'
 SELECT first(n, (t, seq)), last(n, (t, seq)), first(n, lsn), last(n, lsn), first(n, version), last(n, version) FROM changes;
 --> (first int4, last int4, first int4, last int4, first int4, last int4)
 --> 1 | 3 | 1 | 3 | 1 | 3
+
+-- first and last follow the collation of their second argument, also in a window.
+SELECT n, first(n, word COLLATE "en-x-icu") OVER w, last(n, word COLLATE "en-x-icu") OVER w FROM (VALUES (1, 'b'), (2, 'C'), (3, 'a')) v (n, word) WINDOW w AS (ORDER BY n) ORDER BY n;
+--> (n int4, first int4, last int4)
+--> 1 | 1 | 1
+--> 2 | 1 | 2
+--> 3 | 3 | 2

@@ -452,6 +452,15 @@ public final class Collations {
     return new AggregateCalls.Call(first, typeOf(value), List.of(value), null, false, List.of());
   }
 
+  /** The arguments of a call; for {@code first} and {@code last} the second one is a key. */
+  public List<RexNode> keyedArguments(FunctionDef function, List<RexNode> arguments) {
+    boolean isChoice =
+        Oids.isBuiltIn(function.oid())
+            && arguments.size() == 2
+            && (function.name().equals("first") || function.name().equals("last"));
+    return isChoice ? List.of(arguments.getFirst(), ordered(arguments.getLast())) : arguments;
+  }
+
   /**
    * A call of {@code first} or {@code last} with the key of its second argument, or of {@code mode}
    * with a key before its value. For arrays of records that need keys, {@code min} and {@code max}
@@ -460,10 +469,10 @@ public final class Collations {
   private AggregateCalls.Call chosenByKeys(AggregateCalls.Call call) {
     List<RexNode> arguments = call.arguments();
     String name = Oids.isBuiltIn(call.function().oid()) ? call.function().name() : "";
-    if (arguments.size() == 2 && (name.equals("first") || name.equals("last"))) {
-      List<RexNode> keyed = List.of(arguments.getFirst(), ordered(arguments.getLast()));
+    List<RexNode> choosing = keyedArguments(call.function(), arguments);
+    if (!choosing.equals(arguments)) {
       return new AggregateCalls.Call(
-          call.function(), call.type(), keyed, call.filter(), call.isDistinct(), call.order());
+          call.function(), call.type(), choosing, call.filter(), call.isDistinct(), call.order());
     }
     if (name.equals("mode") && !grouped(arguments.getFirst()).equals(arguments.getFirst())) {
       List<RexNode> keyed = List.of(grouped(arguments.getFirst()), arguments.getFirst());

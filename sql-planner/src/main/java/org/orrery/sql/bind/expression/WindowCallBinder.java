@@ -54,7 +54,8 @@ final class WindowCallBinder {
     }
     RexNode filter = AggregateBinder.filterOf(binder, call);
     var inputs = new ArrayList<Integer>();
-    for (RexNode argument : resolved.arguments()) {
+    for (RexNode argument :
+        binder.analysis.collations.keyedArguments(resolved.function(), resolved.arguments())) {
       checkArgument(argument);
       inputs.add(windows.calls().input(AggregateCalls.guarded(binder.analysis, argument, filter)));
     }
