@@ -171,3 +171,97 @@ INSERT INTO housed VALUES (2);
 SELECT show_chunks('housed'), n FROM housed;
 --> (show_chunks regclass, n int4)
 --> _timescaledb_internal._hyper_N_N_chunk | 2
+
+-- name: an OID names its chunk or table through all changes
+CREATE TABLE lasting (gone int, n int NOT NULL, v int DEFAULT 7 CHECK (v > 0), UNIQUE (n));
+ALTER TABLE lasting DROP COLUMN gone;
+SELECT created FROM create_hypertable('lasting', 'n', chunk_time_interval => 10);
+--> (created bool)
+--> t
+INSERT INTO lasting VALUES (1, 1), (8, 2);
+--> 2 rows
+CREATE TABLE noted AS SELECT c FROM show_chunks('lasting') c;
+--> 1 rows
+CREATE PROCEDURE on_noted(command text) LANGUAGE plpgsql AS $$ BEGIN EXECUTE format(command, (SELECT c FROM noted)); END $$;
+CALL on_noted('ALTER TABLE %s RENAME TO first_part');
+CALL on_noted('ALTER TABLE %s SET SCHEMA chunk_identity');
+CREATE VIEW of_part AS SELECT v, n FROM first_part;
+PREPARE places AS SELECT n, tableoid = (SELECT c FROM noted) AS is_noted FROM lasting ORDER BY n;
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | t
+--> 8 | t
+CALL split_chunk('first_part', 5);
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | t
+--> 8 | f
+ALTER TABLE lasting ADD COLUMN w float8 DEFAULT random() * 0;
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | t
+--> 8 | f
+SELECT c, typname FROM noted JOIN pg_class k ON k.oid = c JOIN pg_type t ON t.oid = reltype;
+--> (c regclass, typname name)
+--> first_part | first_part
+BEGIN;
+CALL detach_chunk('first_part');
+ROLLBACK;
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | t
+--> 8 | f
+CALL detach_chunk('first_part');
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 8 | f
+SELECT c, (SELECT count(*) FROM pg_inherits WHERE inhrelid = c) AS parents FROM noted;
+--> (c regclass, parents int8)
+--> first_part | 0
+SELECT pg_describe_object(d.tableoid, d.oid, 0) FROM noted JOIN pg_attrdef d ON adrelid = c ORDER BY adnum;
+--> (pg_describe_object text)
+--> default value for column v of table first_part
+--> default value for column w of table first_part
+INSERT INTO first_part (n) VALUES (20) RETURNING first_part, tableoid::regclass;
+--> (first_part first_part, tableoid regclass)
+--> (20,7,0) | first_part
+INSERT INTO first_part (n) VALUES (20) ON CONFLICT (n) DO NOTHING;
+CREATE TABLE holding (parts first_part[]);
+INSERT INTO holding SELECT array_agg(p ORDER BY n) FROM first_part p RETURNING parts;
+--> (parts _first_part)
+--> {"(1,1,0)","(20,7,0)"}
+DROP TABLE first_part;
+--> ERROR | 2BP01 | cannot drop table first_part because other objects depend on it
+--> detail: view of_part depends on table first_part ¶ column parts of table holding depends on type first_part[]
+--> hint: Use DROP ... CASCADE to drop the dependent objects too.
+DROP TABLE holding;
+DELETE FROM first_part WHERE n = 20;
+--> 1 rows
+CALL attach_chunk('lasting', 'first_part', '{"n": [0, 5]}');
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | t
+--> 8 | f
+SELECT * FROM of_part;
+--> (v int4, n int4)
+--> 1 | 1
+CREATE TABLE newcomer (w float8, v int, n int NOT NULL);
+INSERT INTO newcomer VALUES (0, 3, 31);
+--> 1 rows
+UPDATE noted SET c = 'newcomer';
+--> 1 rows
+CALL attach_chunk('lasting', 'newcomer', '{"n": [30, 40]}');
+EXECUTE places;
+--> (n int4, is_noted bool)
+--> 1 | f
+--> 8 | f
+--> 31 | t
+SELECT c, c IN (SELECT show_chunks('lasting')) AS is_chunk, (SELECT count(*) FROM pg_index WHERE indrelid = c) AS indexes FROM noted;
+--> (c regclass, is_chunk bool, indexes int8)
+--> newcomer | t | 1
+DROP TABLE newcomer;
+SELECT count(*) FROM noted JOIN pg_class ON oid = c;
+--> (count int8)
+--> 0
+DROP TABLE lasting CASCADE;
+--> NOTICE | 00000 | drop cascades to view of_part

@@ -92,7 +92,7 @@ final class KeyTexts implements KeyFormatter {
   public ErrorSubject subject(TableSchema schema, UniqueKey key, long chunkId) {
     CatalogValue value = catalogOf(schema);
     IndexEntry index = value == null ? null : value.index(key.indexOid());
-    ChunkRelation chunk = value == null ? null : value.chunkOf(ChunkNames.oid(chunkId));
+    ChunkRelation chunk = value == null ? null : value.chunkOf(value.chunkOid(chunkId));
     if (index != null && chunk != null) {
       return ErrorSubject.constraint(
           chunk.hypertable().chunkSchema(), chunk.name(), ChunkNames.index(chunk, index));

@@ -102,9 +102,7 @@ public interface Catalog {
 
   /** All indexes but the indexes of chunks, by OID. */
   default Collection<IndexEntry> indexes() {
-    return all(IndexEntry.class).stream()
-        .filter(each -> !ChunkNames.isChunk(each.tableOid()))
-        .toList();
+    return all(IndexEntry.class).stream().filter(each -> !isChunk(each.tableOid())).toList();
   }
 
   /** All hypertables, by OID. */
@@ -343,6 +341,16 @@ public interface Catalog {
 
   /** A chunk as a relation, or null when its table is not in this catalog. */
   @Nullable ChunkRelation chunk(ChunkInfo info);
+
+  /** The OID that a chunk of storage has as a relation. */
+  default int chunkOid(long chunkId) {
+    return KeptOidEntry.oidOf(this, chunkId);
+  }
+
+  /** Whether an OID is that of a chunk, which may be gone. */
+  default boolean isChunk(int oid) {
+    return KeptOidEntry.chunkIdOf(this, oid) >= 0;
+  }
 
   /** The chunk that has this OID, or that has an index with it; else null. */
   @Nullable ChunkRelation chunkOf(int oid);

@@ -438,7 +438,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   @Override
   public @Nullable Relation relation(int oid) {
-    return ChunkNames.isChunk(oid) ? chunkOf(oid) : relations.get(oid);
+    Relation listed = relations.get(oid);
+    return listed == null && isChunk(oid) ? chunkOf(oid) : listed;
   }
 
   @Override
@@ -486,7 +487,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public @Nullable IndexEntry index(int oid) {
     return ChunkIndexes.isOid(oid)
-        ? ChunkIndexes.find(indexes(ChunkNames.oid(ChunkIndexes.chunkId(oid))), oid)
+        ? ChunkIndexes.find(indexes(chunkOid(ChunkIndexes.chunkId(oid))), oid)
         : SystemIndexes.find(oid) != null ? SystemIndexes.find(oid) : find(IndexEntry.class, oid);
   }
 
@@ -498,7 +499,7 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   @Override
   public List<IndexEntry> indexes(int tableOid) {
     List<IndexEntry> own = indexesByTable.getOrDefault(tableOid, List.of());
-    ChunkRelation chunk = ChunkNames.isChunk(tableOid) ? chunkOf(tableOid) : null;
+    ChunkRelation chunk = isChunk(tableOid) ? chunkOf(tableOid) : null;
     return chunk == null
         ? Collections.unmodifiableList(own)
         : Stream.concat(ChunkIndexes.of(this, chunk).stream(), own.stream()).toList();
@@ -556,13 +557,10 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
 
   @Override
   public @Nullable SqlType type(int oid) {
-    if (ChunkNames.isChunk(oid)) {
-      ChunkRelation chunk = chunkOf(oid);
-      return chunk == null ? null : RowTypes.create(oid, chunk);
-    }
+
     SqlType known = types.find(oid);
     return known == null && RowTypes.isOid(oid)
-        ? rowTypes.find(oid, relations.get(RowTypes.relationOid(oid)))
+        ? rowTypes.find(oid, relation(RowTypes.relationOid(oid)))
         : known;
   }
 

@@ -1,6 +1,5 @@
 package org.orrery.sql.catalog;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A chunk that gets another OID: its rows are written anew, it is copied with its database, it
- * becomes a plain table, or a plain table becomes it. Its entries and the views on it follow.
+ * A chunk that becomes a plain table, or a plain table that becomes a chunk. Its entries and the
+ * views on it follow.
  *
  * @param columns the new number of each column that has another one afterwards
  */
@@ -54,15 +53,6 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
   /** One of the entries that {@link ChunkObjects#of} lists, as it is afterwards. */
   public CatalogEntry moved(CatalogEntry entry) {
     return switch (entry) {
-      case ChunkEntry own ->
-          new ChunkEntry(
-              toOid,
-              own.tableOid(),
-              own.schemaOid(),
-              own.ownName(),
-              own.standIns(),
-              own.reordering());
-      case CompressedChunkEntry converted -> converted.of(toOid);
       case StorageSettingsEntry settings ->
           StorageSettingsEntry.none(toOid)
               .withParameters(settings.parameters())
@@ -81,7 +71,7 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
               publicationOid,
               toOid,
               columns(numbers).stream().sorted().toList(),
-              filter == null ? null : redirected(filter, Map.of(fromOid, this)));
+              filter == null ? null : redirected(filter));
       default -> entry;
     };
   }
@@ -97,48 +87,35 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
         .withIncluded(columns(index.included()));
   }
 
-  /** The views and materialized views that read moved relations, as they are afterwards. */
-  public static List<CatalogEntry> readers(Catalog catalog, Collection<ChunkMove> moves) {
-    Map<Integer, ChunkMove> byOid = new HashMap<>();
+  /** The views and materialized views that read the relation, as they are afterwards. */
+  public List<CatalogEntry> readers(Catalog catalog) {
     Set<CatalogEntry> readers = new LinkedHashSet<>();
-    for (ChunkMove move : moves) {
-      byOid.put(move.fromOid, move);
-      for (Dependency edge :
-          catalog.dependencies().dependents(ObjectAddress.relation(move.fromOid))) {
-        CatalogEntry holder = catalog.dependencies().holder(edge.dependent());
-        if (holder instanceof ViewEntry || holder instanceof MaterializedViewEntry) {
-          readers.add(holder);
-        }
+    for (Dependency edge : catalog.dependencies().dependents(ObjectAddress.relation(fromOid))) {
+      CatalogEntry holder = catalog.dependencies().holder(edge.dependent());
+      if (holder instanceof ViewEntry view) {
+        readers.add(view.with(view.columns(), redirected(view.sql())));
+      } else if (holder instanceof MaterializedViewEntry view) {
+        readers.add(
+            new MaterializedViewEntry(view.oid(), redirected(view.sql()), view.isPopulated()));
       }
     }
-    return readers.stream()
-        .map(
-            each ->
-                switch (each) {
-                  case ViewEntry view -> view.with(view.columns(), redirected(view.sql(), byOid));
-                  case MaterializedViewEntry view ->
-                      new MaterializedViewEntry(
-                          view.oid(), redirected(view.sql(), byOid), view.isPopulated());
-                  default -> each;
-                })
-        .toList();
+    return List.copyOf(readers);
   }
 
-  private static String redirected(String sql, Map<Integer, ChunkMove> moves) {
+  private String redirected(String sql) {
     return STORED
         .matcher(sql)
         .replaceAll(
             name -> {
-              ChunkMove move = moves.get((int) Long.parseLong(name.group(1)));
-              if (move == null) {
+              if ((int) Long.parseLong(name.group(1)) != fromOid) {
                 return Matcher.quoteReplacement(name.group());
               }
               String numbers =
                   Stream.of(name.group(2).split(" ", -1))
                       .skip(1)
-                      .map(each -> " " + move.column(Integer.parseInt(each)))
+                      .map(each -> " " + column(Integer.parseInt(each)))
                       .collect(Collectors.joining());
-              return "pg_relation.\"" + Integer.toUnsignedString(move.toOid) + numbers;
+              return "pg_relation.\"" + Integer.toUnsignedString(toOid) + numbers;
             });
   }
 }

@@ -5,8 +5,9 @@ import org.orrery.data.form.Typmods;
 import org.orrery.storage.api.ChunkInfo;
 
 /**
- * Names and OIDs of chunks as relations. A chunk's OID is 2³¹ plus its id, which is below 2³⁰; its
- * name is its hypertable's prefix, its number and {@code chunk}.
+ * Names and OIDs of chunks as relations. A chunk's OID is 2³¹ plus its id, which is below 2³⁰,
+ * unless it has a {@link KeptOidEntry}. Its name is its hypertable's prefix, its number and {@code
+ * chunk}.
  */
 public final class ChunkNames {
 
@@ -21,7 +22,7 @@ public final class ChunkNames {
 
   private ChunkNames() {}
 
-  /** A chunk's OID as a relation. */
+  /** The OID that follows from a chunk's id; see {@link Catalog#chunkOid}. */
   public static int oid(long chunkId) {
     return OID_BASE + (int) chunkId;
   }
@@ -44,8 +45,8 @@ public final class ChunkNames {
     return chunkId(oid) / CHECKS_MAX;
   }
 
-  /** Whether an OID belongs to a chunk. */
-  public static boolean isChunk(int oid) {
+  /** Whether an OID is made from a chunk's id, for the chunk or for a constraint of it. */
+  static boolean isDerived(int oid) {
     return oid >>> ID_BITS == OID_BASE >>> ID_BITS;
   }
 

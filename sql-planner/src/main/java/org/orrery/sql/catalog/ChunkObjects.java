@@ -19,6 +19,7 @@ public final class ChunkObjects {
   public static List<CatalogEntry> of(Catalog catalog, int oid) {
     var found = new ArrayList<@Nullable CatalogEntry>();
     found.add(catalog.find(ChunkEntry.class, oid));
+    found.add(catalog.find(KeptOidEntry.class, oid));
     found.add(catalog.compressedChunk(oid));
     found.add(catalog.storageSettings(oid));
     found.add(catalog.find(RelationStorageEntry.class, oid));
@@ -38,10 +39,19 @@ public final class ChunkObjects {
     return found.stream().filter(Objects::nonNull).toList();
   }
 
+  /** The entries of a chunk whose rows go to another chunk of storage. It keeps its OID. */
+  public static List<CatalogEntry> continuedIn(Catalog catalog, ChunkRelation chunk, long chunkId) {
+    var entries = new ArrayList<>(of(catalog, chunk.oid()));
+    entries.removeIf(KeptOidEntry.class::isInstance);
+    entries.add(new KeptOidEntry(chunk.oid(), chunk.table().oid(), chunkId));
+    return entries;
+  }
+
   /** The entries of all chunks of a hypertable. */
   static List<CatalogEntry> ofTable(Catalog catalog, int tableOid) {
     Set<Integer> oids = new LinkedHashSet<>();
     ChunkEntry.ofTable(catalog, tableOid).forEach(each -> oids.add(each.oid()));
+    KeptOidEntry.ofTable(catalog, tableOid).forEach(each -> oids.add(each.oid()));
     ChunkPrivileges.ofChunks(catalog, tableOid).forEach(each -> oids.add(each.oid()));
     catalog.compressedChunks().stream()
         .filter(each -> each.tableOid() == tableOid)

@@ -52,7 +52,7 @@ public final class ChunkPrivileges {
     if (own != null || classOid != SystemClasses.PG_CLASS) {
       return own;
     }
-    if (!ChunkNames.isChunk(oid)) {
+    if (!catalog.isChunk(oid)) {
       return oid == OF_SYSTEM_COLUMNS.oid() ? OF_SYSTEM_COLUMNS : null;
     }
     ChunkRelation chunk = catalog.chunkOf(oid);
@@ -68,7 +68,7 @@ public final class ChunkPrivileges {
     }
     var found = new ArrayList<AclEntry>();
     for (AclEntry entry : catalog.authorizations().acls()) {
-      if (entry.classOid() == SystemClasses.PG_CLASS && ChunkNames.isChunk(entry.oid())) {
+      if (entry.classOid() == SystemClasses.PG_CLASS && catalog.isChunk(entry.oid())) {
         ChunkRelation chunk = catalog.chunkOf(entry.oid());
         if (chunk != null && chunk.table().oid() == tableOid) {
           found.add(entry);

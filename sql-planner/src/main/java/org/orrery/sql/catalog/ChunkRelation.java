@@ -21,6 +21,7 @@ import org.orrery.storage.api.schema.Slice;
  * @param name its own name, or else the name that follows from its number
  */
 public record ChunkRelation(
+    int oid,
     TableEntry table,
     ChunkInfo info,
     List<Slice> slices,
@@ -35,7 +36,7 @@ public record ChunkRelation(
 
   /** A chunk that is there, of a hypertable of the catalog. */
   public static ChunkRelation of(Catalog catalog, long chunkId) {
-    ChunkRelation chunk = catalog.chunkOf(ChunkNames.oid(chunkId));
+    ChunkRelation chunk = catalog.chunkOf(catalog.chunkOid(chunkId));
     if (chunk == null) {
       throw Invariant.broken("no chunk " + chunkId);
     }
@@ -45,11 +46,6 @@ public record ChunkRelation(
   /** What makes the table one of chunks. */
   public TableEntry.Hypertable hypertable() {
     return Objects.requireNonNull(table.hypertable());
-  }
-
-  @Override
-  public int oid() {
-    return ChunkNames.oid(info.chunkId());
   }
 
   /** The name that follows from its number; its parts of the hypertable's indexes begin with it. */

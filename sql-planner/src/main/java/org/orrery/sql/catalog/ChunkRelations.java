@@ -55,12 +55,13 @@ record ChunkRelations(
 
   /** See {@link Catalog#chunkOf}. */
   @Nullable ChunkRelation byOid(int oid) {
-    return ChunkNames.isChunk(oid) ? byId(ChunkNames.chunkId(oid)) : ofIndex(oid);
+    long chunkId = KeptOidEntry.chunkIdOf(catalog, oid);
+    return chunkId < 0 ? ofIndex(oid) : byId(chunkId);
   }
 
   /** See {@link Catalog#chunkOfConstraint}. */
   @Nullable ChunkRelation ofConstraint(int oid) {
-    return ChunkNames.isChunk(oid) ? byId(ChunkNames.chunkIdOfCheck(oid)) : ofIndex(oid);
+    return ChunkNames.isDerived(oid) ? byId(ChunkNames.chunkIdOfCheck(oid)) : ofIndex(oid);
   }
 
   private @Nullable ChunkRelation ofIndex(int oid) {
@@ -68,7 +69,7 @@ record ChunkRelations(
       return byId(ChunkIndexes.chunkId(oid));
     }
     IndexEntry own = catalog.find(IndexEntry.class, oid);
-    return own != null && ChunkNames.isChunk(own.tableOid()) ? byOid(own.tableOid()) : null;
+    return own != null && catalog.isChunk(own.tableOid()) ? byOid(own.tableOid()) : null;
   }
 
   /** The chunk that has an index of a name, or would have it. */
@@ -98,7 +99,8 @@ record ChunkRelations(
     if (info == null || table == null || hypertable == null) {
       return null;
     }
-    ChunkEntry own = catalog.find(ChunkEntry.class, ChunkNames.oid(info.chunkId()));
+    int oid = catalog.chunkOid(info.chunkId());
+    ChunkEntry own = catalog.find(ChunkEntry.class, oid);
     String name = own == null ? null : own.ownName();
     SchemaEntry schema =
         own == null || name == null
@@ -107,6 +109,7 @@ record ChunkRelations(
     return schema == null
         ? null
         : new ChunkRelation(
+            oid,
             table,
             info,
             pending.slices(chunks, info.chunkId()),

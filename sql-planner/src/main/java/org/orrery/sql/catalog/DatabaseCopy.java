@@ -63,7 +63,7 @@ public record DatabaseCopy(CatalogEdit edit, List<Table> tables, Map<Long, Long>
           entries.add(sequence.withStorage(storage));
         }
         case CatalogEntry ofChunk when ofChunks.contains(CatalogKeys.of(ofChunk)) -> {
-          // The copy's chunks have other OIDs, and get their entries when they are made.
+          // The copy's chunks get their entries when they are made.
         }
         case SubscriptionEntry _ -> {
           // A subscription belongs to one database.

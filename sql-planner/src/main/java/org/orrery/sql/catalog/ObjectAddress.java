@@ -21,7 +21,10 @@ public record ObjectAddress(int classOid, int oid, int part) {
           .thenComparingInt(ObjectAddress::classOid)
           .thenComparingInt(ObjectAddress::part);
 
-  /** A default has no OID of its own; it gets one above the OIDs of stored objects. */
+  /**
+   * A default has no OID of its own. It gets one from here on, or one below if its relation's OID
+   * is made from a chunk's id.
+   */
   private static final int DEFAULT_OID_FIRST = 0x8000_0000;
 
   private static final int COLUMNS_MAX = 1664;
@@ -98,16 +101,24 @@ public record ObjectAddress(int classOid, int oid, int part) {
 
   /** The address as the system catalogs show it, where a default has an OID of its own. */
   public ObjectAddress shown() {
-    return classOid == SystemClasses.PG_ATTRDEF
-        ? of(classOid, DEFAULT_OID_FIRST + (oid - CatalogStore.OID_FIRST) * COLUMNS_MAX + part)
-        : this;
+    if (classOid != SystemClasses.PG_ATTRDEF) {
+      return this;
+    }
+    return ChunkNames.isDerived(oid)
+        ? of(classOid, CatalogStore.OID_FIRST + (int) ChunkNames.chunkId(oid) * COLUMNS_MAX + part)
+        : of(classOid, DEFAULT_OID_FIRST + (oid - CatalogStore.OID_FIRST) * COLUMNS_MAX + part);
   }
 
   /** The address that the system catalogs show as this one. */
   public ObjectAddress meant() {
-    int place = oid - DEFAULT_OID_FIRST;
-    return classOid == SystemClasses.PG_ATTRDEF
-        ? columnDefault(CatalogStore.OID_FIRST + place / COLUMNS_MAX, place % COLUMNS_MAX)
-        : this;
+    if (classOid != SystemClasses.PG_ATTRDEF) {
+      return this;
+    }
+    boolean isOfChunk = oid > 0;
+    int place = oid - (isOfChunk ? CatalogStore.OID_FIRST : DEFAULT_OID_FIRST);
+    int relation = place / COLUMNS_MAX;
+    return columnDefault(
+        isOfChunk ? ChunkNames.oid(relation) : CatalogStore.OID_FIRST + relation,
+        place % COLUMNS_MAX);
   }
 }

@@ -17,6 +17,7 @@ public sealed interface ObjectEntry extends CatalogEntry
         TransformEntry,
         ExtensionLinkEntry,
         ChunkEntry,
+        KeptOidEntry,
         OperatorEntry {
 
   /** The OID of the system catalog that lists the object; 0 when none does. */

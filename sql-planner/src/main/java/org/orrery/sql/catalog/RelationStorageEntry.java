@@ -49,7 +49,7 @@ public record RelationStorageEntry(
 
   /** What was said of a relation; for a chunk, over what was said of its hypertable. */
   public static RelationStorageEntry of(Catalog catalog, int relationOid) {
-    ChunkRelation chunk = ChunkNames.isChunk(relationOid) ? catalog.chunkOf(relationOid) : null;
+    ChunkRelation chunk = catalog.isChunk(relationOid) ? catalog.chunkOf(relationOid) : null;
     RelationStorageEntry own =
         Objects.requireNonNullElse(
             catalog.find(RelationStorageEntry.class, relationOid),
@@ -110,7 +110,7 @@ public record RelationStorageEntry(
           case SequenceEntry sequence -> sequence.storageId();
           default -> 0;
         };
-    return storage == relation.oid() + 1L || ChunkNames.isChunk(relation.oid())
+    return storage == relation.oid() + 1L || catalog.isChunk(relation.oid())
         ? relation.oid()
         : (int) storage;
   }

@@ -11,12 +11,12 @@ import org.orrery.data.type.SqlType;
 
 /**
  * The types of tables' and views' rows, made when they are asked for. A row type's OID is its
- * relation's OID with bit 30 set; its array type's OID has bit 29 set as well; relations from OID
- * 2²⁸ on have none, except chunks, whose type has the chunk's OID and no array. Thread-safe.
+ * relation's OID with bit 30 set; its array type's OID has bit 29 set as well; a relation whose OID
+ * has one of the bits 28 to 30 has none. Thread-safe.
  */
 public final class RowTypes {
 
-  private static final int RELATION_OID_END = 1 << 28;
+  private static final int TYPE_BITS = 0x7000_0000;
   private static final int ROW_FLAG = 1 << 30;
   private static final int ARRAY_FLAG = 1 << 29;
 
@@ -31,15 +31,13 @@ public final class RowTypes {
 
   /** The OID of the type of a relation's rows; 0 for a relation that has none. */
   public static int oid(Relation relation) {
-    if (ChunkNames.isChunk(relation.oid())) {
-      return relation.oid();
-    }
-    boolean isLower = relation.oid() > 0 && relation.oid() < RELATION_OID_END;
+    boolean hasRoom = relation.oid() != 0 && (relation.oid() & TYPE_BITS) == 0;
     boolean hasRows =
         relation instanceof TableEntry
+            || relation instanceof ChunkRelation
             || relation instanceof ViewEntry
             || relation instanceof SystemRelation;
-    return isLower && hasRows ? relation.oid() | ROW_FLAG : 0;
+    return hasRoom && hasRows ? relation.oid() | ROW_FLAG : 0;
   }
 
   /** The OID of the type of a built-in relation's rows. */
@@ -49,17 +47,17 @@ public final class RowTypes {
 
   /** The OID of the array type of a row type; 0 when there is none. */
   public static int arrayOid(int oid) {
-    return oid == 0 || ChunkNames.isChunk(oid) ? 0 : oid | ARRAY_FLAG;
+    return oid == 0 ? 0 : oid | ARRAY_FLAG;
   }
 
   /** Whether an OID belongs to a row type or to an array of one. */
   public static boolean isOid(int oid) {
-    return (oid & ROW_FLAG) != 0 && relationOid(oid) > 0 && oid > 0;
+    return (oid & ROW_FLAG) != 0 && relationOid(oid) != 0;
   }
 
   /** The relation of a row type or of an array of one. */
-  static int relationOid(int oid) {
-    return oid & (RELATION_OID_END - 1);
+  public static int relationOid(int oid) {
+    return oid & ~TYPE_BITS;
   }
 
   /** The relation whose rows a type, or its elements, are; null for other types. */
@@ -88,7 +86,11 @@ public final class RowTypes {
     if (relation == null || oid(relation) == 0) {
       return null;
     }
-    SqlType row = types.computeIfAbsent(oid & ~ARRAY_FLAG, each -> create(each, relation));
+    // Chunks come and go without a new version of the catalog.
+    SqlType row =
+        relation instanceof ChunkRelation
+            ? create(oid & ~ARRAY_FLAG, relation)
+            : types.computeIfAbsent(oid & ~ARRAY_FLAG, each -> create(each, relation));
     return (oid & ARRAY_FLAG) == 0 ? row : row.array();
   }
 
@@ -116,7 +118,7 @@ public final class RowTypes {
         new TypeEntry.Composite(relation.oid(), fields, 0));
   }
 
-  static SqlType create(int oid, Relation relation) {
+  private static SqlType create(int oid, Relation relation) {
     var attributes = new ArrayList<SqlType.Attribute>();
     for (ColumnEntry column : relation.columns()) {
       attributes.add(

@@ -308,6 +308,22 @@ public record TableEntry(
     return copy.build();
   }
 
+  /** A copy under another OID. */
+  public TableEntry withOid(int newOid) {
+    return new TableEntry(
+        newOid,
+        schemaOid,
+        name,
+        ownerOid,
+        storageId,
+        version,
+        columns,
+        lastColumnNumber,
+        checks,
+        hypertable,
+        keepsWriters);
+  }
+
   /** A copy with its rows elsewhere. */
   public TableEntry withStorage(long newStorageId) {
     var copy = new Copy();

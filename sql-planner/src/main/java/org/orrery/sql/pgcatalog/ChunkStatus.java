@@ -3,7 +3,6 @@ package org.orrery.sql.pgcatalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.CompressedChunkEntry;
 import org.orrery.sql.exec.ExecutionContext;
@@ -22,8 +21,8 @@ public final class ChunkStatus {
 
   /** Whether a chunk was converted to the columnstore. */
   public static boolean isCompressed(EvaluationContext context, ChunkInfo chunk) {
-    int oid = ChunkNames.oid(chunk.chunkId());
-    return SessionInfo.of(context).catalog().compressedChunk(oid) != null;
+    Catalog catalog = SessionInfo.of(context).catalog();
+    return catalog.compressedChunk(catalog.chunkOid(chunk.chunkId())) != null;
   }
 
   /** Frozen, converted to the columnstore, and with rows that came later. */
@@ -38,7 +37,7 @@ public final class ChunkStatus {
 
   private static int columnstore(EvaluationContext context, ChunkInfo chunk) {
     Catalog catalog = SessionInfo.of(context).catalog();
-    CompressedChunkEntry entry = catalog.compressedChunk(ChunkNames.oid(chunk.chunkId()));
+    CompressedChunkEntry entry = catalog.compressedChunk(catalog.chunkOid(chunk.chunkId()));
     ChunkRelation relation = entry == null ? null : catalog.chunk(chunk);
     if (entry == null || relation == null) {
       return 0;

@@ -18,7 +18,6 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.Resources;
@@ -101,7 +100,7 @@ public final class RowWriter {
     if (oids == null) {
       return catalog.relations();
     }
-    List<Relation> found = found(oids, catalog::relation);
+    List<Relation> found = found(catalog, oids, catalog::relation);
     // The whole list knows whether the extension's relations show.
     boolean isOfExtension =
         found.stream().anyMatch(each -> SystemSchemas.isTimescaledb(each.schemaOid()));
@@ -114,8 +113,8 @@ public final class RowWriter {
     if (oids == null) {
       return catalog.listedIndexes();
     }
-    List<IndexEntry> found = found(oids, catalog::index);
-    found.removeIf(each -> ChunkNames.isChunk(each.tableOid()));
+    List<IndexEntry> found = found(catalog, oids, catalog::index);
+    found.removeIf(each -> catalog.isChunk(each.tableOid()));
     return found;
   }
 
@@ -126,15 +125,16 @@ public final class RowWriter {
       return catalog.listedIndexes();
     }
     var indexes = new ArrayList<IndexEntry>();
-    found(oids, oid -> SystemIndexes.listed(catalog, oid)).forEach(indexes::addAll);
+    found(catalog, oids, oid -> SystemIndexes.listed(catalog, oid)).forEach(indexes::addAll);
     return indexes;
   }
 
   /** Chunks and their indexes are left to {@link ChunkRowSource}. */
-  private static <T> List<T> found(List<Integer> oids, IntFunction<@Nullable T> byOid) {
+  private static <T> List<T> found(
+      Catalog catalog, List<Integer> oids, IntFunction<@Nullable T> byOid) {
     var found = new ArrayList<T>();
     for (int oid : oids) {
-      T entry = ChunkNames.isChunk(oid) ? null : byOid.apply(oid);
+      T entry = catalog.isChunk(oid) ? null : byOid.apply(oid);
       if (entry != null) {
         found.add(entry);
       }

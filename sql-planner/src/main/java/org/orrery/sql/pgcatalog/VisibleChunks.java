@@ -4,13 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkEntry;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
@@ -64,7 +66,7 @@ public final class VisibleChunks {
   }
 
   /**
-   * The chunks that some OIDs and names refer to, directly or through an index.
+   * The chunks that some OIDs and names refer to, directly or through an index or a row type.
    *
    * @param withChildren whether the OID of a hypertable means its chunks
    */
@@ -81,7 +83,12 @@ public final class VisibleChunks {
       }
       List<ChunkRelation> found =
           switch (value) {
-            case Long oid -> Stream.ofNullable(catalog.chunkOf(oid.intValue())).toList();
+            case Long oid ->
+                IntStream.of(oid.intValue(), RowTypes.relationOid(oid.intValue()))
+                    .distinct()
+                    .mapToObj(catalog::chunkOf)
+                    .filter(Objects::nonNull)
+                    .toList();
             case byte[] name -> catalog.chunksOf(new String(name, StandardCharsets.UTF_8));
             default -> List.of();
           };

@@ -2,7 +2,6 @@ package org.orrery.sql.table;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.orrery.data.time.Dates;
 import org.orrery.data.type.BuiltinTypes;
@@ -11,8 +10,6 @@ import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkEntry;
-import org.orrery.sql.catalog.ChunkMove;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.TableEntry;
@@ -25,8 +22,8 @@ import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
 
 /**
- * The chunks of a hypertable, noted so that a new storage gets the same ones: the same names and
- * ranges, with all that the catalog says of each. Only their OIDs differ.
+ * The chunks of a hypertable, noted so that a new storage gets the same ones: the same OIDs, names
+ * and ranges, with all that the catalog says of each.
  */
 public final class ChunkLayout {
 
@@ -63,10 +60,9 @@ public final class ChunkLayout {
   /** Makes the chunks in the new storage of a table that the session's catalog has now. */
   public void restore(TransactionAccess session, TableEntry moved) {
     if (!chunks.isEmpty()) {
-      var moves = new ArrayList<ChunkMove>();
+
       var change = new CatalogChange(session.catalog());
-      place(session.tables(), session.transaction(), moved, moves).forEach(change::put);
-      ChunkMove.readers(session.catalog(), moves).forEach(change::put);
+      place(session.tables(), session.transaction(), moved).forEach(change::put);
       session.apply(change);
     }
   }
@@ -74,11 +70,9 @@ public final class ChunkLayout {
   /**
    * Makes the chunks, without rows, in the new storage of a table.
    *
-   * @param moves is told the new OID of each chunk
    * @return the entries that the catalog has to get
    */
-  public List<CatalogEntry> place(
-      TableAccess tables, Transaction transaction, TableEntry moved, List<ChunkMove> moves) {
+  public List<CatalogEntry> place(TableAccess tables, Transaction transaction, TableEntry moved) {
     var entries = new ArrayList<CatalogEntry>();
     var frozen = new ArrayList<Long>();
     List<ChunkInfo> placed =
@@ -89,15 +83,13 @@ public final class ChunkLayout {
       ChunkRelation chunk = chunks.get(i);
       ChunkInfo info = chunk.info();
       long chunkId = placed.get(i).chunkId();
-      var move = new ChunkMove(chunk.oid(), ChunkNames.oid(chunkId), Map.of());
-      moves.add(move);
-      ChunkObjects.of(catalog, chunk.oid()).forEach(each -> entries.add(move.moved(each)));
+      entries.addAll(ChunkObjects.continuedIn(catalog, chunk, chunkId));
       // The size is that of the committed rows, which the transaction may have deleted.
       boolean mayBeEmpty =
           tables.size(info.chunkId()).rowCount() == 0
               || tables.hasOpenChanges(info.chunkId(), snapshot);
       if (mayBeEmpty && catalog.find(ChunkEntry.class, chunk.oid()) == null) {
-        entries.add(ChunkEntry.blank(move.toOid(), moved.oid()));
+        entries.add(ChunkEntry.blank(chunk.oid(), moved.oid()));
       }
       if (chunk.hypertable().frozen().contains(info.chunkId())) {
         frozen.add(chunkId);

@@ -6,7 +6,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.TablespaceEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
@@ -78,7 +77,7 @@ public final class Placement {
       // For a chunk, 0 stands for its hypertable's tablespace.
       var change =
           new CatalogChange(catalog)
-              .put(before.in(ChunkNames.isChunk(relationOid) ? tablespace.oid() : oid));
+              .put(before.in(catalog.isChunk(relationOid) ? tablespace.oid() : oid));
       session.apply(
           TablespaceEntry.isBuiltIn(tablespace.oid()) ? change : change.dependOn(tablespace));
     }

@@ -39,6 +39,7 @@ public abstract class CatalogDouble implements Catalog {
           && table.storageId() == info.storageId()) {
         SchemaEntry schema = schema(table.hypertable().chunkSchema());
         return new ChunkRelation(
+            ChunkNames.oid(info.chunkId()),
             table,
             info,
             List.of(),

@@ -8,12 +8,9 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.bind.analysis.Namespace.Column;
 import org.orrery.sql.bind.analysis.Namespace.Item;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.exec.plan.TupleId;
-import org.orrery.sql.function.CastDef.Context;
-import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.privilege.Privilege;
 
 /** Binds the columns that a table has without listing them, such as {@code ctid}. */
@@ -120,15 +117,10 @@ final class SystemColumnBinder {
 
   /** The OID of the chunk of a number. */
   private Bound.Value chunkOid(Bound.Value chunkId) {
-    long first = Integer.toUnsignedLong(ChunkNames.oid(0));
-    var base =
-        new Bound.Value(
-            analysis.constant(BuiltinTypes.INT8, first), BuiltinTypes.INT8, -1, chunkId.position());
-    Bound sum =
-        new OperatorResolver(analysis)
-            .call(OperatorName.of("+"), chunkId, base, chunkId.position());
-    return analysis.coercion.convertOrFail(
-        sum, BuiltinTypes.OID, -1, Context.EXPLICIT, chunkId.position());
+    RexNode oid =
+        analysis.call(
+            ChunkOid.function(analysis.catalog), BuiltinTypes.OID, List.of(chunkId.rex()));
+    return new Bound.Value(oid, BuiltinTypes.OID, -1, chunkId.position());
   }
 
   private Bound.Value value(Column column, int position) {

@@ -8,7 +8,6 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
-import org.orrery.sql.catalog.ChunkMove;
 import org.orrery.sql.catalog.DatabaseCopy;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.session.SessionAccess;
@@ -33,14 +32,13 @@ final class RowCopy {
 
   void run(CatalogValue source, DatabaseCopy copy, DatabaseEntry database) {
     var entries = new ArrayList<CatalogEntry>();
-    var moves = new ArrayList<ChunkMove>();
+
     for (DatabaseCopy.Table table : copy.tables()) {
       entries.addAll(
           ChunkLayout.of(source, session.tables(), transaction.snapshot(), table.from())
-              .place(session.tables(), transaction, table.to(), moves));
+              .place(session.tables(), transaction, table.to()));
     }
-    if (!moves.isEmpty()) {
-      entries.addAll(ChunkMove.readers(source, moves));
+    if (!entries.isEmpty()) {
       transaction.change(DatabaseCopy.addition(database, entries));
     }
     for (DatabaseCopy.Table table : copy.tables()) {

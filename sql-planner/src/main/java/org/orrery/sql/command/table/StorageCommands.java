@@ -12,7 +12,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.AccessMethodEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
@@ -359,7 +358,7 @@ public final class StorageCommands {
           List.copyOf(session.catalog().all(StorageSettingsEntry.class))) {
         IndexEntry index = session.catalog().index(each.clusterIndex());
         if (index != null
-            && !ChunkNames.isChunk(each.oid())
+            && !session.catalog().isChunk(each.oid())
             && session.permissions().owns(SecuredObject.of(session.catalog(), index))) {
           order(index);
         }

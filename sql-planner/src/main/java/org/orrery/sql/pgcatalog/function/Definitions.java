@@ -14,7 +14,6 @@ import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.ChunkCatalog;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ColumnErrors;
 import org.orrery.sql.catalog.ForeignKeyEntry;
@@ -170,7 +169,7 @@ final class Definitions {
 
   private static @Nullable String trigger(EvaluationContext context, int oid, boolean isPretty) {
     SessionInfo session = SessionInfo.of(context);
-    ChunkRelation chunk = ChunkNames.isChunk(oid) ? session.catalog().chunkOfConstraint(oid) : null;
+    ChunkRelation chunk = session.catalog().chunkOfConstraint(oid);
     Catalog catalog =
         chunk == null ? session.catalog() : new ChunkCatalog(session.catalog(), List.of(chunk));
     for (TriggerEntry trigger : catalog.triggers()) {

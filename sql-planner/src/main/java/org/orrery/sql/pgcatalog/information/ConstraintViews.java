@@ -143,7 +143,13 @@ final class ConstraintViews {
       }
       for (ColumnEntry column : table.columns()) {
         if (column.isNotNull()) {
-          String name = table.schemaOid() + "_" + table.oid() + "_" + column.number() + "_not_null";
+          String name =
+              table.schemaOid()
+                  + "_"
+                  + Integer.toUnsignedString(table.oid())
+                  + "_"
+                  + column.number()
+                  + "_not_null";
           found.add(
               new Constraint(
                   table, name, Kind.NOT_NULL, List.of(), column.name() + " IS NOT NULL"));

@@ -22,7 +22,6 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.data.type.TypeNames;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -247,7 +246,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
 
   /** WHEN of a trigger; {@code former} and {@code now} are null where there is no such row. */
   private boolean holds(TriggerEntry trigger, @Nullable Row former, @Nullable Row now) {
-    if (trigger.whenSql() == null && !ChunkNames.isChunk(trigger.tableOid())) {
+    if (trigger.whenSql() == null && !session.catalog().isChunk(trigger.tableOid())) {
       return true;
     }
     Batch rows =
@@ -261,7 +260,7 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
   /** The pairs of rows for which a trigger fires: by its chunk, if it has one, and by WHEN. */
   private Batch holding(TriggerEntry trigger, Batch all, boolean hasFormer) {
     Batch pairs =
-        ChunkNames.isChunk(trigger.tableOid())
+        session.catalog().isChunk(trigger.tableOid())
             ? BatchViews.where(all, at -> isInChunk(trigger, row(all.columns(), at, hasFormer)))
             : all;
     String sql = trigger.whenSql();

@@ -1,7 +1,9 @@
 package org.orrery.sql.timeseries.chunk;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.AclEntry;
@@ -17,6 +19,7 @@ import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.KeptOidEntry;
 import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
@@ -46,19 +49,38 @@ public final class ChunkAdoption {
   /**
    * Drops the table, whose rows the chunk has now, and gives the rest to the chunk.
    *
-   * @param getsIndexes whether the chunk is to have the hypertable's indexes that the table lacks
+   * @param isAttached whether the chunk gets the table's OID and the hypertable's indexes that the
+   *     table lacks; a dump's chunk gets neither
+   * @return the chunk as it is afterwards
    */
-  public void handOver(ChunkRelation chunk, boolean getsIndexes) {
-    ChunkMove move = ChunkMove.between(table, chunk);
-    var readers = new CatalogChange(session.catalog());
-    ChunkMove.readers(session.catalog(), List.of(move)).forEach(readers::put);
-    session.apply(readers);
+  @CanIgnoreReturnValue
+  public ChunkRelation handOver(ChunkRelation made, boolean isAttached) {
+    redirect(ChunkMove.between(table, made), new CatalogChange(session.catalog()));
     ExtensionStatements.command(
         session,
         "DROP TABLE "
             + ExtensionStatements.name(
                 session, Objects.requireNonNull(session.catalog().relation(table.oid()))));
+    long chunkId = made.info().chunkId();
+    if (isAttached) {
+      var change = new CatalogChange(session.catalog());
+      ChunkObjects.of(session.catalog(), made.oid()).forEach(change::remove);
+      change
+          .put(new KeptOidEntry(table.oid(), made.table().oid(), chunkId))
+          .put(ChunkEntry.blank(table.oid(), made.table().oid()));
+      redirect(new ChunkMove(made.oid(), table.oid(), Map.of()), change);
+    }
+    give(ChunkRelation.of(session.catalog(), chunkId), isAttached);
+    return ChunkRelation.of(session.catalog(), chunkId);
+  }
 
+  private void redirect(ChunkMove move, CatalogChange change) {
+    move.readers(session.catalog()).forEach(change::put);
+    session.apply(change);
+  }
+
+  private void give(ChunkRelation chunk, boolean getsIndexes) {
+    ChunkMove move = ChunkMove.between(table, chunk);
     ChunkEntry own = ChunkEntry.of(session.catalog(), chunk);
     if (table.schemaOid() != chunk.schemaOid() || !table.name().equals(chunk.name())) {
       own = own.named(table.schemaOid(), table.name());

@@ -7,7 +7,6 @@ import static org.orrery.sql.function.FunctionList.required;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -19,6 +18,7 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ChunkMove;
 import org.orrery.sql.catalog.ChunkObjects;
+import org.orrery.sql.catalog.ChunkPrivileges;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ChunkSlices;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -29,6 +29,7 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.StorageSettingsEntry;
+import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TriggerEntry;
@@ -47,8 +48,8 @@ import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
- * {@code detach_chunk} and {@code attach_chunk}: a chunk becomes a plain table of its name, and a
- * table becomes a chunk. The rows are copied, and the hypertable is locked meanwhile.
+ * {@code detach_chunk} and {@code attach_chunk}: a chunk becomes a plain table of its name and OID,
+ * and a table becomes a chunk. The rows are copied, and the hypertable is locked meanwhile.
  */
 public final class ChunkAttachment {
 
@@ -96,20 +97,28 @@ public final class ChunkAttachment {
     session.transaction().bequeath(chunk.table().storageId(), made.storageId(), false);
 
     CatalogValue catalog = session.catalog();
-    ChunkMove move = ChunkMove.between(chunk, made);
+    TableEntry detached =
+        made.withOid(chunk.oid())
+            .withPlace(chunk.schemaOid(), chunk.name(), hypertable.ownerOid())
+            .nextVersion();
+    ChunkMove move = ChunkMove.between(chunk, detached);
     var change = new CatalogChange(catalog);
     ChunkRemoval.drop(session, chunk, change);
-    ChunkMove.readers(catalog, List.of(move)).forEach(change::put);
+    change.remove(made).put(detached);
+    move.readers(catalog).forEach(change::put);
+    AclEntry privileges = ChunkPrivileges.lists(catalog, SystemClasses.PG_CLASS, chunk.oid());
+    if (privileges != null) {
+      change.put(move.moved(privileges));
+    }
     for (CatalogEntry entry : ChunkObjects.of(catalog, chunk.oid())) {
-      if (entry.oid() == chunk.oid()
-          && (entry instanceof CommentEntry || entry instanceof AclEntry)) {
-        change.put(move.moved(entry));
-      } else if (entry instanceof TriggerEntry || entry instanceof PublishedTableEntry) {
+      if ((entry.oid() == chunk.oid() && entry instanceof CommentEntry)
+          || entry instanceof TriggerEntry
+          || entry instanceof PublishedTableEntry) {
         change.put(move.moved(entry));
       }
     }
     change.put(
-        StorageSettingsEntry.none(made.oid())
+        StorageSettingsEntry.none(chunk.oid())
             .withParameters(ChunkObjects.settings(catalog, chunk).parameters()));
     // The chunk has these names until the transaction ends, so that no command would give them.
     var names = new ArrayList<>(catalog.indexes(chunk.oid()));
@@ -123,15 +132,15 @@ public final class ChunkAttachment {
         change.remove(index);
       } else {
         names.remove(former);
-        change.put(index.withPlace(chunk.schemaOid(), former.name()));
+        change.put(
+            ChunkIndexes.copy(index, index.oid(), chunk.oid())
+                .withPlace(chunk.schemaOid(), former.name()));
       }
     }
     names.stream()
         .filter(each -> !ChunkIndexes.isOid(each.oid()))
         .forEach(own -> change.put(move.moved(own)));
-    session.apply(
-        change.put(
-            made.withPlace(chunk.schemaOid(), chunk.name(), hypertable.ownerOid()).nextVersion()));
+    session.apply(change);
     catalog.referencing(hypertable.oid()).forEach(ReferentialIntegrity.of(session)::validate);
     return null;
   }
@@ -202,10 +211,10 @@ public final class ChunkAttachment {
           "table \"%s\" has row security, which a chunk does not support", table.name());
     }
     boolean _ = session.settle(ranges.table());
-    ChunkRelation chunk = ranges.create();
-    requireRows(table, chunk);
-    TableRows.copy(session, table, chunk.table());
-    new ChunkAdoption(session, table).handOver(chunk, true);
+    ChunkRelation made = ranges.create();
+    requireRows(table, made);
+    TableRows.copy(session, table, made.table());
+    ChunkRelation chunk = new ChunkAdoption(session, table).handOver(made, true);
     session.catalog().foreignKeys(chunk.table().oid()).stream()
         .filter(ForeignKeyEntry::isValidated)
         .forEach(ReferentialIntegrity.of(session)::validate);
@@ -213,7 +222,7 @@ public final class ChunkAttachment {
         .filter(each -> each.exclusion() != null)
         .forEach(ReferentialIntegrity.of(session)::validate);
     ChunkRemoval.lost(session, chunk);
-    return Objects.requireNonNull(session.catalog().chunkOf(chunk.oid()));
+    return chunk;
   }
 
   private static void requireColumns(TableEntry table, TableEntry hypertable) {

@@ -11,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
+import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.TableEntry;
@@ -18,6 +19,7 @@ import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
+import org.orrery.storage.api.lock.LockMode;
 
 /** Drops chunks with their rows, for {@code drop_chunks}, {@code drop_chunk} and DROP. */
 public final class ChunkRemoval {
@@ -34,7 +36,7 @@ public final class ChunkRemoval {
   public static void drop(SessionAccess session, List<ChunkRelation> chunks) {
     for (ChunkRelation chunk : chunks) {
       ChunkFreezing.requireThawed(chunk, "drop_chunk");
-      session.lockChunk(chunk.info().chunkId());
+      lock(session, chunk);
     }
     requireUnneeded(session, chunks);
     releaseKeys(session, chunks, List.of());
@@ -79,9 +81,20 @@ public final class ChunkRemoval {
   /** Adds to a change the end of a chunk that nothing needs any more. */
   public static void drop(SessionAccess session, ChunkRelation chunk, CatalogChange change) {
     ChunkFreezing.requireThawed(chunk, "drop_chunk");
-    session.lockChunk(chunk.info().chunkId());
-    change.dropChunk(chunk.info().chunkId());
+    remove(session, chunk, change);
     lost(session, chunk);
+  }
+
+  /** Adds to a change the end of a chunk and its entries, whatever becomes of its rows. */
+  public static void remove(SessionAccess session, ChunkRelation chunk, CatalogChange change) {
+    lock(session, chunk);
+    ChunkObjects.of(session.catalog(), chunk.oid()).forEach(change::remove);
+    change.dropChunk(chunk.info().chunkId());
+  }
+
+  private static void lock(SessionAccess session, ChunkRelation chunk) {
+    session.lock(chunk, LockMode.ACCESS_EXCLUSIVE);
+    session.lockChunk(chunk.info().chunkId());
   }
 
   /** Refuses with {@code 2BP01} to do without chunks that other objects need. */

@@ -11,7 +11,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,7 +25,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkEntry;
-import org.orrery.sql.catalog.ChunkMove;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
@@ -57,8 +55,8 @@ import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * {@code merge_chunks} and {@code split_chunk}. The first of merged chunks stays and gets the rows
- * of the others; a chunk that is split makes room for two new ones. Both lock the hypertable, and
- * work inside of transactions.
+ * of the others; a chunk that is split makes room for two new ones, and the earlier one takes its
+ * name and OID. Both lock the hypertable, and work inside of transactions.
  */
 public final class ChunkMerging {
 
@@ -251,10 +249,7 @@ public final class ChunkMerging {
 
   private void drop(List<ChunkRelation> chunks) {
     var change = new CatalogChange(session.catalog());
-    for (ChunkRelation chunk : chunks) {
-      session.lockChunk(chunk.info().chunkId());
-      change.dropChunk(chunk.info().chunkId());
-    }
+    chunks.forEach(chunk -> ChunkRemoval.remove(session, chunk, change));
     session.apply(change);
   }
 
@@ -342,14 +337,13 @@ public final class ChunkMerging {
         session
             .transaction()
             .place(table.storageId(), 0, next, Slice.ofTime(point, info.rangeEnd()), List.of());
-    var move = new ChunkMove(chunk.oid(), ChunkNames.oid(earlier.chunkId()), Map.of());
+
     var change =
         new CatalogChange(session.catalog())
             .placed(new PlacedChunk(earlier, List.of()))
-            .put(ChunkEntry.blank(move.toOid(), table.oid()))
+            .put(ChunkEntry.blank(chunk.oid(), table.oid()))
             .put(ChunkEntry.blank(ChunkNames.oid(later.chunkId()), table.oid()));
-    ChunkObjects.of(before, chunk.oid()).forEach(each -> change.put(move.moved(each)));
-    ChunkMove.readers(before, List.of(move)).forEach(change::put);
+    ChunkObjects.continuedIn(before, chunk, earlier.chunkId()).forEach(change::put);
     session.apply(change);
     copy(table, List.of(chunk), snapshot);
     CompressedChunkEntry converted = before.compressedChunk(chunk.oid());
