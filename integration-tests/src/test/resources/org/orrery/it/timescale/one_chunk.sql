@@ -170,3 +170,22 @@ SELECT pg_get_expr(prqual, prrelid) FROM pg_publication_rel;
 --> (pg_get_expr text)
 --> (t > 0)
 DROP PUBLICATION of_chunks;
+
+-- ON ONLY leaves out the chunks that there are.
+CREATE TABLE sparse (n int NOT NULL, v int);
+SELECT created FROM create_hypertable('sparse', 'n', chunk_time_interval => 10, create_default_indexes => false);
+--> (created bool)
+--> t
+INSERT INTO sparse VALUES (1, 1);
+--> 1 rows
+CREATE INDEX sparse_v ON ONLY sparse (v);
+INSERT INTO sparse VALUES (2, 1), (11, 1);
+--> 2 rows
+SELECT range_start_integer, (SELECT count(*) FROM pg_indexes WHERE tablename = chunk_name) AS indexes FROM timescaledb_information.chunks WHERE hypertable_name = 'sparse' ORDER BY 1;
+--> (range_start_integer int8, indexes int8)
+--> 0 | 0
+--> 10 | 1
+SELECT count(*) FROM sparse WHERE v = 1;
+--> (count int8)
+--> 3
+DROP TABLE sparse;

@@ -4,7 +4,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.Relation;
@@ -136,7 +135,7 @@ public interface TransactionAccess extends SessionInfo {
    * named the chunk or write to its rows; throws as {@link #lock}.
    */
   default void lockChunk(long chunkId) {
-    LockTag relation = lockTag(ChunkNames.oid(chunkId));
+    LockTag relation = lockTag(catalog().chunkOid(chunkId));
     locks().acquire(relation, LockMode.ACCESS_EXCLUSIVE, Scope.TRANSACTION, true);
     locks().acquire(new LockTag.Chunk(chunkId), LockMode.ACCESS_EXCLUSIVE, Scope.TRANSACTION, true);
   }

@@ -178,21 +178,26 @@ public final class IndexCommands {
             false,
             0,
             null,
-            StorageParameters.set(
-                List.of(),
-                create.options(),
-                StorageParameters.ofIndex(
-                    AccessMethodEntry.builtInOf(session.catalog(), definition.method()))));
+            parameters(create, definition.method()));
     if (create.concurrently() && chunk == null) {
       buildOrLeaveInvalid(table, index, mode);
     } else {
       build(table, index, mayRewrite);
     }
     placement.move(oid, tablespace);
-    if (!create.only()) {
+    if (create.only()) {
+      new ChunkEdits(session).leaveOut(table, index);
+    } else {
       inherited.passOn(table, former);
     }
     return "CREATE INDEX";
+  }
+
+  private List<String> parameters(CreateIndex create, String method) {
+    return StorageParameters.set(
+        List.of(),
+        create.options(),
+        StorageParameters.ofIndex(AccessMethodEntry.builtInOf(session.catalog(), method)));
   }
 
   /**

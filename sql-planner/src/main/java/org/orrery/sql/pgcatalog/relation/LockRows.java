@@ -2,7 +2,6 @@ package org.orrery.sql.pgcatalog.relation;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.function.EvaluationContext;
@@ -99,7 +98,7 @@ final class LockRows {
 
   /** The database of a chunk; null when it is not the catalog's database. */
   private static @Nullable Integer databaseOf(Catalog catalog, long chunkId) {
-    return catalog.chunkOf(ChunkNames.oid(chunkId)) == null ? null : catalog.database().oid();
+    return catalog.chunkOf(catalog.chunkOid(chunkId)) == null ? null : catalog.database().oid();
   }
 
   private static void tag(Catalog catalog, LockTag tag, RowWriter row) {
@@ -109,7 +108,7 @@ final class LockRows {
       case LockTag.Chunk(long chunkId) ->
           row.set("locktype", "relation")
               .set("database", databaseOf(catalog, chunkId))
-              .set("relation", ChunkNames.oid(chunkId));
+              .set("relation", catalog.chunkOid(chunkId));
       case LockTag.Transaction(long id) ->
           row.set("locktype", "transactionid").set("transactionid", shown(id));
       case LockTag.Row(long chunkId, long _) ->

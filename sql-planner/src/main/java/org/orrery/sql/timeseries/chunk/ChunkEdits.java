@@ -12,7 +12,9 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.StorageSettingsEntry;
 import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.QualifiedName;
+import org.orrery.sql.pgcatalog.VisibleChunks;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
@@ -91,6 +93,25 @@ public final class ChunkEdits {
             .put(own)
             .put(ChunkEntry.of(session.catalog(), chunk).withStandIn(whole.oid(), own.oid())));
     return own;
+  }
+
+  /**
+   * Leaves the present chunks of a hypertable without parts of its new index, for {@code ON ONLY}.
+   * They keep their parts of a unique index, which storage enforces in all chunks alike.
+   */
+  public void leaveOut(TableEntry table, IndexEntry index) {
+    if (table.hypertable() != null && !index.isUnique()) {
+      var change = new CatalogChange(session.catalog());
+      for (ChunkRelation chunk :
+          VisibleChunks.of(
+              session.catalog(),
+              session.tables(),
+              session.transaction().newest(),
+              TableTree.table(session.catalog(), table.oid()))) {
+        change.put(ChunkEntry.of(session.catalog(), chunk).withStandIn(index.oid(), 0));
+      }
+      session.apply(change);
+    }
   }
 
   /** Refuses to drop a chunk's part of a unique index: storage enforces it in all chunks alike. */

@@ -19,7 +19,6 @@ import org.orrery.sql.exec.RangeListener;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.TableRows;
-import org.orrery.storage.api.lock.LockMode;
 
 /** Drops chunks with their rows, for {@code drop_chunks}, {@code drop_chunk} and DROP. */
 public final class ChunkRemoval {
@@ -36,7 +35,7 @@ public final class ChunkRemoval {
   public static void drop(SessionAccess session, List<ChunkRelation> chunks) {
     for (ChunkRelation chunk : chunks) {
       ChunkFreezing.requireThawed(chunk, "drop_chunk");
-      lock(session, chunk);
+      session.lockChunk(chunk.info().chunkId());
     }
     requireUnneeded(session, chunks);
     releaseKeys(session, chunks, List.of());
@@ -87,14 +86,9 @@ public final class ChunkRemoval {
 
   /** Adds to a change the end of a chunk and its entries, whatever becomes of its rows. */
   public static void remove(SessionAccess session, ChunkRelation chunk, CatalogChange change) {
-    lock(session, chunk);
+    session.lockChunk(chunk.info().chunkId());
     ChunkObjects.of(session.catalog(), chunk.oid()).forEach(change::remove);
     change.dropChunk(chunk.info().chunkId());
-  }
-
-  private static void lock(SessionAccess session, ChunkRelation chunk) {
-    session.lock(chunk, LockMode.ACCESS_EXCLUSIVE);
-    session.lockChunk(chunk.info().chunkId());
   }
 
   /** Refuses with {@code 2BP01} to do without chunks that other objects need. */
