@@ -333,3 +333,24 @@ PREPARE within AS SELECT $1 BETWEEN low AND high FROM (SELECT date '2020-01-01',
 EXECUTE within ('2020-01-02');
 --> (?column? bool)
 --> t
+
+-- The values of IN that read no row share a type with the operand, also when they are no constants.
+CREATE TABLE listed (f real, c char(3), i int, b int8);
+INSERT INTO listed VALUES (0.1, 'a', 16777217, 1);
+--> 1 row
+CREATE FUNCTION in_variables(x numeric, word text) RETURNS bool[] LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN (SELECT ARRAY[f IN (x, 0.2), f NOT IN (x, 0.2), f IN (x), c IN (word, word || 'b')] FROM listed);
+END $$;
+SELECT in_variables(0.1, 'a ');
+--> (in_variables _bool)
+--> {t,f,f,t}
+SELECT f IN (0.1, 0.2, f + 1), f IN (0.1, f + 1), i IN (16777216::real, 1::real) FROM listed;
+--> (?column? bool, ?column? bool, ?column? bool)
+--> t | f | f
+
+-- WHERE gives a parameter its type before SET does.
+PREPARE where_first AS UPDATE listed SET i = $1 WHERE b = $1;
+SELECT parameter_types::text FROM pg_prepared_statements WHERE name = 'where_first';
+--> (parameter_types text)
+--> {bigint}

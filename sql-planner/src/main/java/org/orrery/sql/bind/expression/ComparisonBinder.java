@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.orrery.sql.bind.analysis.Folding;
 import org.orrery.sql.bind.analysis.HeldValues;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.ParameterTypes;
+import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Polymorphism;
 import org.orrery.sql.bind.analysis.RecordKeys;
 import org.orrery.sql.bind.analysis.StoredNames;
@@ -238,10 +240,43 @@ final class ComparisonBinder {
             ? held.hold(operand)
             : operand;
     var tests = new ArrayList<RexNode>();
-    for (Bound value : values) {
+    for (Bound value : hasRows ? values : alike(operand, values)) {
       tests.add(compare(in.negated() ? "<>" : "=", compared, value, in.position()));
     }
     return ExpressionBinder.bool(held.around(in.negated() ? all(tests) : any(tests)), position);
+  }
+
+  /**
+   * The values of a list. If several read no row, these get the type that they have in common with
+   * the operand: {@code real IN (0.1, $1)} compares reals, though {@code real = 0.1} does not.
+   */
+  private List<Bound> alike(Bound operand, List<Bound> values) {
+    var all = new ArrayList<>(List.of(operand));
+    values.stream().filter(ComparisonBinder::readsNoRow).forEach(all::add);
+    SqlType type = all.size() > 2 ? commonType(all) : null;
+    if (type == null || type == BuiltinTypes.RECORD || type.isArray()) {
+      return values;
+    }
+    return values.stream()
+        .map(
+            each ->
+                readsNoRow(each) && !(type.isInteger() && each.type().isInteger())
+                    ? analysis.coercion.convertOrFail(
+                        analysis.parameters.again(each),
+                        type,
+                        -1,
+                        CastDef.Context.IMPLICIT,
+                        each.position())
+                    : each)
+        .toList();
+  }
+
+  private static boolean readsNoRow(Bound value) {
+    return value.isUnknown()
+        || (value instanceof Bound.Value known
+            && !RexUtil.containsInputRef(known.rex())
+            && Placeholder.findIn(known.rex(), true) == null
+            && RexUtil.SubQueryFinder.find(known.rex()) == null);
   }
 
   /** A long list of plain literals as {@code = ANY} of one constant; null for other lists. */
@@ -266,6 +301,10 @@ final class ComparisonBinder {
     all.addAll(written);
     SqlType type = commonType(all);
     if (type == null || type == BuiltinTypes.RECORD || HashKeys.isGeometric(type)) {
+      return null;
+    }
+    if (type == BuiltinTypes.FLOAT4 && !operand.isUnknown() && operand.type() != type) {
+      // The operand meets reals as a double precision, which keeps more of its digits.
       return null;
     }
     OperatorResolver.Match match = binder.operators.resolve(EQUAL, type, type, position);

@@ -201,10 +201,11 @@ final class UpdateBinder {
   BoundQuery bind(UpdateStatement update, @Nullable Scope outer) {
     Rows rows =
         rows(update.table(), outer, update.with(), update.from(), update.where(), Privilege.UPDATE);
+    // As in PostgreSQL, a parameter that both use takes its type from WHERE, not from SET.
+    RelNode rel = filtered(rows.rel(), update.where(), rows.scope());
     var assignments = new Assignments(analysis, rows.target(), rows.scope(), true);
     List<RexNode> row = assignments.bind(update.assignments(), rows.rel().getRowType());
     var correlations = rows.scope().takeCorrelations();
-    RelNode rel = filtered(rows.rel(), update.where(), rows.scope());
     rel = once(rel, rows.target(), update.from());
     int width = rel.getRowType().getFieldCount();
     List<String> names = rel.getRowType().getFieldNames();
