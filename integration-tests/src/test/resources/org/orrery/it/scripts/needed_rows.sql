@@ -157,3 +157,44 @@ FROM (VALUES (0), (2), (NULL)) v (n) ORDER BY 1;
 --> 0 | 0 | NULL
 --> 2 | 1 | 6
 --> NULL | 0 | NULL
+
+-- It also guards the functions in FROM and the subqueries beside it.
+CREATE TABLE mixed_docs (id int, doc jsonb);
+INSERT INTO mixed_docs VALUES (1, '[1, 2]'), (2, '3'), (3, NULL);
+--> 3 rows
+SELECT id, (SELECT count(*) FROM jsonb_array_elements(doc) WHERE jsonb_typeof(doc) = 'array') FROM mixed_docs ORDER BY 1;
+--> (id int4, count int8)
+--> 1 | 2
+--> 2 | 0
+--> 3 | 0
+SELECT id FROM mixed_docs WHERE EXISTS (SELECT FROM jsonb_array_elements(doc) e WHERE jsonb_typeof(doc) = 'array' AND e = '1');
+--> (id int4)
+--> 1
+CREATE FUNCTION guarded_elements(v jsonb) RETURNS bigint[] LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN ARRAY[
+    (SELECT count(*) FROM mixed_docs, jsonb_array_elements(v) WHERE jsonb_typeof(v) = 'array'),
+    (SELECT count(*) FROM mixed_docs LEFT JOIN jsonb_array_elements(v) ON jsonb_typeof(v) = 'array'),
+    (SELECT count(*) FROM mixed_docs WHERE jsonb_typeof(v) = 'array' AND id = (SELECT jsonb_array_length(v))),
+    (SELECT count(*) FROM mixed_docs WHERE jsonb_typeof(v) = 'array' AND EXISTS (SELECT FROM jsonb_array_elements(v) e WHERE e = doc))];
+END $$;
+SELECT guarded_elements('3'), guarded_elements('[3, 4]');
+--> (guarded_elements _int8, guarded_elements _int8)
+--> {0,3,0,0} | {6,6,1,1}
+
+-- A test of one input guards the keys of a join by OR, and the conditions of a lateral join keep their order.
+CREATE TABLE divisors (n int);
+INSERT INTO divisors VALUES (0), (2), (NULL);
+--> 3 rows
+SELECT count(*) FROM divisors, guarded WHERE n = 0 OR id = 4 / n;
+--> (count int8)
+--> 21
+SELECT count(id) FROM divisors LEFT JOIN guarded ON n <> 0 AND (id + 1 = 4 / n OR id + 1 = 6 / n);
+--> (count int8)
+--> 2
+SELECT count(id) FROM divisors LEFT JOIN guarded ON n <> 0 AND id IS NOT DISTINCT FROM 4 / n;
+--> (count int8)
+--> 1
+SELECT count(g) FROM divisors LEFT JOIN generate_series(n, 3) g ON n <> 0 AND 4 / n > 1;
+--> (count int8)
+--> 2

@@ -107,13 +107,14 @@ record JoinCondition(
       if (!keys.left().isEmpty()) {
         return new JoinCondition(List.of(keys), false, residual);
       }
+      boolean isGuarded = conjuncts.stream().anyMatch(this::isOfOneInput);
       for (RexNode conjunct : conjuncts) {
-        List<Keys> alternatives = alternatives(conjunct);
+        List<Keys> alternatives = alternatives(conjunct, isGuarded);
         if (alternatives != null) {
           return new JoinCondition(alternatives, false, residual);
         }
       }
-      residual.removeIf(conjunct -> addKey(conjunct, true, keys));
+      residual.removeIf(conjunct -> mayBeKey(conjunct, isGuarded) && addKey(conjunct, true, keys));
       return keys.left().isEmpty()
           ? new JoinCondition(
               List.of(),
@@ -155,18 +156,33 @@ record JoinCondition(
       return isOnSide(left, 0, leftWidth) && isOnSide(right, leftWidth, Integer.MAX_VALUE);
     }
 
+    private boolean isOfOneInput(RexNode condition) {
+      return isOnSide(condition, 0, leftWidth) || isOnSide(condition, leftWidth, Integer.MAX_VALUE);
+    }
+
+    /** A key is computed for all rows, also for those that a test of one input keeps from it. */
+    private static boolean mayBeKey(RexNode condition, boolean isGuarded) {
+      return !isGuarded || !Failures.needsGuard(condition);
+    }
+
     /** Keys for each branch of an OR; null when no branch has an equality, or one says nothing. */
-    private @Nullable List<Keys> alternatives(RexNode conjunct) {
+    private @Nullable List<Keys> alternatives(RexNode conjunct, boolean isAllGuarded) {
       List<RexNode> branches = ofLeft.branches(conjunct);
       if (branches.size() < 2 || branches.size() > ALTERNATIVES_MAX) {
         return null;
       }
       var alternatives = new ArrayList<Keys>();
       boolean hasEquality = false;
+      boolean isGuarded = isAllGuarded;
       for (RexNode branch : branches) {
         var keys = new Keys();
         List<RexNode> conjuncts = RelOptUtil.conjunctions(branch);
-        conjuncts.forEach(each -> addKey(each, false, keys));
+        for (RexNode each : conjuncts) {
+          if (mayBeKey(each, isGuarded)) {
+            addKey(each, false, keys);
+          }
+          isGuarded |= isOfOneInput(each);
+        }
         hasEquality |= !keys.left().isEmpty();
         if (keys.left().isEmpty() && !addTests(conjuncts, keys)) {
           return null;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
@@ -14,12 +15,14 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.exec.plan.Expr;
 
 /**
  * Lets a condition that reads no row guard the conditions beside it, as PostgreSQL's one-time
@@ -28,7 +31,8 @@ import org.orrery.sql.algebra.PlanShuttle;
  * partition, or another side of a join.
  *
  * <p>A value is guarded if the guard tests one of its parameters, or if it divides or reads a text.
- * Other values stay as they are, because estimates cannot look into a CASE.
+ * Other values stay as they are, because estimates cannot look into a CASE. A function in FROM that
+ * is given a tested parameter gets the guard as its own filter, which runs before the call.
  */
 final class GuardedValues {
 
@@ -54,43 +58,64 @@ final class GuardedValues {
   }
 
   private static RelNode withGuards(RelNode node) {
-    RexBuilder rex = node.getCluster().getRexBuilder();
-    return switch (node) {
-      case LogicalFilter filter -> {
-        RexNode condition = condition(filter.getCondition(), rex);
-        yield condition.equals(filter.getCondition())
-            ? filter
-            : filter.copy(filter.getTraitSet(), filter.getInput(), condition);
-      }
-      case LogicalJoin join -> {
-        RexNode condition = condition(join.getCondition(), rex);
-        yield condition.equals(join.getCondition())
-            ? join
-            : join.copy(
-                join.getTraitSet(),
-                condition,
-                join.getLeft(),
-                join.getRight(),
-                join.getJoinType(),
-                join.isSemiJoinDone());
-      }
-      default -> node;
-    };
+    RexNode condition =
+        switch (node) {
+          case LogicalFilter filter -> filter.getCondition();
+          case LogicalJoin join -> join.getCondition();
+          default -> null;
+        };
+    List<RexNode> guards =
+        RelOptUtil.conjunctions(condition).stream()
+            .filter(each -> isFixed(each) && !variables(each).isEmpty())
+            .toList();
+    if (guards.isEmpty()) {
+      return node;
+    }
+    var values = new GuardedValues(node.getCluster().getRexBuilder(), guards);
+    return node instanceof LogicalJoin join
+        ? values.join(join)
+        : values.filter((LogicalFilter) node);
   }
 
-  private static RexNode condition(RexNode condition, RexBuilder rex) {
-    if (condition.getKind() != SqlKind.AND) {
-      return condition;
-    }
+  private RelNode filter(LogicalFilter filter) {
+    RelNode input = filter.getInput();
+    RelNode guarded = input instanceof FunctionScanRel ? input : functions(input);
+    RexNode condition = condition(filter.getCondition());
+    return guarded.equals(input) && condition.equals(filter.getCondition())
+        ? filter
+        : filter.copy(filter.getTraitSet(), guarded, condition);
+  }
+
+  /** The side of an outer join that keeps its rows needs them whatever the condition says. */
+  private RelNode join(LogicalJoin join) {
+    JoinRelType type = join.getJoinType();
+    boolean isInner = type == JoinRelType.INNER;
+    RelNode left = isInner ? functions(join.getLeft()) : join.getLeft();
+    RelNode right =
+        isInner || type == JoinRelType.LEFT ? functions(join.getRight()) : join.getRight();
+    RexNode condition = condition(join.getCondition());
+    return List.of(left, right).equals(join.getInputs()) && condition.equals(join.getCondition())
+        ? join
+        : join.copy(join.getTraitSet(), condition, left, right, type, join.isSemiJoinDone());
+  }
+
+  /** A plan in which the guard filters each function in FROM that is given a tested value. */
+  private RelNode functions(RelNode plan) {
+    return plan.accept(
+        new PlanShuttle() {
+          @Override
+          public RelNode visit(RelNode node) {
+            return node instanceof FunctionScanRel && readsTested(node)
+                ? LogicalFilter.create(node, guard)
+                : super.visit(node);
+          }
+        });
+  }
+
+  private RexNode condition(RexNode condition) {
     List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
-    List<RexNode> guards =
-        conjuncts.stream().filter(each -> isFixed(each) && !variables(each).isEmpty()).toList();
-    if (guards.isEmpty()) {
-      return condition;
-    }
-    var values = new GuardedValues(rex, guards);
     List<RexNode> guarded =
-        conjuncts.stream().map(each -> isFixed(each) ? each : values.within(each, false)).toList();
+        conjuncts.stream().map(each -> isFixed(each) ? each : within(each, false)).toList();
     return guarded.equals(conjuncts) ? condition : RexUtil.composeConjunction(rex, guarded);
   }
 
@@ -106,6 +131,12 @@ final class GuardedValues {
     if (!(expression instanceof RexCall call)) {
       return expression;
     }
+    if (call.getOperator() instanceof PgForm form
+        && form.form() instanceof PgForm.Subquery subquery
+        && call.getOperands().isEmpty()
+        && subquery.kind() != Expr.Subquery.Kind.EXISTS) {
+      return readsTested(subquery.plan()) ? whenTrue(call) : call;
+    }
     var operands = new ArrayList<RexNode>();
     for (RexNode operand : call.getOperands()) {
       operands.add(within(operand, Failures.isDivision(call) && !operands.isEmpty()));
@@ -117,6 +148,27 @@ final class GuardedValues {
     return Failures.needsGuard(value, part -> !variables(part).isEmpty())
         || ((isDivisor || !Failures.isTotal(value))
             && !Collections.disjoint(variables(value), tested));
+  }
+
+  private boolean readsTested(RelNode plan) {
+    var found = new HashSet<RexNode>();
+    RelNode _ =
+        plan.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                addVariables(call, found);
+                return call;
+              }
+
+              @Override
+              public RexNode visitDynamicParam(RexDynamicParam parameter) {
+                found.add(parameter);
+                return parameter;
+              }
+            });
+    return !Collections.disjoint(found, tested)
+        || plan.getInputs().stream().anyMatch(this::readsTested);
   }
 
   private RexNode whenTrue(RexNode value) {

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -104,16 +105,25 @@ final class JoinBinder {
     var lateral =
         new LateralCondition(
             analysis.rex, left.getRowType(), id, rightRel.getRowType(), correlations);
-    RelNode leftRel = left;
+    var ofLeft = new ArrayList<RexNode>();
+    var ofRight = new ArrayList<RexNode>();
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
       if (type == JoinRelType.INNER && isAbout(all, conjunct)) {
-        leftRel = Relations.filter(leftRel, conjunct, Set.of());
+        ofLeft.add(conjunct);
       } else {
-        rightRel =
-            Relations.filter(rightRel, lateral.insideRight(conjunct), Set.copyOf(correlations));
+        ofRight.add(lateral.insideRight(conjunct));
       }
     }
+    RelNode leftRel = filtered(left, ofLeft, Set.of());
+    rightRel = filtered(rightRel, ofRight, Set.copyOf(correlations));
     return LogicalCorrelate.create(leftRel, rightRel, List.of(), id, all, type);
+  }
+
+  /** One filter for all conjuncts, so that they keep their order and guard each other. */
+  private RelNode filtered(RelNode rows, List<RexNode> conjuncts, Set<CorrelationId> correlations) {
+    return conjuncts.isEmpty()
+        ? rows
+        : Relations.filter(rows, RexUtil.composeConjunction(analysis.rex, conjuncts), correlations);
   }
 
   /**

@@ -92,14 +92,12 @@ public final class ExpressionCompiler {
     return evaluators;
   }
 
-  /** An evaluator for the condition of a filter. */
-  public Evaluator compileFilter(Expr condition) {
-    if (variables == null && OneTimeCondition.is(condition)) {
-      return new OneTimeCondition(compile(condition));
-    }
-    return condition instanceof Expr.And(var operands)
-        ? new LogicEvaluator(operands.stream().map(this::compileFilter).toList(), true)
-        : compile(condition);
+  /** An evaluator for a conjunct of a scan's filter. */
+  public Evaluator compileConjunct(Expr conjunct) {
+    Evaluator evaluator = compile(conjunct);
+    return variables == null && OneTimeCondition.is(conjunct)
+        ? new OneTimeCondition(evaluator)
+        : evaluator;
   }
 
   /** An evaluator for an expression. */

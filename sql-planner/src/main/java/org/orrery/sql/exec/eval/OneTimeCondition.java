@@ -8,8 +8,8 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 
 /**
- * A conjunct of a filter that calls a user's stable function and reads no row, such as {@code
- * is_admin()}. It is computed for the first row only.
+ * A conjunct of a scan's filter that calls a user's stable function and reads no row, such as
+ * {@code is_admin()}. It is computed for the first row only.
  */
 final class OneTimeCondition implements Evaluator {
 

@@ -115,7 +115,7 @@ final class ScanFilter {
           conjunct instanceof Expr.IsNull(Expr.Input _, boolean isNegated)
               && !isNegated
               && inputs.length == 1;
-      conditions.add(new Condition(expressions.compileFilter(conjunct), inputs, wantsNull));
+      conditions.add(new Condition(expressions.compileConjunct(conjunct), inputs, wantsNull));
     }
     return new ScanFilter(ranges, keys, conditions, new LateError(rest));
   }

@@ -1,37 +1,83 @@
 package org.orrery.sql.exec.stream;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 
-/** Rows for which a condition is true. */
+/**
+ * Rows for which a condition is true. Conjuncts that read no row are tested once, before the input
+ * is read, as in PostgreSQL's one-time filter.
+ */
 public final class FilterOperator implements Operator {
 
   private static final int SMALL_ROWS = 64;
 
   private final Operator input;
-  private final Evaluator condition;
+  private final List<Evaluator> oneTime = new ArrayList<>(0);
+  private final Evaluator ofRows;
   private final LateError late;
   private int[] selection = new int[0];
+  private boolean isStarted;
+  private boolean isRefused;
+
+  /** What a one-time conjunct has raised. It counts only if the others admit a row. */
+  private @Nullable OrreryException failure;
 
   public FilterOperator(Operator input, Expr condition, ExpressionCompiler compiler) {
     this.input = input;
-    this.condition = compiler.compileFilter(condition);
-    this.late = new LateError(List.of(condition));
+    var rest = new ArrayList<Expr>();
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      if (Exprs.isSameForAllRows(conjunct) && !Exprs.hasSubquery(conjunct)) {
+        oneTime.add(compiler.compile(conjunct));
+      } else {
+        rest.add(conjunct);
+      }
+    }
+    this.ofRows = compiler.compile(oneTime.isEmpty() ? condition : allOf(rest));
+    this.late = new LateError(rest);
+  }
+
+  private static Expr allOf(List<Expr> conjuncts) {
+    return conjuncts.isEmpty() ? new Expr.Constant(1L, BuiltinTypes.BOOL) : new Expr.And(conjuncts);
+  }
+
+  private void start() {
+    isStarted = true;
+    isRefused = false;
+    failure = null;
+    for (int i = 0; i < oneTime.size() && !isRefused; i++) {
+      try {
+        isRefused = !Long.valueOf(1).equals(ExpressionCompiler.evaluateOnce(oneTime.get(i)));
+      } catch (OrreryException e) {
+        if (!LateError.isOfValue(e)) {
+          throw e;
+        }
+        failure = failure == null ? e : failure;
+      }
+    }
   }
 
   @Override
   public @Nullable Batch next() {
-    while (true) {
+    if (!isStarted) {
+      start();
+    }
+    while (!isRefused) {
       late.raise();
       Batch batch = input.next();
       if (batch == null) {
         return null;
+      }
+      if (failure != null && batch.size() > 0) {
+        throw failure;
       }
       if (selection.length < batch.size()) {
         selection = new int[batch.size() <= SMALL_ROWS ? SMALL_ROWS : Batch.ROWS_MAX];
@@ -46,10 +92,11 @@ public final class FilterOperator implements Operator {
         return batch.at(selection, kept);
       }
     }
+    return null;
   }
 
   private int filter(Batch batch) {
-    return condition.filter(batch, batch.selection(), batch.size(), selection);
+    return ofRows.filter(batch, batch.selection(), batch.size(), selection);
   }
 
   @Override
@@ -59,6 +106,7 @@ public final class FilterOperator implements Operator {
 
   @Override
   public boolean rewind() {
+    isStarted = false;
     late.forget();
     return input.rewind();
   }

@@ -23,6 +23,9 @@ public final class FunctionScanOperator implements Operator {
   /** Batches begin small and grow: {@code unnest} of a row's array gives a few rows each time. */
   private int rowsMax = FIRST_ROWS;
 
+  /** The functions are called when the first row is wanted; a filter above may never want one. */
+  private boolean isStarted;
+
   private boolean isDone;
 
   public FunctionScanOperator(PhysicalPlan.FunctionScan scan, Operators factory) {
@@ -34,24 +37,23 @@ public final class FunctionScanOperator implements Operator {
           new FunctionRows(call, factory, scan.types().subList(firstColumn, firstColumn + width)));
       firstColumn += width;
     }
-    start();
-  }
-
-  private void start() {
-    calls.forEach(call -> call.start(Batch.withoutColumns(1), 0));
   }
 
   @Override
   public boolean rewind() {
     ordinality = 0;
     rowsMax = FIRST_ROWS;
+    isStarted = false;
     isDone = false;
-    start();
     return true;
   }
 
   @Override
   public @Nullable Batch next() {
+    if (!isStarted) {
+      isStarted = true;
+      calls.forEach(call -> call.start(Batch.withoutColumns(1), 0));
+    }
     if (calls.size() == 1 && !scan.withOrdinality() && calls.getFirst().givesColumns()) {
       return calls.getFirst().nextBatch();
     }
