@@ -92,3 +92,44 @@ SELECT firsts('priority DESC, due', 'queue = ''q1''');
 --> (firsts text)
 --> {11597,2189,4601,7013,9425,11837,17,2429,4841,7253,9665,257}
 ROLLBACK;
+
+-- Pages begin at their first rows, by comparisons of rows, by ORs and by lists.
+CREATE VIEW pages AS SELECT firsts(o, c) FROM (VALUES
+  ('queue, priority, due', '(queue, priority, due) > (''q1'', 1, 99000)'),
+  ('queue DESC, priority DESC, due DESC', '(queue, priority, due) <= (''q1'', 0, 500)'),
+  ('priority DESC, due', 'queue = ''q2'' AND (priority < 1 OR priority = 1 AND due > 99500)'),
+  ('priority DESC, due', 'queue = ''q2'' AND (priority = 1 AND due < 300 OR priority = 1 AND due > 99500 OR priority = 0)'),
+  ('priority, due DESC', 'queue = ''q2'' AND priority IN (0, 2) AND due IN (7919, 15838, 47514, 63352, 10863, 42539)'),
+  ('priority DESC NULLS LAST, due', 'queue = ''q1'' AND (priority IS NULL OR priority = 2 AND due > 99500)'),
+  ('priority NULLS FIRST, due', 'queue = ''q1'' AND (priority IS NULL OR priority = 2 AND due > 99500)'),
+  ('queue, priority, due', 'queue IN (''q2'', ''q0'') AND priority = 1 AND due > 99500'),
+  ('queue, priority, due', 'queue > ''q1'' OR queue >= ''q1'' AND priority = 2 OR queue = ''q1'' AND priority > 0 AND due < 300')) v(o, c);
+SELECT * FROM pages;
+--> (firsts text)
+--> {2917,5329,7741,10153,745,3157,5569,7981,10393,985,269,2681}
+--> {11517,9105,6693,4281,1869,7996,10292,7880,5468,3056,644,10052}
+--> {202,2614,5026,7438,9850,1326,3738,6150,8562,10974,1566,3978}
+--> {442,2854,5266,7678,202,2614,5026,7438,9850,1326,3738,6150}
+--> {6,18}
+--> {9509,11921,101,2513,4925,7337,5997}
+--> {5997,9509,11921,101,2513,4925,7337}
+--> {8524,10936,1528,3940,6352,202,2614,5026,7438,9850}
+--> {3397,5809,8221,10633,269,2681,5093,7505,9917,509,2921,5333}
+BEGIN;
+SELECT add_jobs(12001, 13000);
+--> (add_jobs void)
+--> NULL
+DELETE FROM jobs WHERE due BETWEEN 99500 AND 99700;
+--> 22 rows
+SELECT * FROM pages;
+--> (firsts text)
+--> {2917,5329,7741,10153,12565,745,10393,12805,985,12161,12401,12641}
+--> {11517,9105,6693,4281,1869,7996,12704,10292,7880,5468,3056,12464}
+--> {5026,7438,9850,12262,1326,3738,6150,8562,10974,1566,3978,6390}
+--> {442,2854,5266,7678,5026,7438,9850,12262,1326,3738,6150,8562}
+--> {6,18}
+--> {101,2513,4925,7337,5997}
+--> {5997,101,2513,4925,7337}
+--> {1528,3940,6352,5026,7438,9850,12262}
+--> {3397,5809,8221,10633,12161,12401,12641,12881,12149,12389,12629,12869}
+ROLLBACK;

@@ -113,3 +113,34 @@ SELECT sum((SELECT count(*) FROM generate_series(g, g + 5) s FULL JOIN parents p
   FROM generate_series(290, 305) g;
 --> (sum numeric)
 --> 4794
+
+-- Windows and DISTINCT ON for the group of an outer row
+CREATE VIEW ranked AS SELECT *, rank() OVER (PARTITION BY parent ORDER BY id), count(*) OVER () AS every FROM children;
+CREATE VIEW numbered AS SELECT *, row_number() OVER (PARTITION BY parent ORDER BY id DESC) AS n FROM children;
+CREATE VIEW latest AS SELECT DISTINCT ON (parent) * FROM children ORDER BY parent, id DESC;
+SELECT g, (SELECT sum(every + rank) FROM ranked WHERE parent = g AND rank > g % 2) AS ranked,
+  (SELECT id FROM numbered WHERE g = parent ORDER BY n DESC LIMIT 1) AS numbered,
+  (SELECT id FROM latest WHERE parent = g AND id > g) AS latest,
+  (SELECT count(*) FROM latest WHERE divisor = g AND id > g) AS by_other,
+  EXISTS (SELECT FROM numbered WHERE parent = g AND n = 3 AND id >= g) AS has_third
+  FROM unnest('{1,2,3,4,NULL,5000000000}'::int8[]) g ORDER BY g;
+--> (g int8, ranked numeric, numbered int4, latest int4, by_other int8, has_third bool)
+--> 1 | 11999 | 1 | 4001 | 1 | t
+--> 2 | 17997 | 2 | 4002 | 1 | t
+--> 3 | NULL | NULL | NULL | 1 | f
+--> 4 | NULL | NULL | NULL | 1 | f
+--> 5000000000 | NULL | NULL | NULL | 0 | f
+--> NULL | NULL | NULL | NULL | 0 | f
+
+-- ORs of an outer row's values
+SELECT g, (SELECT count(*) FROM children WHERE id < g OR id > 5990 + g OR parent IS NULL) AS computed,
+  (SELECT count(*) FROM children WHERE id < g OR parent > g) AS plain,
+  (SELECT count(*) FROM children WHERE id > 0 OR parent > 10 / g OR id < 10 / g) AS unreached,
+  (SELECT id FROM children WHERE (parent, id) > (g, 2000) ORDER BY parent, id LIMIT 1) AS next
+  FROM unnest('{0,1,2,NULL,1998}'::int[]) g ORDER BY g;
+--> (g int4, computed int8, plain int8, unreached int8, next int4)
+--> 0 | 13 | 5991 | 5997 | 4000
+--> 1 | 12 | 5988 | 5997 | 2001
+--> 2 | 12 | 5986 | 5997 | 2002
+--> 1998 | 1998 | 1999 | 5997 | 3998
+--> NULL | 3 | 0 | 5997 | NULL

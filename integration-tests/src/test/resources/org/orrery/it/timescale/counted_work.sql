@@ -63,3 +63,32 @@ SELECT at FROM readings WHERE device = 1 ORDER BY at;
 --> 1001
 --> 2001
 ROLLBACK;
+
+-- A page begins at its first row, however many rows have its first keys.
+CREATE TABLE posts (state int, score int, id int);
+CREATE INDEX ON posts (state, score, id);
+INSERT INTO posts SELECT g % 2, g % 3, g FROM generate_series(1, 12000) g;
+--> 12000 rows
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT id FROM posts WHERE (state, score, id) > (0, 2, 11990) ORDER BY state, score, id LIMIT 3', 'posts');
+--> (answer text, few bool)
+--> {(11996),(3),(9)} | t
+
+-- A subquery over a window or DISTINCT ON reads the rows of its keys only.
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT id FROM (SELECT DISTINCT ON (parent) * FROM children ORDER BY parent, id DESC) c
+  WHERE parent = p.id) FROM parents p WHERE id = 7', 'children');
+--> (answer text, few bool)
+--> {(4007)} | t
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT id FROM (SELECT *, rank() OVER (PARTITION BY parent ORDER BY id) FROM children) c
+  WHERE parent = p.id AND rank = 2) FROM parents p WHERE id < 21 ORDER BY id', 'children');
+--> (answer text, few bool)
+--> {(2001),(2002),(2003),(2004),(2005),(2006),(2007),(2008),(2009),(2010),(2011),(2012),(2013),(2014),(2015),(2016),(2017),(2018),(2019),(2020)} | t
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT count(*) FROM (SELECT *, rank() OVER (PARTITION BY parent ORDER BY id) FROM children) c
+  WHERE parent = p.id AND rank > p.up) FROM parents p WHERE id < 7 ORDER BY id', 'children');
+--> (answer text, few bool)
+--> {(0),(2),(2),(1),(1),(0)} | t
+
+-- The row behind an outer row
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT id FROM posts WHERE (state, score, id) > (v.a, v.b, v.c) ORDER BY state, score, id LIMIT 1)
+  FROM (VALUES (0, 2, 11990), (1, 2, 11999), (1, NULL, 1), (0, 2, 11996)) v(a, b, c)', 'posts');
+--> (answer text, few bool)
+--> {(11996),(),(),(3)} | t

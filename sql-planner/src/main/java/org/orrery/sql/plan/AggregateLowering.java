@@ -178,7 +178,7 @@ final class AggregateLowering {
             each,
             all,
             compared.values(),
-            outer.rowsRead(context.estimates().rows(input.plan())),
+            outer.rowsRead(input.plan(), context.estimates()),
             context.estimates().isListable(input.plan(), compared.ofRows(), isOfEdges),
             Long.MAX_VALUE)
         : null;

@@ -15,6 +15,9 @@ import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
 
@@ -83,8 +86,17 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
    * How many rows a plan for all keys reads. A LATERAL among the rows may cost anything for the
    * keys that nobody asks for, so that only listed keys are read.
    */
-  double rowsRead(double estimate) {
-    return hasLateral ? Double.POSITIVE_INFINITY : estimate;
+  double rowsRead(PhysicalPlan all, RowEstimates estimates) {
+    return hasLateral ? Double.POSITIVE_INFINITY : rowsOfWindows(all, estimates);
+  }
+
+  /** The rows of a plan, or those of a window below its filters. */
+  private static double rowsOfWindows(PhysicalPlan plan, RowEstimates estimates) {
+    PhysicalPlan below = plan;
+    while (below instanceof PhysicalPlan.Project || below instanceof PhysicalPlan.Filter) {
+      below = Plans.inputs(below).getFirst();
+    }
+    return estimates.rows(below instanceof PhysicalPlan.Window ? below : plan);
   }
 
   /** The equalities, with the columns of {@code rows} where they were lowered to. */

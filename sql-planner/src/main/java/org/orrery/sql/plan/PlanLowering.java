@@ -155,7 +155,7 @@ final class PlanLowering {
             each,
             all,
             compared.values(),
-            outer.rowsRead(context.estimates().rows(all)),
+            outer.rowsRead(all, context.estimates()),
             isListable,
             rowsMax)
         : each;
@@ -371,7 +371,10 @@ final class PlanLowering {
     return semiJoins.filter(
         input,
         condition,
-        (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain));
+        (plan, plain) ->
+            scans.filter(
+                AskedGroups.below(plain, LimitedWindows.below(plain, plan, context), context),
+                plain));
   }
 
   /**

@@ -68,6 +68,13 @@ public record ScanIndexes(
       excluded = List.copyOf(excluded);
       oneOf = List.copyOf(oneOf);
     }
+
+    /** Whether a bound of a branch is a value of an outer row. */
+    public boolean branchesReadAround() {
+      return oneOf.stream()
+          .flatMap(branch -> branch.bounds.stream())
+          .anyMatch(bound -> Exprs.has(bound.value(), Expr.Outer.class::isInstance));
+    }
   }
 
   /**

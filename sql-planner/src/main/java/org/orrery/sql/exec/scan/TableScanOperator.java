@@ -152,6 +152,9 @@ public final class TableScanOperator implements Operator {
    * of other tables.
    */
   public static @Nullable List<Split> chunks(PhysicalPlan.TableScan scan, Operators factory) {
+    if (scan.indexes().asked().branchesReadAround()) {
+      return null;
+    }
     var known = new ArrayList<PhysicalPlan.TableScan.Bound>();
     for (PhysicalPlan.TableScan.Bound bound : scan.bounds()) {
       if (Exprs.has(bound.value(), each -> each instanceof Expr.Outer)) {

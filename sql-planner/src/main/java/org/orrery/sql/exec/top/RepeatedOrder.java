@@ -97,6 +97,8 @@ public final class RepeatedOrder {
     isHopeless =
         keyColumns.size() + edges.size() == 0
             || scan.withRowIds()
+            // Its branches find a row among many that are equal in the first key.
+            || (scan.indexes().asked().branchesReadAround() && isLookup())
             || factory.context().snapshot().watch() != null
             || !isPlain(sort.input())
             || !isFixed(limit.offset())

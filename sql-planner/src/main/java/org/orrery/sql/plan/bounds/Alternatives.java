@@ -36,9 +36,11 @@ public final class Alternatives {
     }
     for (Expr conjunct : Exprs.conjuncts(filter)) {
       if (ConditionBounds.opened(conjunct) instanceof Expr.Or or
-          && ConditionBounds.isFixed(or)
+          && !Exprs.has(or, Alternatives::waitsForOuterRow)
           && !Exprs.isVolatile(or)) {
-        List<Branch> branches = of(scan.table(), disjuncts(or), derived);
+        List<Expr> spread = spread(scan.table(), disjuncts(or), derived);
+        List<Branch> branches =
+            of(scan.table(), spread.size() > BRANCHES_MAX ? disjuncts(or) : spread, derived);
         if (!branches.isEmpty()) {
           return branches;
         }
@@ -61,6 +63,30 @@ public final class Alternatives {
     return opened instanceof Expr.Or(List<Expr> operands)
         ? operands.stream().flatMap(each -> disjuncts(each).stream()).toList()
         : List.of(opened);
+  }
+
+  /**
+   * Gives each branch of an inner OR a branch of its own, where all name indexed columns. A
+   * comparison of rows, such as {@code (a, b, c) > (1, 2, 3)}, has such an OR for each further
+   * column.
+   */
+  private static List<Expr> spread(
+      TableSchema table, List<Expr> disjuncts, ConditionBounds derived) {
+    var spread = new ArrayList<Expr>();
+    for (Expr disjunct : disjuncts) {
+      List<Expr> conjuncts = Exprs.conjuncts(disjunct);
+      List<Expr> inner = disjuncts(conjuncts.getLast());
+      if (inner.size() == 1 || of(table, inner, derived).isEmpty()) {
+        spread.add(disjunct);
+        continue;
+      }
+      for (Expr each : spread(table, inner, derived)) {
+        var all = new ArrayList<>(conjuncts.subList(0, conjuncts.size() - 1));
+        all.addAll(Exprs.conjuncts(each));
+        spread.add(new Expr.And(all));
+      }
+    }
+    return spread;
   }
 
   private static List<Branch> of(TableSchema table, List<Expr> disjuncts, ConditionBounds derived) {
@@ -92,6 +118,16 @@ public final class Alternatives {
   /** PostgreSQL computes immutable calls ahead. It makes others, which may fail, only for a row. */
   private static boolean waitsForRow(Expr node) {
     return node instanceof Expr.Call call && call.function().volatility() != Volatility.IMMUTABLE;
+  }
+
+  /**
+   * What is computed of an outer row may fail, while a row of the scan would not have reached it.
+   */
+  private static boolean waitsForOuterRow(Expr node) {
+    return node instanceof Expr.Subquery
+        || (!(node instanceof Expr.Outer || node instanceof Expr.Relabel)
+            && Exprs.isKnownAtStart(node)
+            && !ConditionBounds.isFixed(node));
   }
 
   /** Whether a column is in an index, or rows are sorted or cut into chunks by it. */

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.scan.KeySources;
 
 /**
  * Where the values of a column come from: a table scan, or else the node that makes them.
@@ -25,6 +26,10 @@ public record ColumnSource(PhysicalPlan plan, int column) {
       }
       case PhysicalPlan.HashAggregate groups when column < groups.keys().size() ->
           of(groups.input(), groups.keys().get(column));
+      case PhysicalPlan.Window window when KeySources.key(window, column) >= 0 ->
+          of(window.input(), column);
+      case PhysicalPlan.DistinctOn first when first.keys().contains(column) ->
+          of(first.input(), column);
       case PhysicalPlan.HashJoin join ->
           of(join.kind(), List.of(join.left(), join.right()), column);
       case PhysicalPlan.NestedLoop join ->

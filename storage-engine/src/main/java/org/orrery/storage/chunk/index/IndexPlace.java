@@ -1,14 +1,6 @@
 package org.orrery.storage.chunk.index;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
-import org.orrery.storage.api.IndexOrder;
-import org.orrery.storage.api.ScanRequest;
-import org.orrery.storage.api.ScanRequest.ColumnRange;
-import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.segment.SortColumn;
 import org.orrery.storage.segment.StoredOrder;
 
@@ -37,60 +29,25 @@ public record IndexPlace(Vector[] values, boolean isBehind) {
     return isBehind;
   }
 
-  /** Where a request's rows are in an index, in the order in which they are to be read. */
-  public static List<Window> windows(ScanRequest request, IndexOrder order) {
-    List<Vector> fixed = new ArrayList<>();
-    for (int i = 0; i < order.fixedCount(); i++) {
-      ColumnSchema column = column(request, order, i);
-      ColumnRange range = range(request, order, i);
-      Invariant.check(range == null || range.low() != null, "a fixed column has one value");
-      fixed.add(Vector.of(column.kind(), range == null ? null : range.low()));
+  /** Which of two places comes first. */
+  int compare(IndexPlace other) {
+    int order = compareValues(other, Math.min(values.length, other.values.length));
+    if (order != 0) {
+      return order;
+    } else if (values.length == other.values.length) {
+      return Boolean.compare(isBehind, other.isBehind);
     }
-    if (order.fixedCount() == order.columnIds().size()) {
-      return List.of(new Window(of(fixed, false), of(fixed, true)));
-    }
-    ColumnSchema first = column(request, order, order.fixedCount());
-    IndexPlace nulls = of(fixed, Vector.of(first.kind(), null), false);
-    IndexPlace end = of(fixed, true);
-    ColumnRange range = range(request, order, order.fixedCount());
-    if (range != null) {
-      Object low = range.low();
-      Object high = range.high();
-      return List.of(
-          new Window(
-              low == null ? of(fixed, false) : of(fixed, Vector.of(first.kind(), low), false),
-              high == null ? nulls : of(fixed, Vector.of(first.kind(), high), true)));
-    }
-    if (!order.areNullsMoved()) {
-      return List.of(new Window(of(fixed, false), end));
-    }
-    var values = new Window(of(fixed, false), nulls);
-    var missing = new Window(nulls, end);
-    return order.isDescending() ? List.of(values, missing) : List.of(missing, values);
+    // The place with fewer values is at an end of the entries around the other.
+    boolean isLater = values.length < other.values.length ? isBehind : !other.isBehind;
+    return isLater ? 1 : -1;
   }
 
-  private static IndexPlace of(List<Vector> values, boolean isBehind) {
-    return new IndexPlace(values.toArray(Vector[]::new), isBehind);
-  }
-
-  private static IndexPlace of(List<Vector> values, Vector last, boolean isBehind) {
-    List<Vector> all = new ArrayList<>(values);
-    all.add(last);
-    return of(all, isBehind);
-  }
-
-  private static ColumnSchema column(ScanRequest request, IndexOrder order, int index) {
-    int position = request.schema().indexOf(order.columnIds().get(index));
-    return request.schema().columns().get(position);
-  }
-
-  private static @Nullable ColumnRange range(ScanRequest request, IndexOrder order, int index) {
-    int position = request.schema().indexOf(order.columnIds().get(index));
-    for (ColumnRange range : request.ranges()) {
-      if (range.column() == position) {
-        return range;
-      }
+  /** Compares the first values of two places. */
+  int compareValues(IndexPlace other, int count) {
+    int order = 0;
+    for (int i = 0; i < count && order == 0; i++) {
+      order = StoredOrder.compare(ASCENDING, values[i], 0, other.values[i], 0);
     }
-    return null;
+    return order;
   }
 }

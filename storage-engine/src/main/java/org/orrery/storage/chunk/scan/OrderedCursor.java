@@ -18,6 +18,7 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.index.IndexPlace;
+import org.orrery.storage.chunk.index.IndexWindows;
 import org.orrery.storage.chunk.index.WantedRows;
 
 /**
@@ -63,7 +64,7 @@ public final class OrderedCursor implements OrderedScan {
     this.order = order;
     this.rowsWanted = Math.clamp(order.rowsExpected(), 1, WantedRows.FEW);
     this.whole = new @Nullable Vector[request.columns().length];
-    this.windows = IndexPlace.windows(request, order).iterator();
+    this.windows = IndexWindows.of(request, order).iterator();
     this.descending = new boolean[order.columnIds().size()];
     for (int i = 0; i < descending.length; i++) {
       descending[i] = i == 0 ? order.isDescending() : descending[i - 1] ^ order.turns().contains(i);
