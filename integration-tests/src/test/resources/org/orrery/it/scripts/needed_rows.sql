@@ -198,3 +198,12 @@ SELECT count(id) FROM divisors LEFT JOIN guarded ON n <> 0 AND id IS NOT DISTINC
 SELECT count(g) FROM divisors LEFT JOIN generate_series(n, 3) g ON n <> 0 AND 4 / n > 1;
 --> (count int8)
 --> 2
+
+-- A guard reaches into the subqueries of FROM.
+SELECT n, (SELECT count(*) FROM (SELECT * FROM guarded WHERE id = 10 / n) q WHERE n <> 0),
+  (SELECT count(*) FROM guarded JOIN (SELECT max(id / n) AS top FROM guarded) m ON id < top WHERE n <> 0)
+FROM divisors ORDER BY 1;
+--> (n int4, count int8, count int8)
+--> 0 | 0 | 0
+--> 2 | 1 | 9
+--> NULL | 0 | 0

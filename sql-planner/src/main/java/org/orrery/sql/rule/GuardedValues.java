@@ -10,6 +10,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -25,7 +26,7 @@ import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.exec.plan.Expr;
 
 /**
- * Lets a condition that reads no row guard the conditions beside it, as PostgreSQL's one-time
+ * Lets a condition that reads no row guard the values beside and below it, as PostgreSQL's one-time
  * filter does. In {@code $1 <> 0 AND id = 10 / $1} the quotient becomes {@code CASE WHEN $1 <> 0
  * THEN 10 / $1 END}. It is then safe wherever it goes: to the bounds of a scan, the choice of a
  * partition, or another side of a join.
@@ -79,37 +80,52 @@ final class GuardedValues {
 
   private RelNode filter(LogicalFilter filter) {
     RelNode input = filter.getInput();
-    RelNode guarded = input instanceof FunctionScanRel ? input : functions(input);
+    return with(filter, input instanceof FunctionScanRel ? input : below(input));
+  }
+
+  private RelNode with(LogicalFilter filter, RelNode input) {
     RexNode condition = condition(filter.getCondition());
-    return guarded.equals(input) && condition.equals(filter.getCondition())
+    return input.equals(filter.getInput()) && condition.equals(filter.getCondition())
         ? filter
-        : filter.copy(filter.getTraitSet(), guarded, condition);
+        : filter.copy(filter.getTraitSet(), input, condition);
   }
 
   /** The side of an outer join that keeps its rows needs them whatever the condition says. */
   private RelNode join(LogicalJoin join) {
     JoinRelType type = join.getJoinType();
     boolean isInner = type == JoinRelType.INNER;
-    RelNode left = isInner ? functions(join.getLeft()) : join.getLeft();
-    RelNode right =
-        isInner || type == JoinRelType.LEFT ? functions(join.getRight()) : join.getRight();
+    RelNode left = isInner ? below(join.getLeft()) : join.getLeft();
+    RelNode right = isInner || type == JoinRelType.LEFT ? below(join.getRight()) : join.getRight();
     RexNode condition = condition(join.getCondition());
     return List.of(left, right).equals(join.getInputs()) && condition.equals(join.getCondition())
         ? join
         : join.copy(join.getTraitSet(), condition, left, right, type, join.isSemiJoinDone());
   }
 
-  /** A plan in which the guard filters each function in FROM that is given a tested value. */
-  private RelNode functions(RelNode plan) {
+  /**
+   * A plan whose rows count only if the guard holds, with the guard at its values and functions.
+   */
+  private RelNode below(RelNode plan) {
     return plan.accept(
         new PlanShuttle() {
           @Override
           public RelNode visit(RelNode node) {
-            return node instanceof FunctionScanRel && readsTested(node)
-                ? LogicalFilter.create(node, guard)
-                : super.visit(node);
+            return switch (super.visit(node)) {
+              case FunctionScanRel scan when readsTested(scan) -> LogicalFilter.create(scan, guard);
+              case LogicalProject project -> values(project);
+              case LogicalFilter filter -> with(filter, filter.getInput());
+              case RelNode other -> other;
+            };
           }
         });
+  }
+
+  private RelNode values(LogicalProject project) {
+    List<RexNode> guarded =
+        project.getProjects().stream().map(each -> within(each, false)).toList();
+    return guarded.equals(project.getProjects())
+        ? project
+        : project.copy(project.getTraitSet(), project.getInput(), guarded, project.getRowType());
   }
 
   private RexNode condition(RexNode condition) {
@@ -128,7 +144,8 @@ final class GuardedValues {
     if (isFixed(expression)) {
       return needsGuard(expression, isDivisor) ? whenTrue(expression) : expression;
     }
-    if (!(expression instanceof RexCall call)) {
+    // A volatile call that is made must get its true arguments.
+    if (!(expression instanceof RexCall call) || !call.getOperator().isDeterministic()) {
       return expression;
     }
     if (call.getOperator() instanceof PgForm form
@@ -145,9 +162,17 @@ final class GuardedValues {
   }
 
   private boolean needsGuard(RexNode value, boolean isDivisor) {
+    Set<RexNode> read = variables(value);
+    if (hasOuter(tested) && !hasOuter(read)) {
+      // It would be computed anew for each outer row.
+      return false;
+    }
     return Failures.needsGuard(value, part -> !variables(part).isEmpty())
-        || ((isDivisor || !Failures.isTotal(value))
-            && !Collections.disjoint(variables(value), tested));
+        || ((isDivisor || !Failures.isTotal(value)) && !Collections.disjoint(read, tested));
+  }
+
+  private static boolean hasOuter(Set<RexNode> variables) {
+    return variables.stream().anyMatch(RexCall.class::isInstance);
   }
 
   private boolean readsTested(RelNode plan) {
