@@ -160,3 +160,71 @@ ALTER TABLE fresh ADD day date DEFAULT '2026-01-01', ADD UNIQUE (day);
 INSERT INTO fresh VALUES (2, 'y');
 --> ERROR | 25P02 | current transaction is aborted, commands ignored until end of transaction block
 ROLLBACK;
+
+-- A foreign key looks into a table whose changed columns are rolled back.
+create table maker (id int primary key, name text);
+create table made (maker int references maker on delete cascade, note text);
+create table held (maker int references maker, note text);
+insert into maker values (1, 'a'), (2, 'b');
+--> 2 rows
+begin;
+alter table maker drop name;
+insert into made values (1);
+--> 1 row
+rollback;
+begin;
+alter table maker add size int default 3;
+insert into made values (1);
+--> 1 row
+insert into made values (3);
+--> ERROR | 23503 | insert or update on table "made" violates foreign key constraint "made_maker_fkey"
+--> detail: Key (maker)=(3) is not present in table "maker".
+--> schema: altered_and_written
+--> table: made
+--> constraint: made_maker_fkey
+rollback;
+insert into maker values (3, 'c');
+--> 1 row
+alter table maker add size text default 'x';
+select * from maker order by id;
+--> (id int4, name text, size text)
+--> 1 | a | x
+--> 2 | b | x
+--> 3 | c | x
+begin;
+create table new_maker (id int primary key, name text);
+create table new_made (maker int references new_maker);
+insert into new_maker values (1, 'a');
+--> 1 row
+savepoint s;
+alter table new_maker drop name;
+insert into new_made values (1);
+--> 1 row
+rollback to s;
+commit;
+select * from new_maker;
+--> (id int4, name text)
+--> 1 | a
+
+-- Its actions find the rows of a table that the transaction has altered.
+insert into made values (1, 'goes'), (2, 'stays');
+--> 2 rows
+insert into held values (2, 'holds');
+--> 1 row
+begin;
+alter table made add more int;
+delete from maker where id = 1;
+--> 1 row
+commit;
+select * from made;
+--> (maker int4, note text, more int4)
+--> 2 | stays | NULL
+begin;
+alter table held drop note;
+delete from maker where id = 2;
+--> ERROR | 23503 | update or delete on table "maker" violates foreign key constraint "held_maker_fkey" on table "held"
+--> detail: Key (id)=(2) is still referenced from table "held".
+--> schema: altered_and_written
+--> table: held
+--> constraint: held_maker_fkey
+rollback;

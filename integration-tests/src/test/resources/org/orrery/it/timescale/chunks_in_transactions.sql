@@ -111,3 +111,19 @@ SELECT range_start_integer, is_compressed FROM timescaledb_information.chunks WH
 --> (range_start_integer int8, is_compressed bool)
 --> 0 | t
 --> 10 | t
+
+-- A rollback brings back a dropped column, also when chunks were merged without it.
+CREATE TABLE narrowed (t int NOT NULL, c text) WITH (tsdb.hypertable, tsdb.partition_column = 't', tsdb.chunk_interval = 10, tsdb.columnstore = false);
+INSERT INTO narrowed VALUES (1, 'a'), (11, 'b');
+--> 2 rows
+BEGIN;
+ALTER TABLE narrowed DROP c;
+DO $$ DECLARE chunks regclass[] := ARRAY(SELECT show_chunks('narrowed')); BEGIN CALL merge_chunks(chunks); END $$;
+SELECT count(*), count(DISTINCT tableoid) FROM narrowed;
+--> (count int8, count int8)
+--> 2 | 1
+ROLLBACK;
+SELECT * FROM narrowed ORDER BY t;
+--> (t int4, c text)
+--> 1 | a
+--> 11 | b

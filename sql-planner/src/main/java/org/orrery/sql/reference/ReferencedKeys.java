@@ -1,5 +1,6 @@
 package org.orrery.sql.reference;
 
+import org.orrery.sql.table.AlteredTables;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +41,11 @@ final class ReferencedKeys {
       List.of(BuiltinTypes.DATE, BuiltinTypes.TIMESTAMP, BuiltinTypes.TIMESTAMPTZ);
 
   private final SessionAccess session;
+  private final ReferencingRows referencing;
 
-  ReferencedKeys(SessionAccess session) {
+  ReferencedKeys(SessionAccess session, ReferencingRows referencing) {
     this.session = session;
+    this.referencing = referencing;
   }
 
   /**
@@ -66,6 +69,12 @@ final class ReferencedKeys {
     boolean[] present = new boolean[keys.size()];
     session.lock(key.referenced(), LockMode.ROW_SHARE);
     ForeignKey locked = ForeignKey.of(key.entry(), session.catalog());
+    if (!AlteredTables.isAsCommitted(session, locked.referenced())) {
+      // To lock keys, chunks would adopt columns or keys that a rollback may take back. The table's
+      // lock does as well, and who has made or altered the table has it already.
+      session.lock(key.referenced(), LockMode.SHARE);
+      return referencing.areThere(locked, keys, session.transaction().newest());
+    }
     int[] order = locked.keyOrder();
     var conversions = conversions(keys.types(), locked.referencedColumns());
     List<Evaluator> dimensions = computedDimensions(locked.referenced());

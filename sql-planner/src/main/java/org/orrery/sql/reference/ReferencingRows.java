@@ -1,5 +1,6 @@
 package org.orrery.sql.reference;
 
+import org.orrery.sql.inheritance.TableTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -100,6 +101,7 @@ final class ReferencingRows {
   /** Locks a row that references one of the keys, if there is one when those are waited for. */
   boolean lockOne(ForeignKey key, KeySet keys) {
     boolean[] isLocked = {false};
+    settle(key);
     Snapshot newest = session.transaction().newest();
     run(
         size -> new ReferenceSql(key, size).lockRow(),
@@ -155,6 +157,7 @@ final class ReferencingRows {
       KeySet keys,
       @Nullable RowStore after,
       Supplier<String> context) {
+    settle(key);
     try {
       session.actingAs(
           key.table().ownerOid(),
@@ -165,6 +168,14 @@ final class ReferencingRows {
       throw e.at(OrreryException.NO_POSITION)
           .withContext(inner == null ? context.get() : inner + "\n" + context.get());
     }
+  }
+
+  /**
+   * Makes the referencing table ready to be written to. If the transaction has altered it, its rows
+   * move, and only a snapshot from afterwards sees them.
+   */
+  private void settle(ForeignKey key) {
+    TableTree.withRows(session.catalog(), key.table()).forEach(session::settle);
   }
 
   /** Runs a statement over keys; its text depends on their number. */

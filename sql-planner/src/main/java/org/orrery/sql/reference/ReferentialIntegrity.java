@@ -52,8 +52,8 @@ public final class ReferentialIntegrity implements KeyListener {
   public ReferentialIntegrity(SessionAccess session, DeferredChecks deferred) {
     this.session = session;
     this.deferred = deferred;
-    this.referenced = new ReferencedKeys(session);
     this.referencing = new ReferencingRows(session);
+    this.referenced = new ReferencedKeys(session, referencing);
     this.excluding = new ExcludingRows(session, referencing);
   }
 

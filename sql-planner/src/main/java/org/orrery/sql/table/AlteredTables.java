@@ -61,9 +61,13 @@ public final class AlteredTables {
   }
 
   /** Whether a table's chunks may take over its schema: no rollback would have to take it back. */
+  @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
   public static boolean isAsCommitted(SessionAccess session, TableEntry table) {
-    TableSchema committed =
-        committedSchema(session.catalogOf(session.catalog().database()), table.oid());
+    CatalogValue newest = session.catalogOf(session.catalog().database());
+    if (newest == session.catalog() && newest.relation(table.oid()) == table) {
+      return true;
+    }
+    TableSchema committed = committedSchema(newest, table.oid());
     return committed != null
         && committed.storageId() == table.storageId()
         && isSame(committed, session.catalog().storageSchema(table));

@@ -7,6 +7,7 @@ import static org.orrery.data.type.BuiltinTypes.REGCLASS_ARRAY;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
+import org.orrery.sql.table.AlteredTables;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,7 +140,12 @@ public final class ChunkMerging {
     chunks.sort(
         Comparator.comparingLong((ChunkRelation each) -> each.info().rangeStart())
             .thenComparingLong(each -> each.info().number()));
-    merge(table, chunks);
+    if (session.settle(table)) {
+      // The transaction has altered the table, so its rows have moved to chunks of new OIDs.
+      chunks.replaceAll(
+          each -> Objects.requireNonNull(session.catalog().chunkNumbered(each.info().number())));
+    }
+    merge(chunks.getFirst().table(), chunks);
     return null;
   }
 
@@ -261,8 +267,8 @@ public final class ChunkMerging {
 
   /**
    * Puts a converted chunk together with the converted one before it, unless that one is frozen,
-   * both would hold more time than the columnstore's chunks may, or a statement is writing the
-   * table.
+   * both would hold more time than the columnstore's chunks may, a statement is writing the
+   * table, or the transaction has altered it.
    *
    * @return the chunk that has its rows now
    */
@@ -274,7 +280,8 @@ public final class ChunkMerging {
     if (widest == 0
         || !chunk.hypertable().further().isEmpty()
         || previous(chunk, widest) == null
-        || PendingWork.isWritten(session, chunk.table())) {
+        || PendingWork.isWritten(session, chunk.table())
+        || !AlteredTables.isAsCommitted(session, chunk.table())) {
       return chunk;
     }
     TableEntry table = locked(chunk, MERGE);
