@@ -168,6 +168,11 @@ public final class CatalogChange {
                     && read.getValue() != own.versionOf(read.getKey()));
   }
 
+  /** The keys of the entries that it creates or replaces. */
+  public Set<CatalogObject.Key> writtenKeys() {
+    return Set.copyOf(upserts.keySet());
+  }
+
   /** The names that objects get by this change. */
   public List<UniqueName> newNames() {
     var names = new ArrayList<UniqueName>();

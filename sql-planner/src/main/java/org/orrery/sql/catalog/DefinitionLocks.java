@@ -2,7 +2,10 @@ package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.lock.HeldLock;
 import org.orrery.storage.api.lock.LockMode;
@@ -10,9 +13,10 @@ import org.orrery.storage.api.lock.LockTag;
 
 /**
  * The locks of one change of the catalog. They make a transaction wait where its commit, or another
- * one's, would otherwise fail or leave an object without its schema.
+ * one's, would otherwise fail or leave an object without what it needs.
  *
  * <pre>
+ * an object that a written entry needs     ACCESS SHARE
  * an entry that the change depends on      ROW SHARE
  * an entry that it writes, a new name      EXCLUSIVE
  * an entry that it removes                 ACCESS EXCLUSIVE
@@ -23,6 +27,14 @@ public final class DefinitionLocks {
   /** The 64-bit prime of the hash FNV. */
   private static final long PRIME = 0x100000001b3L;
 
+  /** The kinds of entries that {@link #neededBy} gives, by their system catalogs. */
+  private static final Map<Integer, Integer> KINDS =
+      Map.of(
+          SystemClasses.PG_CLASS, CatalogKeys.RELATION,
+          SystemClasses.PG_PROC, CatalogKeys.ROUTINE,
+          SystemClasses.PG_TYPE, CatalogKeys.TYPE,
+          SystemClasses.PG_AUTHID, CatalogKeys.ROLE);
+
   private final Catalog catalog;
   private final List<HeldLock> locks = new ArrayList<>();
 
@@ -31,7 +43,7 @@ public final class DefinitionLocks {
   }
 
   void add(CatalogObject.Key key, LockMode mode) {
-    locks.add(new HeldLock(tag(catalog, key.kind(), key.oid(), "\0"), mode));
+    locks.add(new HeldLock(tag(catalog, key), mode));
   }
 
   void add(UniqueName name) {
@@ -42,6 +54,28 @@ public final class DefinitionLocks {
   List<HeldLock> inOrder() {
     locks.sort(Comparator.comparingLong(lock -> ((LockTag.Definition) lock.tag()).hash()));
     return locks;
+  }
+
+  /**
+   * The relations, routines, types and roles that an entry needs.
+   *
+   * @param catalog has the entry, and no statement is halfway through changing it
+   */
+  public static Set<CatalogObject.Key> neededBy(CatalogValue catalog, CatalogEntry entry) {
+    Set<CatalogObject.Key> needed = new LinkedHashSet<>();
+    for (Dependency edge : EntryEdges.of(catalog, entry).edges()) {
+      Integer kind = KINDS.get(edge.referenced().classOid());
+      if (kind != null) {
+        needed.add(new CatalogObject.Key(kind, edge.referenced().oid()));
+      }
+    }
+    needed.removeIf(key -> catalog.entry(key) == null);
+    return needed;
+  }
+
+  /** The lock of an entry in a catalog's database. */
+  public static LockTag tag(Catalog catalog, CatalogObject.Key key) {
+    return tag(catalog, key.kind(), key.oid(), "\0");
   }
 
   /** The lock of a name in a catalog's database. */

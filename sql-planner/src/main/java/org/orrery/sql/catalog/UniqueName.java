@@ -14,11 +14,12 @@ import org.orrery.data.type.SqlType;
 public record UniqueName(int kind, int namespace, String name) {
 
   static UniqueName of(CatalogEntry entry) {
-    return new UniqueName(
-        CatalogKeys.of(entry).kind(), CatalogKeys.namespace(entry), CatalogKeys.name(entry));
+    // Each table has a type of its name.
+    int kind = entry instanceof TypeEntry ? CatalogKeys.RELATION : CatalogKeys.of(entry).kind();
+    return new UniqueName(kind, CatalogKeys.namespace(entry), CatalogKeys.name(entry));
   }
 
-  /** The name of a table, view, index or sequence. */
+  /** The name of a table, view, index, sequence or type. */
   public static UniqueName ofRelation(int schemaOid, String name) {
     return new UniqueName(CatalogKeys.RELATION, schemaOid, name);
   }

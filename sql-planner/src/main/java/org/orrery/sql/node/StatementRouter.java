@@ -262,7 +262,7 @@ final class StatementRouter {
         statement instanceof Definition
             && !(statement instanceof DdlStatement.Truncate)
             && transaction.catalog().all(EventTriggerEntry.class).isEmpty();
-    return isRepeatable ? transaction.races().repeatIfOvertaken(command) : command.get();
+    return transaction.races().run(command, isRepeatable);
   }
 
   /** Starts a planned statement. */
