@@ -226,3 +226,8 @@ alter index sorted_down attach partition sorted_rest_up;
 create type grade as enum ('low', 'high');
 create function graded(out n int, g grade default 'high') language sql as 'select 1';
 select pg_get_function_arg_default('graded'::regproc, place) from generate_series(0, 3) place;
+--> (pg_get_function_arg_default text)
+--> NULL
+--> NULL
+--> 'high'::grade
+--> NULL

@@ -202,3 +202,6 @@ create table stock (n int check (n > 0));
 alter table stock rename to former_stock;
 create table stock (n int check (n > 0), m int, unique (m, n) include (n));
 select conname from pg_constraint where conrelid = 'stock'::regclass order by 1;
+--> (conname name)
+--> stock_m_n_n1_key
+--> stock_n_check1

@@ -294,6 +294,12 @@ update chain set id = id - 100, former = 77 where id = 103;
 --> schema: partitions_referenced
 --> table: chain_low
 --> constraint: chain_former_fkey
+alter table chain detach partition chain_high;
+--> ERROR | 23503 | removing partition "chain_high" violates foreign key constraint "chain_former_fkey2"
+--> detail: Key (former)=(101) is still referenced from table "chain".
+--> schema: partitions_referenced
+--> table: chain
+--> constraint: chain_former_fkey2
 
 -- A row follows its key once, although another key has had the new value.
 create table step (id int primary key) partition by range (id);

@@ -103,6 +103,8 @@ create table ex(a text, b int, exclude (a collate "C" desc with =) include (b) w
 select pg_get_constraintdef(oid) from pg_constraint where conrelid='ex'::regclass;
 --> (pg_get_constraintdef text)
 --> EXCLUDE USING btree (a COLLATE "C" DESC WITH =) INCLUDE (b) WITH (fillfactor='50') DEFERRABLE
+create table small(a int) with (toast.fillfactor=30);
+--> ERROR | 22023 | unrecognized parameter "fillfactor"
 create table big(a text) with (toast.fillfactor=30);
 --> ERROR | 22023 | unrecognized parameter "fillfactor"
 create table big(a text) with (toast.autovacuum_enabled=x);

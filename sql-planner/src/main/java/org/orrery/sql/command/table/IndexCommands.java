@@ -65,8 +65,8 @@ public final class IndexCommands {
    * Writers may go on under an index that is built concurrently and only finds rows: storage reads
    * the rows that lack it, and indexes them later.
    */
-  private static LockMode lockFor(CreateIndex create, boolean mayRewrite) {
-    if (mayRewrite) {
+  private LockMode lockFor(CreateIndex create, Relation indexed) {
+    if (new StoredKeyChoice(session).mayRewrite(create, indexed)) {
       return LockMode.ACCESS_EXCLUSIVE;
     }
     return create.concurrently() && !create.unique()
@@ -131,8 +131,7 @@ public final class IndexCommands {
     Relation indexed = Names.relation(session, create.table());
     session.permissions().requireOwner(indexed);
     requireRows(indexed);
-    boolean mayRewrite = new StoredKeyChoice(session).mayRewrite(create, indexed);
-    LockMode mode = lockFor(create, mayRewrite);
+    LockMode mode = lockFor(create, indexed);
     if (create.concurrently()) {
       session.awaitHolders(indexed, mode);
     }
@@ -182,7 +181,7 @@ public final class IndexCommands {
     if (create.concurrently() && chunk == null) {
       buildOrLeaveInvalid(table, index, mode);
     } else {
-      build(table, index, mayRewrite);
+      build(table, index, mode == LockMode.ACCESS_EXCLUSIVE);
     }
     placement.move(oid, tablespace);
     if (create.only()) {

@@ -436,6 +436,7 @@ final class InheritanceCommands {
           .withDetail("There's no pending concurrent detach.");
     }
     TableEntry table = table(relation.oid());
+    new InheritedKeys(session).requireUnreferenced(table);
     put(entry.withoutParent(parent.oid()), List.of(parent, table));
     new InheritedKeys(session).free(table);
     new TriggerCommands(session).disinherit(table(table.oid()));

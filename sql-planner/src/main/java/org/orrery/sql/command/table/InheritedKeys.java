@@ -388,12 +388,23 @@ final class InheritedKeys {
         : wanted;
   }
 
+  /**
+   * Throws {@code 23503} if a row of a partition is referenced through its partitioned table. To be
+   * called while it is a partition, so that its own rows count if that table references itself.
+   */
+  void requireUnreferenced(TableEntry partition) {
+    for (ForeignKeyEntry key : session.catalog().referencing(partition.oid())) {
+      if (ReferencedParts.isPart(session.catalog(), key)) {
+        ReferentialIntegrity.of(session).requireUnreferenced(key);
+      }
+    }
+  }
+
   /** What a table got from its partitioned table becomes its own. */
   void free(TableEntry table) {
     var change = new CatalogChange(session.catalog());
     for (ForeignKeyEntry key : session.catalog().referencing(table.oid())) {
       if (ReferencedParts.isPart(session.catalog(), key)) {
-        ReferentialIntegrity.of(session).requireUnreferenced(key);
         new ForeignKeyCommands(session).remove(change, key);
       }
     }

@@ -163,6 +163,7 @@ public final class StorageCommands {
   /** Keeps the storage parameters of a new table or materialized view. */
   void setParameters(int tableOid, List<Option> options) {
     if (!options.isEmpty() && session.catalog().relation(tableOid) instanceof TableEntry table) {
+      StorageParameters.checkToast(options);
       setParameters(table, StorageParameters.withoutOids(options));
     }
   }

@@ -156,14 +156,15 @@ final class SessionFunctions {
     to.text(
         "current_setting(text)",
         (context, a, row) -> HiddenSettings.show(SessionInfo.of(context), textAt(a, 0, row)));
-    to.scalar(
-        "pg_settings_get_flags(text)",
-        Kernels.rows(
-            (context, a, row, result) ->
-                RowWriter.put(
-                    BuiltinTypes.TEXT_ARRAY, flags(context, textAt(a, 0, row)), result, row)));
+    to.scalar("pg_settings_get_flags(text)", flags());
     to.text("current_setting(text,bool)", SessionFunctions::settingIfKnown);
     to.text("set_config(text,text,bool)", SessionFunctions::setConfig);
+  }
+
+  private static ScalarKernel flags() {
+    return Kernels.rows(
+        (context, a, row, result) ->
+            RowWriter.put(BuiltinTypes.TEXT_ARRAY, flags(context, textAt(a, 0, row)), result, row));
   }
 
   /** PostgreSQL's flags of a setting; null when there is no such setting. */

@@ -55,13 +55,14 @@ final class ConstraintRows {
       if (index.constraintOid() != 0 && isWanted(rows, index.tableOid(), 0) && table != null) {
         RowExclusion exclusion = index.exclusion();
         char kind = index.isPrimary() ? 'p' : index.isUnique() ? 'u' : 'x';
+        int parent = Inherited.parentConstraint(catalog, index.oid());
         constraint(rows, index.constraintOid(), index.name(), kind, table)
             .set("conindid", index.oid())
             .set("condeferrable", exclusion != null && exclusion.isDeferrable())
             .set("condeferred", exclusion != null && exclusion.isDeferred())
-            .set("conparentid", Inherited.parentConstraint(catalog, index.oid()))
-            .set("coninhcount", catalog.inheritance(index.oid()) == null ? 0 : 1)
-            .set("conislocal", catalog.inheritance(index.oid()) == null)
+            .set("conparentid", parent)
+            .set("coninhcount", parent == 0 ? 0 : 1)
+            .set("conislocal", parent == 0)
             .set("connoinherit", catalog.inheritance(index.oid()) == null)
             .set("conkey", index.columns());
       }
