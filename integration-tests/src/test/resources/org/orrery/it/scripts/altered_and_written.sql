@@ -228,3 +228,44 @@ delete from maker where id = 2;
 --> table: held
 --> constraint: held_maker_fkey
 rollback;
+
+-- A cursor and a ctid find their rows in a table that the transaction has altered.
+create table walked (id int, note text);
+insert into walked values (1, 'a'), (2, 'b');
+--> 2 rows
+begin;
+alter table walked drop note;
+declare walk cursor for select * from walked where id = 2;
+fetch walk;
+--> (id int4)
+--> 2
+update walked set id = 3 where current of walk;
+--> 1 row
+select * from walked order by id;
+--> (id int4)
+--> 1
+--> 3
+rollback;
+do $$ declare r record; begin alter table walked add twice int; for r in select ctid, id from walked loop update walked set twice = 2 * r.id where ctid = r.ctid; end loop; end $$;
+select * from walked order by id;
+--> (id int4, note text, twice int4)
+--> 1 | a | 2
+--> 2 | b | 4
+create table crowded (r int4range);
+insert into crowded values ('[1,5)'), ('[2,3)');
+--> 2 rows
+begin;
+alter table crowded add n int;
+alter table crowded add exclude using gist (r with &&);
+--> ERROR | 23P01 | could not create exclusion constraint "crowded_r_excl"
+--> detail: Key (r)=([1,5)) conflicts with key (r)=([2,3)).
+--> schema: altered_and_written
+--> table: crowded
+--> constraint: crowded_r_excl
+rollback;
+alter table crowded add n int default 1, add exclude using gist (r with &&);
+--> ERROR | 23P01 | could not create exclusion constraint "crowded_r_excl"
+--> detail: Key (r)=([1,5)) conflicts with key (r)=([2,3)).
+--> schema: altered_and_written
+--> table: crowded
+--> constraint: crowded_r_excl

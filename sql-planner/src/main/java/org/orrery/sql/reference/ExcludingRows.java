@@ -187,6 +187,8 @@ final class ExcludingRows {
 
   /** Refuses a new constraint that rows break. */
   void validate(IndexEntry index) {
+    // The search reads ids of rows, so an altered table's rows move; its snapshot must follow that.
+    session.settle(Objects.requireNonNull(session.catalog().relation(index.tableOid())));
     Constraint constraint = constraint(index);
     Pair pair;
     try {

@@ -1,6 +1,5 @@
 package org.orrery.sql.reference;
 
-import org.orrery.sql.table.AlteredTables;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +27,7 @@ import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.ReferencedParts;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Looks keys up in referenced tables, many together, and locks what is found. */

@@ -1,6 +1,5 @@
 package org.orrery.sql.reference;
 
-import org.orrery.sql.inheritance.TableTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,6 +17,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.operator.Executor;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;

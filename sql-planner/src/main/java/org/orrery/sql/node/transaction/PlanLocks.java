@@ -12,6 +12,9 @@ import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.MaterializedViewEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SystemRelation;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.TransactionAccess;
@@ -60,14 +63,23 @@ public final class PlanLocks {
       }
     }
     if (transaction.hasCatalogChanges()) {
+      boolean namesRows = namesRows(plan);
       for (Dependency each : plan.dependencies()) {
-        if (each.mode() != LockMode.ACCESS_SHARE) {
+        if (namesRows || each.mode() != LockMode.ACCESS_SHARE) {
           session.settle(each.relation());
         }
       }
     }
     CatalogValue now = session.catalog();
     return (group != null && now == known) || plan.isValidIn(now, known);
+  }
+
+  /** Whether a plan gives ids of rows for a later write, before which the rows must not move. */
+  private static boolean namesRows(PlannedStatement plan) {
+    return !plan.rowIds().isEmpty()
+        || Plans.hasExpression(
+            plan.plan(),
+            node -> node instanceof Expr.Call call && call.function() == TupleId.FUNCTION);
   }
 
   private @Nullable LockGroup group(PlannedStatement plan, CatalogValue in) {

@@ -7,7 +7,6 @@ import static org.orrery.data.type.BuiltinTypes.REGCLASS_ARRAY;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
-import org.orrery.sql.table.AlteredTables;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +39,7 @@ import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.pgcatalog.LateRows;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
@@ -267,8 +267,8 @@ public final class ChunkMerging {
 
   /**
    * Puts a converted chunk together with the converted one before it, unless that one is frozen,
-   * both would hold more time than the columnstore's chunks may, a statement is writing the
-   * table, or the transaction has altered it.
+   * both would hold more time than the columnstore's chunks may, a statement is writing the table,
+   * or the transaction has altered it.
    *
    * @return the chunk that has its rows now
    */
