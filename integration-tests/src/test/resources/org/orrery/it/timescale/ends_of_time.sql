@@ -80,3 +80,22 @@ CALL refresh_continuous_aggregate('earliest_months', '4714-11-24 00:00Z BC', NUL
 SELECT * FROM earliest_months;
 --> (month timestamptz, count int8)
 --> 2024-01-01 00:00:00+00 | 2
+
+-- A refresh leaves out a bucket that would begin below the least value of the type.
+CREATE TABLE lowest (n smallint NOT NULL);
+SELECT created FROM create_hypertable('lowest', 'n', chunk_time_interval => 1000);
+--> (created bool)
+--> t
+CREATE FUNCTION lowest_now() RETURNS smallint STABLE LANGUAGE sql AS 'SELECT 0::smallint';
+DO $$ BEGIN PERFORM set_integer_now_func('lowest', 'lowest_now'); END $$;
+INSERT INTO lowest VALUES (-32768), (-32700);
+--> 2 rows
+CREATE MATERIALIZED VIEW by_hundred WITH (timescaledb.continuous) AS SELECT time_bucket(100::smallint, n) AS b, count(*) FROM lowest GROUP BY 1 WITH NO DATA;
+CREATE MATERIALIZED VIEW by_sixty_four WITH (timescaledb.continuous) AS SELECT time_bucket(64::smallint, n) AS b, count(*) FROM lowest GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('by_hundred', -32768, 0);
+CALL refresh_continuous_aggregate('by_sixty_four', NULL, NULL);
+SELECT * FROM by_hundred UNION ALL SELECT * FROM by_sixty_four ORDER BY b;
+--> (b int2, count int8)
+--> -32768 | 1
+--> -32704 | 1
+--> -32700 | 1

@@ -92,7 +92,7 @@ public final class AggregateRefresh {
         tellFirst(aggregate, isFirst);
       }
       for (Window range : ranges) {
-        compute(aggregate, range);
+        compute(aggregate, aggregate.query().buckets().computable(range));
       }
       if (!ranges.isEmpty()) {
         DirectConversion.afterRefresh(session, aggregate.table());

@@ -238,6 +238,16 @@ final class Buckets {
     return InternalTime.physical(time, Timestamps.MIN + (long) Math.max(0, reach));
   }
 
+  /** A range without the integers at the low end of their type whose bucket begins below it. */
+  Window computable(Window range) {
+    if (range.hasStart() || !time.isInteger()) {
+      return range;
+    }
+    long second = evaluated(earlyTime());
+    boolean isFirstWhole = second - AggregateSql.least(time) >= widthNumber;
+    return isFirstWhole ? range : new Window(second, range.end());
+  }
+
   private long evaluated(long value) {
     ExecutionContext context = session.execution(List.of(value), session.snapshot());
     Object start =
