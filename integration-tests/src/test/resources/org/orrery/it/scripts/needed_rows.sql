@@ -207,3 +207,10 @@ FROM divisors ORDER BY 1;
 --> 0 | 0 | 0
 --> 2 | 1 | 9
 --> NULL | 0 | 0
+CREATE FUNCTION guarded_keys(word text) RETURNS bigint LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN (SELECT count(o) FROM guarded, (SELECT jsonb_object_agg(left(word, 1), id) AS o FROM guarded) q WHERE word <> 'none');
+END $$;
+SELECT guarded_keys('none'), guarded_keys('some');
+--> (guarded_keys int8, guarded_keys int8)
+--> 0 | 20

@@ -120,12 +120,12 @@ final class GuardedValues {
         });
   }
 
+  /** A projection gets no rows rather than NULLs, which an aggregate above it might refuse. */
   private RelNode values(LogicalProject project) {
-    List<RexNode> guarded =
-        project.getProjects().stream().map(each -> within(each, false)).toList();
-    return guarded.equals(project.getProjects())
+    return project.getProjects().stream().allMatch(each -> within(each, false).equals(each))
         ? project
-        : project.copy(project.getTraitSet(), project.getInput(), guarded, project.getRowType());
+        : project.copy(
+            project.getTraitSet(), List.of(LogicalFilter.create(project.getInput(), guard)));
   }
 
   private RexNode condition(RexNode condition) {
