@@ -144,3 +144,29 @@ SELECT g, (SELECT count(*) FROM children WHERE id < g OR id > 5990 + g OR parent
 --> 2 | 12 | 5986 | 5997 | 2002
 --> 1998 | 1998 | 1999 | 5997 | 3998
 --> NULL | 3 | 0 | 5997 | NULL
+
+-- A subquery that reads only the row around its own subquery is looked up like a constant.
+SELECT g, (SELECT sum(amount) FROM leaves WHERE id = (SELECT max(id) FROM children WHERE parent = g) AND amount > g) AS one,
+  (SELECT sum(amount) FROM leaves WHERE child = ANY (ARRAY(SELECT id FROM children WHERE parent = g)) AND amount > g) AS listed,
+  (SELECT sum(amount) FROM leaves l WHERE id < 9 AND id = (SELECT min(id) FROM children WHERE parent = g AND id >= l.id)) AS of_both,
+  (SELECT sum(amount) FROM leaves WHERE g <> 0 AND id = (SELECT max(id) / g FROM children WHERE parent = g)) AS guarded,
+  (SELECT sum(n) FROM numbered WHERE parent = g + 1 AND n > g % 2) AS computed,
+  (SELECT sum(n) FROM numbered WHERE g <> 0 AND parent = 10 / g AND n > g % 2) AS divided,
+  (SELECT sum(x) FROM (SELECT id, generate_series(1, id % 5) AS x FROM children) c WHERE id = g AND x >= g % 2) AS expanded
+  FROM unnest('{0,1,2,3,NULL}'::int[]) g ORDER BY g;
+--> (g int4, one int8, listed int8, of_both int8, guarded int8, computed numeric, divided numeric, expanded int8)
+--> 0 | 6000 | 34000 | NULL | NULL | 6 | NULL | NULL
+--> 1 | 4001 | 37006 | 1 | 4001 | 5 | 5 | 1
+--> 2 | 4002 | 37012 | 2 | 2001 | NULL | 6 | 3
+--> 3 | NULL | NULL | NULL | NULL | NULL | NULL | 6
+--> NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
+SELECT (SELECT count(*) FROM leaves WHERE id = (SELECT id FROM children WHERE parent = g)) FROM generate_series(1, 2) g;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT (SELECT count(*) FROM leaves WHERE amount < 0 AND amount + 0 = (SELECT id FROM children WHERE parent = g)) FROM generate_series(1, 2) g;
+--> (count int8)
+--> 0
+--> 0
+SELECT (SELECT count(*) FROM leaves WHERE id < 0 AND amount = (SELECT id FROM children WHERE parent = g)) FROM generate_series(1, 2) g;
+--> (count int8)
+--> 0
+--> 0

@@ -92,3 +92,9 @@ SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT id FROM posts
   FROM (VALUES (0, 2, 11990), (1, 2, 11999), (1, NULL, 1), (0, 2, 11996)) v(a, b, c)', 'posts');
 --> (answer text, few bool)
 --> {(11996),(),(),(3)} | t
+
+-- A subquery in a subquery gives the key of a look-up.
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT parent FROM children WHERE id = (SELECT max(id) FROM children WHERE parent = p.id))
+  FROM parents p WHERE id < 3 ORDER BY id', 'children');
+--> (answer text, few bool)
+--> {(1),(2)} | t

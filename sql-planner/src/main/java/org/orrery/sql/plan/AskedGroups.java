@@ -15,10 +15,10 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.rule.PlanContext;
 
 /**
- * Narrows a window or DISTINCT ON to the group that an outer row asks for. An equality with an
- * outer value stays above these nodes, where it can become the key of a join. If it does not, each
- * run would compute all groups. A join with the one row of outer values hands them down to the
- * scans.
+ * Narrows a window, DISTINCT ON or set-returning calls to the group that an outer row asks for. An
+ * equality with an outer value stays above these nodes, where it can become the key of a join. If
+ * it does not, each run would compute all groups. A join with the one row of outer values hands
+ * them down to the scans.
  */
 final class AskedGroups {
 
@@ -26,9 +26,13 @@ final class AskedGroups {
 
   /** The input of a filter, perhaps without rows that fail the filter. */
   static PhysicalPlan below(Expr condition, PhysicalPlan input, PlanContext context) {
-    if (!(input instanceof PhysicalPlan.Window || input instanceof PhysicalPlan.DistinctOn)) {
+    if (!(input instanceof PhysicalPlan.Window
+        || input instanceof PhysicalPlan.DistinctOn
+        || input instanceof PhysicalPlan.ProjectSet)) {
       return input;
     }
+    // A condition on the outer row alone may keep a computed value from failing.
+    boolean isGuarded = Exprs.conjuncts(condition).stream().anyMatch(Exprs::isKnownAtStart);
     var columns = new ArrayList<Integer>();
     var places = new ArrayList<Integer>();
     var values = new ArrayList<Expr>();
@@ -36,9 +40,10 @@ final class AskedGroups {
       if (conjunct instanceof Expr.Call(FunctionDef function, List<Expr> operands, var _)
           && context.ordering(function) == Comparison.EQUAL) {
         List<Expr> sides =
-            operands.getFirst() instanceof Expr.Outer ? operands.reversed() : operands;
+            operands.getLast() instanceof Expr.Input ? operands.reversed() : operands;
+        Expr value = sides.getLast();
         if (sides.getFirst() instanceof Expr.Input(int column, SqlType type)
-            && sides.getLast() instanceof Expr.Outer value
+            && (value instanceof Expr.Outer || (!isGuarded && isOfOuterRow(value)))
             && ScanOrder.isKept(type)
             && (type == value.type() || (type.isInteger() && value.type().isInteger()))
             && !KeySources.of(input, column).isEmpty()) {
@@ -54,5 +59,9 @@ final class AskedGroups {
     var asked = new PhysicalPlan.Values(List.of(values), Exprs.types(values));
     var keys = List.of(new HashJoin.Keys(columns, places));
     return new HashJoin(PhysicalPlan.JoinKind.SEMI, input, asked, keys, false, null);
+  }
+
+  private static boolean isOfOuterRow(Expr value) {
+    return Exprs.isKnownAtStart(value) && Exprs.has(value, Expr.Outer.class::isInstance);
   }
 }

@@ -57,14 +57,15 @@ public final class Exprs {
     return !has(expression, node -> node instanceof Expr.Input || isVolatileCall(node));
   }
 
-  /** Whether an expression has one value for a whole execution. */
+  /** Whether an expression has one value for a whole run of its plan. */
   public static boolean isKnownAtStart(Expr expression) {
     return all(
         expression,
         node ->
             switch (node) {
               case Expr.Input _ -> false;
-              case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
+              case Expr.Subquery subquery ->
+                  subquery.plan() instanceof PhysicalPlan.Spool || SafeSubqueries.isValue(subquery);
               case Expr.Call call -> !call.function().isVolatile();
               default -> true;
             });
