@@ -99,3 +99,19 @@ CALL refresh_continuous_aggregate('visit_month', NULL, NULL);
 SELECT * FROM visit_month ORDER BY 1;
 --> (t timestamptz, n numeric)
 --> 2026-01-01 00:00:00+00 | 3
+
+-- An upper aggregate loses a row that it took from live rows which the lower watermark has passed since.
+CREATE TABLE passed (at timestamptz NOT NULL) WITH (tsdb.hypertable, tsdb.partition_column = 'at', tsdb.columnstore = false);
+INSERT INTO passed VALUES ('2026-01-01'), ('2026-03-01');
+--> 2 rows
+CREATE MATERIALIZED VIEW passed_hours WITH (timescaledb.continuous, timescaledb.materialized_only = false) AS SELECT time_bucket('1 hour', at) AS b, count(*) AS n FROM passed GROUP BY 1 WITH NO DATA;
+CREATE MATERIALIZED VIEW passed_days WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', b) AS b, sum(n) AS n FROM passed_hours GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('passed_days', '2026-01-01', '2026-02-01');
+CALL refresh_continuous_aggregate('passed_hours', '2026-02-01', NULL);
+DELETE FROM passed WHERE at = '2026-01-01';
+--> 1 rows
+CALL refresh_continuous_aggregate('passed_hours', NULL, NULL);
+CALL refresh_continuous_aggregate('passed_days', NULL, NULL);
+SELECT * FROM passed_days ORDER BY b;
+--> (b timestamptz, n numeric)
+--> 2026-03-01 00:00:00+00 | 1

@@ -341,16 +341,10 @@ public final class AggregateRefresh {
     Snapshot snapshot = session.snapshot();
     statements.run(plans.delete(), new ArrayList<>(limits), snapshot);
     statements.run(plans.insert(), new ArrayList<>(limits), snapshot);
-    if (!aggregate.entry().isMaterializedOnly()) {
-      // Aggregates above may have stored what the view showed live, also where no row is now.
-      long mark = StateTable.watermarks(session).value(aggregate.id(), snapshot);
-      long low =
-          mark == AggregateSql.first(aggregate.time())
-              ? range.start()
-              : Math.max(range.start(), InternalTime.physical(aggregate.time(), mark));
-      if (low < range.end()) {
-        ChunkRemoval.lost(session, aggregate.table(), low, range.end() - 1);
-      }
+    if (!aggregate.entry().isMaterializedOnly() && !range.isEmpty()) {
+      // Aggregates above may have stored what the view showed live, also where no row is now. That
+      // holds below the watermark too, which may have passed the range before it was computed.
+      ChunkRemoval.lost(session, aggregate.table(), range.start(), range.end() - 1);
     }
   }
 }
