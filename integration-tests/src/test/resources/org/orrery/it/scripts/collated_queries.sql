@@ -291,3 +291,23 @@ DROP COLLATION IF EXISTS nope;
 --> NOTICE | 00000 | collation "nope" does not exist, skipping
 DROP COLLATION "C";
 --> ERROR | 2BP01 | cannot drop collation "C" because it is required by the database system
+
+-- Orders between texts agree with the order of a sort.
+CREATE COLLATION ordered_blind (provider = icu, locale = 'und-u-ks-level1', deterministic = false);
+WITH w(t) AS (VALUES ('a'), ('A'), ('ä'), (U&'a\0308'), ('b'), (''), ('a b'), ('ß'), ('ss'), ('😀'), (NULL))
+SELECT a.t, count(*) FILTER (WHERE a.t COLLATE "de-x-icu" < b.t) AS less, count(*) FILTER (WHERE a.t::varchar >= b.t COLLATE "de-x-icu") AS not_less,
+  count(*) FILTER (WHERE a.t COLLATE ordered_blind <= b.t) AS blind, a.t COLLATE "de-x-icu" > 'ä' AS behind, '' < a.t COLLATE "de-x-icu" AS filled,
+  a.t COLLATE ordered_blind > 'A' AS blind_behind, min(b.t COLLATE "de-x-icu") FILTER (WHERE b.t COLLATE "de-x-icu" > a.t) AS next
+  FROM w a, w b GROUP BY a.t ORDER BY a.t COLLATE "C";
+--> (t text, less int8, not_less int8, blind int8, behind bool, filled bool, blind_behind bool, next text)
+--> «» | 9 | 1 | 10 | f | f | f | 😀
+--> A | 6 | 4 | 8 | f | t | f | ä
+--> a | 7 | 3 | 8 | f | t | f | A
+--> a b | 3 | 7 | 4 | t | t | t | b
+--> ä | 5 | 5 | 8 | f | t | f | ä
+--> b | 2 | 8 | 3 | t | t | t | ss
+--> ss | 1 | 9 | 2 | t | t | t | ß
+--> ß | 0 | 10 | 2 | t | t | t | NULL
+--> ä | 4 | 6 | 8 | f | t | f | a b
+--> 😀 | 8 | 2 | 9 | f | t | f | a
+--> NULL | 0 | 0 | 0 | NULL | NULL | NULL | NULL

@@ -171,6 +171,11 @@ public final class ExpressionCompiler {
   }
 
   private Evaluator call(Expr.Call call) {
+    CollatedComparison direct = CollatedComparison.of(call);
+    if (direct != null) {
+      return new CallEvaluator(
+          context, direct.kernel(), call.function(), compileAll(direct.texts()), call.type());
+    }
     var evaluator =
         new CallEvaluator(
             context,

@@ -5,6 +5,7 @@ import com.ibm.icu.text.RawCollationKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
@@ -63,6 +64,37 @@ public final class SortKeys {
   /** The key of one text, which is ordered by its bytes as the text is by a collation. */
   public static byte[] of(Collation collation, SqlType type, byte[] text) {
     return new SortKeys(collation, type).of((BytesVector) Vector.of(type.kind(), text), 0);
+  }
+
+  /** The collation under which a function makes keys; null for other functions. */
+  public static @Nullable Collation collationOf(FunctionDef function) {
+    return function.implementation() instanceof FunctionDef.Implementation.Scalar(Kernel keys)
+        ? keys.collation()
+        : null;
+  }
+
+  /** The text that has a key; null when the key does not tell. */
+  public static byte @Nullable [] textOf(Collation collation, byte[] key) {
+    int start = key.length - 1;
+    while (start > 0 && key[start - 1] != 0) {
+      start--;
+    }
+    if (start <= 0) {
+      return null;
+    }
+    byte[] text = Arrays.copyOfRange(key, start, key.length - 1);
+    return Arrays.equals(of(collation, BuiltinTypes.TEXT, text), key) ? text : null;
+  }
+
+  /**
+   * Tests the order of two texts, which is negative, zero or positive. The kernel serves one
+   * thread.
+   */
+  public static ScalarKernel comparison(Collation collation, IntPredicate holds) {
+    var keys = new SortKeys(collation, BuiltinTypes.TEXT);
+    return Kernels.toLong(
+        (_, a, row) ->
+            holds.test(keys.compare((BytesVector) a[0], row, (BytesVector) a[1], row)) ? 1 : 0);
   }
 
   /** Whether values of a type are texts with a collation, or arrays of them. */
