@@ -170,3 +170,11 @@ SELECT (SELECT count(*) FROM leaves WHERE id < 0 AND amount = (SELECT id FROM ch
 --> (count int8)
 --> 0
 --> 0
+
+-- A condition on the outer row alone is tested for each outer row, also once the table is kept sorted.
+CREATE TABLE unindexed AS SELECT g AS id FROM generate_series(1, 500) g;
+--> 500 rows
+SELECT count(following.id), sum(following.id) FROM generate_series(1, 200) g
+  LEFT JOIN LATERAL (SELECT id FROM unindexed WHERE id > g AND g % 2 = 0 ORDER BY id LIMIT 1) following ON true;
+--> (count int8, sum int8)
+--> 100 | 10200

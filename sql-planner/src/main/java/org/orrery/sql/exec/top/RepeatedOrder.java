@@ -3,6 +3,7 @@ package org.orrery.sql.exec.top;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -405,6 +406,8 @@ public final class RepeatedOrder {
         }
       }
       source.begin(from, to, Math.min(fetch, Batch.ROWS_MAX));
+      // A filter tests its conditions on the row around only when it starts.
+      Invariant.check(chain.rewind(), "filters and projections can start over");
     }
 
     /** The group of the keys' present values; -1 when there is none. */
@@ -469,6 +472,12 @@ public final class RepeatedOrder {
         next += count;
         size = Math.min(Batch.ROWS_MAX, 4 * size);
         return new Batch(columns, count);
+      }
+
+      /** {@link #begin} has said which rows come next. */
+      @Override
+      public boolean rewind() {
+        return true;
       }
 
       @Override
