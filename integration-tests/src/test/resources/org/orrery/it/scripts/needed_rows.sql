@@ -214,3 +214,24 @@ END $$;
 SELECT guarded_keys('none'), guarded_keys('some');
 --> (guarded_keys int8, guarded_keys int8)
 --> 0 | 20
+
+-- A false guard hands no NULL to a function, a domain or a recursion on another side of a join.
+CREATE DOMAIN present AS int NOT NULL;
+SET plan_cache_mode = force_generic_plan;
+PREPARE refusing(int) AS SELECT count(*) FROM guarded a JOIN guarded b USING (id)
+  WHERE jsonb_build_object(($1 * 2)::text, b.id) <> b.doc AND (b.id + $1 * 2)::present > 0 AND $1 > 100;
+EXECUTE refusing(5);
+--> (count int8)
+--> 0
+EXECUTE refusing(101);
+--> (count int8)
+--> 20
+PREPARE ending(int) AS WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n * 2 FROM r WHERE n IS DISTINCT FROM $1 * 2)
+  SELECT count(*) FROM guarded JOIN (SELECT max(n) AS top FROM r) m ON id = top WHERE $1 > 4;
+EXECUTE ending(4);
+--> (count int8)
+--> 0
+EXECUTE ending(8);
+--> (count int8)
+--> 1
+RESET plan_cache_mode;

@@ -22,6 +22,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.exec.plan.Expr;
 
@@ -113,7 +114,7 @@ final class GuardedValues {
             return switch (super.visit(node)) {
               case FunctionScanRel scan when readsTested(scan) -> LogicalFilter.create(scan, guard);
               case LogicalProject project -> values(project);
-              case LogicalFilter filter -> with(filter, filter.getInput());
+              case LogicalFilter filter -> values(filter);
               case RelNode other -> other;
             };
           }
@@ -126,6 +127,13 @@ final class GuardedValues {
         ? project
         : project.copy(
             project.getTraitSet(), List.of(LogicalFilter.create(project.getInput(), guard)));
+  }
+
+  /** A filter gets no rows either: a NULL might let it pass those that end a recursion. */
+  private RelNode values(LogicalFilter filter) {
+    return condition(filter.getCondition()).equals(filter.getCondition())
+        ? filter
+        : with(filter, LogicalFilter.create(filter.getInput(), guard));
   }
 
   private RexNode condition(RexNode condition) {
@@ -158,7 +166,20 @@ final class GuardedValues {
     for (RexNode operand : call.getOperands()) {
       operands.add(within(operand, Failures.isDivision(call) && !operands.isEmpty()));
     }
-    return operands.equals(call.getOperands()) ? call : call.clone(call.getType(), operands);
+    if (operands.equals(call.getOperands())) {
+      return call;
+    }
+    RexCall guarded = call.clone(call.getType(), operands);
+    return mayRefuseNull(call) ? whenTrue(guarded) : guarded;
+  }
+
+  /** The guard itself may be tested later, or on another side of a join. */
+  private static boolean mayRefuseNull(RexCall call) {
+    return switch (call.getOperator()) {
+      case PgOperator operator -> !operator.function().isStrict();
+      case PgForm form -> form.form() instanceof PgForm.Constrained;
+      default -> false;
+    };
   }
 
   private boolean needsGuard(RexNode value, boolean isDivisor) {
