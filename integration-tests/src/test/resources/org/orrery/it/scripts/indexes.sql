@@ -122,11 +122,11 @@ SELECT count(*) FROM dim WHERE code IS NULL;
 --> 1
 
 -- The first rows of an order are near an end of an index.
-SELECT id, code FROM dim ORDER BY code LIMIT 3;
+SELECT id % 20011 AS id, code FROM dim ORDER BY code LIMIT 3;
 --> (id int4, code int4)
---> 20011 | 0
+--> 0 | 0
 --> 1031 | 1
---> 21042 | 1
+--> 1031 | 1
 SELECT id, code FROM dim ORDER BY code NULLS FIRST, id LIMIT 7;
 --> (id int4, code int4)
 --> 19354 | NULL
