@@ -209,6 +209,20 @@ public final class ForeignKeyCommands {
     session.apply(change);
   }
 
+  /**
+   * Makes a partition's part of a foreign key a key of its own. Writers of the referenced table act
+   * on the partition only through its parent, so they must end first, or be planned anew.
+   */
+  void free(ForeignKeyEntry entry) {
+    TableEntry referenced = TableTree.table(session.catalog(), entry.referencedOid());
+    session.lock(referenced, LockMode.SHARE_ROW_EXCLUSIVE);
+    lockPartitions(referenced);
+    var change = new CatalogChange(session.catalog());
+    change.remove(Objects.requireNonNull(session.catalog().inheritance(entry.oid())));
+    touch(change, entry);
+    session.apply(change);
+  }
+
   /** Statements over the tables of a foreign key have to be planned anew. */
   private void touch(CatalogChange change, ForeignKeyEntry entry) {
     for (int oid : new TreeSet<>(List.of(entry.tableOid(), entry.referencedOid()))) {

@@ -409,26 +409,22 @@ final class InheritedKeys {
       }
     }
     for (IndexEntry index : session.catalog().indexes(table.oid())) {
-      free(change, index.oid());
-    }
-    for (ForeignKeyEntry key : session.catalog().foreignKeys(table.oid())) {
-      if (!ReferencedParts.isPart(session.catalog(), key)) {
-        free(change, key.oid());
+      InheritanceEntry entry = session.catalog().inheritance(index.oid());
+      if (entry != null) {
+        change.remove(entry);
       }
     }
     session.apply(change);
+    for (ForeignKeyEntry key : session.catalog().foreignKeys(table.oid())) {
+      if (ReferencedParts.isInherited(session.catalog(), key)) {
+        new ForeignKeyCommands(session).free(key);
+      }
+    }
     // Until now its partitioned table's foreign key had the parts for the referenced partitions.
     for (ForeignKeyEntry key : session.catalog().foreignKeys(table.oid())) {
       if (session.catalog().relation(key.referencedOid()) instanceof TableEntry referenced) {
         passOnReferenced(referenced);
       }
-    }
-  }
-
-  private void free(CatalogChange change, int oid) {
-    InheritanceEntry entry = session.catalog().inheritance(oid);
-    if (entry != null) {
-      change.remove(entry);
     }
   }
 
