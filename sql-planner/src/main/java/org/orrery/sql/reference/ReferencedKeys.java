@@ -26,8 +26,8 @@ import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Looks keys up in referenced tables, many together, and locks what is found. */
@@ -69,7 +69,7 @@ final class ReferencedKeys {
     boolean[] present = new boolean[keys.size()];
     session.lock(key.referenced(), LockMode.ROW_SHARE);
     ForeignKey locked = ForeignKey.of(key.entry(), session.catalog());
-    if (!AlteredTables.isAsCommitted(session, locked.referenced())) {
+    if (!CommittedSchemas.isAsCommitted(session, locked.referenced())) {
       // To lock keys, chunks would adopt columns or keys that a rollback may take back. The table's
       // lock does as well, and who has made or altered the table has it already.
       session.lock(key.referenced(), LockMode.SHARE);

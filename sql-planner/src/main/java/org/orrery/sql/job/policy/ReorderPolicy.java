@@ -18,8 +18,8 @@ import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.kernel.Timestamps;
 import org.orrery.sql.job.Job;
 import org.orrery.sql.job.JobConfig;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.sql.timeseries.hypertable.HypertableFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
@@ -127,7 +127,7 @@ final class ReorderPolicy {
   @CanIgnoreReturnValue
   private static boolean sort(EvaluationContext context, ChunkRelation chunk) {
     SessionAccess session = SessionAccess.of(context);
-    return AlteredTables.isAsCommitted(session, chunk.table())
+    return CommittedSchemas.isAsCommitted(session, chunk.table())
         && session
             .tables()
             .compact(

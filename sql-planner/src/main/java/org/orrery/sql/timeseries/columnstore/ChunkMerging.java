@@ -38,8 +38,8 @@ import org.orrery.sql.function.FunctionList;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.pgcatalog.LateRows;
 import org.orrery.sql.reference.PendingWork;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkCreation;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
@@ -281,7 +281,7 @@ public final class ChunkMerging {
         || !chunk.hypertable().further().isEmpty()
         || previous(chunk, widest) == null
         || PendingWork.isWritten(session, chunk.table())
-        || !AlteredTables.isAsCommitted(session, chunk.table())) {
+        || !CommittedSchemas.isAsCommitted(session, chunk.table())) {
       return chunk;
     }
     TableEntry table = locked(chunk, MERGE);

@@ -21,8 +21,8 @@ import org.orrery.sql.catalog.CompressedChunkEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.hypertable.DimensionFunctions;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
@@ -157,7 +157,7 @@ public final class ColumnstoreFunctions {
             : new ChunkOrder(before.settings(), session.catalog().storageSchema(chunk.table()));
     boolean isPartial = Hypertables.lateRows(session).needConversion(chunk);
     // In a table that the transaction has altered, the background seals and sorts the rows later.
-    boolean sealsNow = AlteredTables.isAsCommitted(session, chunk.table());
+    boolean sealsNow = CommittedSchemas.isAsCommitted(session, chunk.table());
     boolean isAny =
         sealsNow
             && session

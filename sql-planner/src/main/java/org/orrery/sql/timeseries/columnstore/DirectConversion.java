@@ -9,8 +9,8 @@ import org.orrery.sql.catalog.Columnstore;
 import org.orrery.sql.catalog.CompressedChunkEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -38,7 +38,7 @@ public final class DirectConversion {
         || !(session.catalog().relation(tableOid) instanceof TableEntry table)
         || !Hypertables.of(table).columnstore().isEnabled()
         || session.catalog().aggregateKeptIn(tableOid) != null
-        || !AlteredTables.isAsCommitted(session, table)) {
+        || !CommittedSchemas.isAsCommitted(session, table)) {
       return;
     }
     String obstacle = obstacle(session.catalog(), table, isCopy || rowCount >= INSERTED_ROWS_MIN);
@@ -64,7 +64,7 @@ public final class DirectConversion {
   public static void afterRefresh(SessionAccess session, TableEntry table) {
     if (session.settings().isOn("timescaledb.enable_direct_compress_on_cagg_refresh")
         && Hypertables.of(table).columnstore().isEnabled()
-        && AlteredTables.isAsCommitted(session, table)) {
+        && CommittedSchemas.isAsCommitted(session, table)) {
       convertWritten(session, table, CompressedChunkEntry.Load.SORTED);
     }
   }
