@@ -99,3 +99,13 @@ SELECT * FROM by_hundred UNION ALL SELECT * FROM by_sixty_four ORDER BY b;
 --> -32768 | 1
 --> -32704 | 1
 --> -32700 | 1
+DELETE FROM lowest WHERE n = -32768;
+--> 1 rows
+CREATE MATERIALIZED VIEW shifted_down WITH (timescaledb.continuous) AS SELECT time_bucket(20::smallint, n, (-19)::smallint) AS b, count(*) FROM lowest GROUP BY 1 WITH NO DATA;
+CREATE MATERIALIZED VIEW shifted_up WITH (timescaledb.continuous) AS SELECT time_bucket(20::smallint, n, 59::smallint) AS b, count(*) FROM lowest GROUP BY 1 WITH NO DATA;
+CALL refresh_continuous_aggregate('shifted_down', NULL, NULL);
+CALL refresh_continuous_aggregate('shifted_up', NULL, NULL);
+SELECT * FROM shifted_down UNION ALL SELECT * FROM shifted_up ORDER BY b;
+--> (b int2, count int8)
+--> -32719 | 1
+--> -32701 | 1

@@ -92,7 +92,7 @@ public final class AggregateRefresh {
         tellFirst(aggregate, isFirst);
       }
       for (Window range : ranges) {
-        compute(aggregate, aggregate.query().buckets().computable(range));
+        compute(aggregate, range);
       }
       if (!ranges.isEmpty()) {
         DirectConversion.afterRefresh(session, aggregate.table());
@@ -336,12 +336,13 @@ public final class AggregateRefresh {
   }
 
   private void computeAsOwner(ContinuousAggregate aggregate, Window range) {
-    Plans plans = plans(aggregate, range);
-    List<Object> limits = List.of(range.start(), range.end());
+    Window computed = aggregate.query().buckets().computable(range);
+    Plans plans = plans(aggregate, computed);
+    List<Object> limits = List.of(computed.start(), computed.end());
     Snapshot snapshot = session.snapshot();
     statements.run(plans.delete(), new ArrayList<>(limits), snapshot);
     statements.run(plans.insert(), new ArrayList<>(limits), snapshot);
-    if (!aggregate.entry().isMaterializedOnly() && !range.isEmpty()) {
+    if (!aggregate.entry().isMaterializedOnly()) {
       // Aggregates above may have stored what the view showed live, also where no row is now. That
       // holds below the watermark too, which may have passed the range before it was computed.
       ChunkRemoval.lost(session, aggregate.table(), range.start(), range.end() - 1);

@@ -228,7 +228,13 @@ final class Buckets {
   /** A time near its type's least, but late enough that its bucket's start can be computed. */
   private long earlyTime() {
     if (time.isInteger()) {
-      return AggregateSql.least(time) + Math.max(0, widthNumber);
+      long width = Math.max(1, widthNumber);
+      // The time is moved by the offset before it is rounded down.
+      long shift =
+          constant("offset") instanceof Expr.Constant(Long offset, var _)
+              ? Math.floorMod(offset, width)
+              : 0;
+      return AggregateSql.least(time) + width + shift;
     }
     // Months may be longer than they count, and a time zone shifts by less than two days.
     double reach = width.clampedMicros() + (width.months() + 2.0) * Timestamps.DAY;
@@ -244,7 +250,8 @@ final class Buckets {
       return range;
     }
     long second = evaluated(earlyTime());
-    boolean isFirstWhole = second - AggregateSql.least(time) >= widthNumber;
+    boolean isFirstWhole =
+        Long.compareUnsigned(second - AggregateSql.least(time), widthNumber) >= 0;
     return isFirstWhole ? range : new Window(second, range.end());
   }
 
