@@ -115,3 +115,16 @@ CALL refresh_continuous_aggregate('passed_days', NULL, NULL);
 SELECT * FROM passed_days ORDER BY b;
 --> (b timestamptz, n numeric)
 --> 2026-03-01 00:00:00+00 | 1
+
+-- It also loses such a row when the lower aggregate has stopped showing live rows.
+INSERT INTO passed VALUES ('2026-04-01');
+--> 1 rows
+CALL refresh_continuous_aggregate('passed_days', NULL, '2026-05-01');
+ALTER MATERIALIZED VIEW passed_hours SET (timescaledb.materialized_only);
+DELETE FROM passed WHERE at = '2026-04-01';
+--> 1 rows
+CALL refresh_continuous_aggregate('passed_hours', NULL, '2026-05-01');
+CALL refresh_continuous_aggregate('passed_days', NULL, NULL);
+SELECT * FROM passed_days ORDER BY b;
+--> (b timestamptz, n numeric)
+--> 2026-03-01 00:00:00+00 | 1

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
@@ -24,6 +25,7 @@ import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.session.SystemTable;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.timeseries.chunk.ChunkRemoval;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
@@ -202,6 +204,18 @@ public final class AggregateChanges {
         new CatalogChange(session.catalog())
             .put(entry)
             .put(aggregate.view().with(view.columns(), stored)));
+    if (only && !aggregate.entry().isMaterializedOnly()) {
+      // Aggregates above may have stored what the view showed live of the ranges yet to compute.
+      SqlType time = aggregate.time();
+      for (SystemTable.Row row :
+          StateTable.invalidations(session).about(aggregate.id(), session.transaction().newest())) {
+        Range range = StateTable.range(row);
+        lost(
+            aggregate.table(),
+            InternalTime.physical(time, range.low()),
+            InternalTime.physical(time, range.high()));
+      }
+    }
   }
 
   private void setChunkInterval(ViewEntry view, String text) {
