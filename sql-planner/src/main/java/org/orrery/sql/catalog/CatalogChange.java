@@ -217,7 +217,7 @@ public final class CatalogChange {
   /** A chunk that goes away on commit. */
   public CatalogChange dropChunk(long chunkId) {
     droppedChunks.add(chunkId);
-    ChunkObjects.of(base, ChunkNames.oid(chunkId)).forEach(this::remove);
+    ChunkObjects.of(base, base.chunkOid(chunkId)).forEach(this::remove);
     return this;
   }
 

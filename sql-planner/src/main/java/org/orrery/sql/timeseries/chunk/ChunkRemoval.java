@@ -11,7 +11,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.Cascade;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
-import org.orrery.sql.catalog.ChunkObjects;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ObjectAddress;
 import org.orrery.sql.catalog.TableEntry;
@@ -87,7 +86,7 @@ public final class ChunkRemoval {
   /** Adds to a change the end of a chunk and its entries, whatever becomes of its rows. */
   public static void remove(SessionAccess session, ChunkRelation chunk, CatalogChange change) {
     session.lockChunk(chunk.info().chunkId());
-    ChunkObjects.of(session.catalog(), chunk.oid()).forEach(change::remove);
+
     change.dropChunk(chunk.info().chunkId());
   }
 
