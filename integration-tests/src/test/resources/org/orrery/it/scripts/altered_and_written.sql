@@ -269,3 +269,20 @@ alter table crowded add n int default 1, add exclude using gist (r with &&);
 --> schema: altered_and_written
 --> table: crowded
 --> constraint: crowded_r_excl
+-- Keys compare as the referenced type also in the transaction that makes their table.
+begin;
+create table fresh_key (code char(4) primary key, share float4 unique);
+insert into fresh_key values ('x', 0.1), ('y', 0.2);
+--> 2 rows
+create table fresh_use (code text references fresh_key, share numeric references fresh_key (share));
+insert into fresh_use values ('x ', 0.1);
+--> 1 row
+insert into fresh_use values ('x ', 0.1), ('y  ', 0.2);
+--> 2 rows
+insert into fresh_use values ('x', 0.3);
+--> ERROR | 23503 | insert or update on table "fresh_use" violates foreign key constraint "fresh_use_share_fkey"
+--> detail: Key (share)=(0.3) is not present in table "fresh_key".
+--> schema: altered_and_written
+--> table: fresh_use
+--> constraint: fresh_use_share_fkey
+rollback;

@@ -1,5 +1,7 @@
 package org.orrery.sql.reference;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
@@ -66,17 +69,53 @@ final class ReferencedKeys {
 
   /** Which keys are present in one table, which is not partitioned. */
   boolean[] presentIn(ForeignKey key, KeySet keys) {
-    boolean[] present = new boolean[keys.size()];
     session.lock(key.referenced(), LockMode.ROW_SHARE);
     ForeignKey locked = ForeignKey.of(key.entry(), session.catalog());
-    if (!CommittedSchemas.isAsCommitted(session, locked.referenced())) {
-      // To lock keys, chunks would adopt columns or keys that a rollback may take back. The table's
-      // lock does as well, and who has made or altered the table has it already.
-      session.lock(key.referenced(), LockMode.SHARE);
-      return referencing.areThere(locked, keys, session.transaction().newest());
-    }
-    int[] order = locked.keyOrder();
     var conversions = conversions(keys.types(), locked.referencedColumns());
+    boolean[] present =
+        CommittedSchemas.isAsCommitted(session, locked.referenced())
+            ? lockKeys(locked, keys, conversions)
+            : lockTable(locked, keys, conversions);
+    for (int i = 0; i < conversions.length; i++) {
+      SqlType type = locked.referencedColumns().get(i).type();
+      if (isNarrowed(keys.types().get(i), type)) {
+        keepExact(keys, i, type, present);
+      }
+    }
+    return present;
+  }
+
+  /**
+   * Finds keys in a table that the transaction has made or altered. To lock keys, chunks would
+   * adopt columns or keys that a rollback may take back. The table's lock does as well, and the
+   * transaction has it already.
+   */
+  private boolean[] lockTable(ForeignKey key, KeySet keys, @Nullable Evaluator[] conversions) {
+    session.lock(key.referenced(), LockMode.SHARE);
+    var types = new ArrayList<>(keys.types());
+    for (int i = 0; i < conversions.length; i++) {
+      if (conversions[i] != null) {
+        types.set(i, key.referencedColumns().get(i).type());
+      }
+    }
+    var converted = new RowStore(types);
+    for (int from = 0; from < keys.size(); from += Batch.ROWS_MAX) {
+      Batch part = keys.batch(from, Math.min(keys.size(), from + Batch.ROWS_MAX));
+      var columns = new Vector[conversions.length];
+      Arrays.setAll(columns, i -> converted(part, i, conversions[i]));
+      converted.append(new Batch(columns, part.size()));
+    }
+    return referencing.areThere(key, KeySet.complete(converted), session.transaction().newest());
+  }
+
+  private static Vector converted(Batch keys, int column, @Nullable Evaluator conversion) {
+    return conversion == null ? keys.column(column) : conversion.evaluate(keys, null, keys.size());
+  }
+
+  /** Finds keys through storage, which locks each. */
+  private boolean[] lockKeys(ForeignKey locked, KeySet keys, @Nullable Evaluator[] conversions) {
+    boolean[] present = new boolean[keys.size()];
+    int[] order = locked.keyOrder();
     List<Evaluator> dimensions = computedDimensions(locked.referenced());
     for (int from = 0; from < present.length; from += Batch.ROWS_MAX) {
       int to = Math.min(present.length, from + Batch.ROWS_MAX);
@@ -84,9 +123,7 @@ final class ReferencedKeys {
       var columns = new Vector[order.length + dimensions.size()];
       var row = new Vector[locked.referenced().columns().size()];
       for (int i = 0; i < order.length; i++) {
-        Evaluator conversion = conversions[order[i]];
-        columns[i] =
-            conversion == null ? part.column(order[i]) : conversion.evaluate(part, null, to - from);
+        columns[i] = converted(part, order[i], conversions[order[i]]);
         IndexEntry.Key stored = locked.index().keys().get(i);
         row[locked.referencedSchema().indexOf(stored.column())] = columns[i];
         if (stored.isBySortKey()) {
@@ -102,12 +139,6 @@ final class ReferencedKeys {
               .transaction()
               .lockKeys(locked.referencedSchema(), locked.key(), new Batch(columns, to - from));
       System.arraycopy(found, 0, present, from, found.length);
-    }
-    for (int i = 0; i < conversions.length; i++) {
-      SqlType type = locked.referencedColumns().get(i).type();
-      if (isNarrowed(keys.types().get(i), type)) {
-        keepExact(keys, i, type, present);
-      }
     }
     return present;
   }
