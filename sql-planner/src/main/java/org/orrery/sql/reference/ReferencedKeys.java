@@ -87,8 +87,7 @@ final class ReferencedKeys {
 
   /**
    * Finds keys in a table that the transaction has made or altered. To lock keys, chunks would
-   * adopt columns or keys that a rollback may take back. The table's lock does as well, and the
-   * transaction has it already.
+   * adopt columns or keys that a rollback may take back. The table's lock does as well.
    */
   private boolean[] lockTable(ForeignKey key, KeySet keys, @Nullable Evaluator[] conversions) {
     session.lock(key.referenced(), LockMode.SHARE);

@@ -19,6 +19,7 @@ import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.lock.LockMode;
 
 /**
  * Puts a table's rows into a new storage, where what the table computes of them is kept beside
@@ -77,8 +78,12 @@ public final class TableRewrite {
     copy(table, new CatalogChange(session.catalog()), order);
   }
 
-  /** Moves the rows as they are, so that older snapshots go on seeing theirs. */
+  /**
+   * Moves the rows as they are, so that older snapshots go on seeing theirs. Only readers go on
+   * meanwhile: neither another transaction's writes nor its locks of rows and keys would move.
+   */
   public void copy(TableEntry table, CatalogChange change) {
+    session.lock(table, LockMode.EXCLUSIVE);
     copy(table, change, "");
   }
 

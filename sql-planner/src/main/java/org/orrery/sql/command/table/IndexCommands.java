@@ -66,8 +66,13 @@ public final class IndexCommands {
    * the rows that lack it, and indexes them later.
    */
   private LockMode lockFor(CreateIndex create, Relation indexed) {
-    if (new StoredKeyChoice(session).mayRewrite(create, indexed)) {
+    var choice = new StoredKeyChoice(session);
+    if (choice.mayRewrite(create, indexed)) {
       return LockMode.ACCESS_EXCLUSIVE;
+    }
+    if (choice.enforcesOtherForms(create, indexed)) {
+      // The rows will be copied. To raise the lock only then would invite deadlocks.
+      return LockMode.EXCLUSIVE;
     }
     return create.concurrently() && !create.unique()
         ? LockMode.SHARE_UPDATE_EXCLUSIVE

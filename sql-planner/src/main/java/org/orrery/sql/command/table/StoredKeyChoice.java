@@ -57,6 +57,27 @@ final class StoredKeyChoice {
     return false;
   }
 
+  /** Whether an index on columns is unique by forms of their values that are kept beside them. */
+  boolean enforcesOtherForms(CreateIndex create, Relation indexed) {
+    if (!create.unique() || !(indexed instanceof TableEntry table)) {
+      return false;
+    }
+    for (IndexElement element : create.elements()) {
+      ColumnEntry column = table.column(Objects.requireNonNull(element.column()));
+      if (column == null) {
+        continue;
+      }
+      var key = new IndexEntry.Key(column.number(), null, false, false);
+      if (isFolded(table, key)
+          || hasSeveralForms(table, key)
+          || !ColumnCollations.of(session.catalog(), collationOf(element, column))
+              .isDeterministic()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private int collationOf(IndexElement element, ColumnEntry column) {
     QualifiedName name = element.collation();
     CollationEntry named =
