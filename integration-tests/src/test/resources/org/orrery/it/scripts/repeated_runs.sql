@@ -160,6 +160,11 @@ SELECT g, (SELECT sum(amount) FROM leaves WHERE id = (SELECT max(id) FROM childr
 --> 2 | 4002 | 37012 | 2 | 2001 | NULL | 6 | 3
 --> 3 | NULL | NULL | NULL | NULL | NULL | NULL | 6
 --> NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
+SELECT (SELECT count(*) FROM (SELECT parent, rank() OVER (PARTITION BY parent ORDER BY id) AS n FROM children WHERE id < 0) c
+  WHERE parent = 10 / g AND n > g) FROM generate_series(0, 1) g;
+--> (count int8)
+--> 0
+--> 0
 SELECT (SELECT count(*) FROM leaves WHERE id = (SELECT id FROM children WHERE parent = g)) FROM generate_series(1, 2) g;
 --> ERROR | 21000 | more than one row returned by a subquery used as an expression
 SELECT (SELECT count(*) FROM leaves WHERE amount < 0 AND amount + 0 = (SELECT id FROM children WHERE parent = g)) FROM generate_series(1, 2) g;

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.orrery.sql.function.FunctionDef;
 
 /** Tells expressions that raise an error for some values from expressions that never do. */
 public final class Failures {
@@ -152,8 +153,12 @@ public final class Failures {
 
   /** Whether a call divides by its last operand. */
   public static boolean isDivision(RexCall call) {
-    return call.getOperator() instanceof PgOperator operator
-        && DIVISION.matcher(operator.function().name()).matches();
+    return call.getOperator() instanceof PgOperator operator && isDivision(operator.function());
+  }
+
+  /** Whether a function divides by its last argument. */
+  public static boolean isDivision(FunctionDef function) {
+    return DIVISION.matcher(function.name()).matches();
   }
 
   /**

@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.List;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -62,6 +63,16 @@ final class AskedGroups {
   }
 
   private static boolean isOfOuterRow(Expr value) {
-    return Exprs.isKnownAtStart(value) && Exprs.has(value, Expr.Outer.class::isInstance);
+    return Exprs.isKnownAtStart(value)
+        && Exprs.has(value, Expr.Outer.class::isInstance)
+        && !Exprs.has(value, AskedGroups::oftenFails);
+  }
+
+  /** The value is computed even if the input has no rows. */
+  private static boolean oftenFails(Expr node) {
+    return node instanceof Expr.TextCast
+        || (node instanceof Expr.Call call
+            && Failures.isDivision(call.function())
+            && !(call.arguments().getLast() instanceof Expr.Constant));
   }
 }
