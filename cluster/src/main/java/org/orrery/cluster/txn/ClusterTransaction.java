@@ -2,10 +2,13 @@ package org.orrery.cluster.txn;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +72,10 @@ public final class ClusterTransaction implements Transaction {
   private final LockedShards lockedShards;
   private final OwnerRequests requests;
 
+  /** For each storage that it has moved rows into, the sub-transaction that began afterwards. */
+  private Map<Long, Integer> afterMoves = Map.of();
+
+  private Consumer<TableSchema> schemaCheck = _ -> {};
   private long transactionId;
   private long number;
 
@@ -232,6 +239,7 @@ public final class ClusterTransaction implements Transaction {
       throw OrreryException.of(
           SqlState.OBJECT_IN_USE, "table was rewritten or dropped while a statement writes it");
     }
+    schemaCheck.accept(schema);
   }
 
   private void stage(int shard, List<OwnerWrite> writes) {
@@ -341,12 +349,14 @@ public final class ClusterTransaction implements Transaction {
       RowLock lock,
       RowWait wait) {
     requireOpen();
+    schemaCheck.accept(schema);
     return requests.lock(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), lock, wait);
   }
 
   @Override
   public boolean[] lockKeys(TableSchema schema, UniqueKey key, Batch keys) {
     requireOpen();
+    schemaCheck.accept(schema);
     if (isolation.isRepeatable()
         && !context.meta().dropped().former(schema.storageId(), snapshots.next()).isEmpty()) {
       // The rows that the snapshot sees cannot be locked any more.
@@ -398,6 +408,25 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void bequeath(long storageId, long heirId, boolean isReadable) {
     onRollback(context.meta().dropped().bequeath(storageId, heirId, isReadable));
+    if (isReadable) {
+      if (afterMoves.isEmpty()) {
+        afterMoves = new HashMap<>();
+      }
+      afterMoves.put(heirId, savepoint());
+    }
+  }
+
+  @Override
+  public Snapshot withMovedRows(long storageId, Snapshot snapshot) {
+    Integer after = afterMoves.isEmpty() ? null : afterMoves.get(storageId);
+    return after == null || (snapshot.transactionId() != 0 && snapshot.firstUnseen() >= after)
+        ? snapshot
+        : new Snapshot(snapshot.readTimestamp(), transactionId, after, snapshot.watch());
+  }
+
+  @Override
+  public void checkSchemas(Consumer<TableSchema> check) {
+    schemaCheck = check;
   }
 
   @Override

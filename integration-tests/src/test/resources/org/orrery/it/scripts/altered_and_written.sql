@@ -286,3 +286,106 @@ insert into fresh_use values ('x', 0.3);
 --> table: fresh_use
 --> constraint: fresh_use_share_fkey
 rollback;
+
+-- A savepoint brings back a column of rows that the transaction has made or rewritten.
+begin;
+create table selected as select 1 as a, 2 as b;
+--> 1 row
+savepoint s;
+alter table selected drop b;
+update selected set a = 3;
+--> 1 row
+rollback to s;
+commit;
+create table retyped (a int, b int);
+insert into retyped values (1, 2);
+--> 1 row
+begin;
+alter table retyped alter a type bigint;
+savepoint s;
+alter table retyped drop b;
+update retyped set a = 3;
+--> 1 row
+rollback to s;
+commit;
+-- It also brings back a column or a key that was added before it and dropped after it.
+create table wavering (a int primary key);
+create table leaning (a int references wavering);
+insert into wavering values (1), (2);
+--> 2 rows
+begin;
+alter table wavering add b int unique;
+savepoint s;
+alter table wavering drop b;
+update wavering set a = 3 where a = 2;
+--> 1 row
+rollback to s;
+alter table wavering drop b;
+insert into leaning values (1);
+--> 1 row
+rollback to s;
+commit;
+insert into wavering values (4, 5);
+--> 1 row
+insert into wavering values (6, 5);
+--> ERROR | 23505 | duplicate key value violates unique constraint "wavering_b_key"
+--> detail: Key (b)=(5) already exists.
+--> schema: altered_and_written
+--> table: wavering
+--> constraint: wavering_b_key
+checkpoint;
+select * from selected, retyped;
+--> (a int4, b int4, a int8, b int4)
+--> 1 | 2 | 1 | 2
+select * from wavering order by a;
+--> (a int4, b int4)
+--> 1 | NULL
+--> 2 | NULL
+--> 4 | 5
+
+-- A concurrent refresh leaves no key behind that is rolled back.
+create materialized view kept as select * from retyped;
+--> 1 row
+create unique index on kept (a);
+begin;
+create unique index on kept (b);
+refresh materialized view concurrently kept;
+rollback;
+insert into retyped values (2, 2);
+--> 1 row
+refresh materialized view concurrently kept;
+select * from kept order by a;
+--> (a int8, b int4)
+--> 1 | 2
+--> 2 | 2
+
+-- A stable function sees the rows of an altered table that was first written after its caller began.
+create function add_retyped() returns int language sql as 'insert into retyped values (9, 9) returning 1';
+create function count_retyped() returns bigint stable language plpgsql as 'begin return (select count(*) from retyped); end';
+begin;
+alter table retyped add c int;
+select add_retyped(), count_retyped();
+--> (add_retyped int4, count_retyped int8)
+--> 1 | 2
+select count_retyped();
+--> (count_retyped int8)
+--> 3
+rollback;
+begin;
+alter table retyped add c int;
+declare counting cursor for select count_retyped();
+delete from retyped;
+--> 2 rows
+fetch counting;
+--> (count_retyped int8)
+--> 2
+rollback;
+
+-- An error names a key as it is called now.
+alter index wavering_pkey rename to wavering_key;
+insert into wavering values (1);
+--> ERROR | 23505 | duplicate key value violates unique constraint "wavering_key"
+--> detail: Key (a)=(1) already exists.
+--> schema: altered_and_written
+--> table: wavering
+--> constraint: wavering_key

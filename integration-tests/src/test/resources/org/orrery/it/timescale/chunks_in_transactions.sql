@@ -127,3 +127,17 @@ SELECT * FROM narrowed ORDER BY t;
 --> (t int4, c text)
 --> 1 | a
 --> 11 | b
+
+-- The same holds for a chunk that is split without it.
+BEGIN;
+ALTER TABLE narrowed DROP c;
+DO $$ DECLARE chunk regclass := (SELECT show_chunks('narrowed', older_than => 10)); BEGIN CALL split_chunk(chunk, split_at => 1); END $$;
+SELECT t FROM narrowed ORDER BY t;
+--> (t int4)
+--> 1
+--> 11
+ROLLBACK;
+SELECT * FROM narrowed ORDER BY t;
+--> (t int4, c text)
+--> 1 | a
+--> 11 | b

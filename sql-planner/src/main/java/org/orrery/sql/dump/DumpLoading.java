@@ -450,6 +450,7 @@ public final class DumpLoading {
     }
     noteFurther(hypertable, table.oid());
     noteNodes(hypertable, table.oid());
+    boolean _ = session.settle(table);
     var chunks = new LoadedChunks(session, loaded, statements);
     chunks.place(hypertable, table.oid());
     if (hasOwnRows && session.catalog().relation(table.oid()) instanceof TableEntry made) {

@@ -23,7 +23,6 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemSchemas;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.command.CommandRunner;
 import org.orrery.sql.command.drop.Drops;
@@ -60,13 +59,14 @@ import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
 import org.orrery.sql.session.RerunPoint;
 import org.orrery.sql.session.RoleSwitch;
+import org.orrery.sql.session.SavedCatalog;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.session.StatementRunner;
 import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.Variables;
 import org.orrery.sql.statistics.TransactionCounters;
-import org.orrery.sql.table.TableRows;
+import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -319,7 +319,8 @@ final class RunningSession implements SessionAccess {
   void beforeCommit() {
     integrity.checkDeferred();
     temporaryTables.beforeCommit(
-        table -> new Drops(this).dropSilently(ObjectAddress.of(table)), this::empty);
+        table -> new Drops(this).dropSilently(ObjectAddress.of(table)),
+        table -> new TruncateCommand(this).empty(table));
     logChanges();
   }
 
@@ -658,11 +659,17 @@ final class RunningSession implements SessionAccess {
   public void apply(CatalogChange change) {
     eventTriggers.applying(change);
     transaction.apply(change);
+    transaction().checkSchemas(schema -> AlteredTables.requireSettled(this, schema));
   }
 
   @Override
   public boolean settle(Relation relation) {
-    return transaction.settle(this, relation);
+    return transaction.hasCatalogChanges() && AlteredTables.settle(this, relation);
+  }
+
+  @Override
+  public @Nullable SavedCatalog savedCatalog() {
+    return transaction.savedCatalog();
   }
 
   @Override
@@ -688,11 +695,5 @@ final class RunningSession implements SessionAccess {
   @Override
   public int processId() {
     return session.client().processId();
-  }
-
-  private void empty(TableEntry table) {
-    if (TableRows.exist(this, table)) {
-      new TruncateCommand(this).empty(table);
-    }
   }
 }

@@ -20,21 +20,44 @@ public final class CommittedSchemas {
     if (newest == session.catalog() && newest.relation(table.oid()) == table) {
       return true;
     }
-    TableSchema committed = of(newest, table.oid());
-    return committed != null
-        && committed.storageId() == table.storageId()
-        && isSame(committed, session.catalog().storageSchema(table));
+    return inSameStorage(newest, table) != null && !mayBeTakenBack(session, table);
   }
 
-  /** A table's schema in a committed catalog; null when the table is not there. */
-  public static @Nullable TableSchema of(CatalogValue committed, int oid) {
-    return committed.relation(oid) instanceof TableEntry table
-        ? committed.storageSchema(table)
+  /**
+   * Whether a rollback, also one to a savepoint, would leave the table's storage with other columns
+   * or keys than it has now.
+   */
+  @SuppressWarnings("ReferenceEquality") // Versions of an entry are told apart by identity.
+  public static boolean mayBeTakenBack(TransactionAccess session, TableEntry table) {
+    CatalogValue now = session.catalog();
+    for (SavedCatalog saved = session.savedCatalog(); saved != null; saved = saved.earlier()) {
+      TableEntry then = inSameStorage(saved.own(), table);
+      // What the transaction had not changed by then, others may have changed since.
+      if (then == null || then == saved.committed().relation(table.oid())) {
+        break;
+      }
+      if (then != table && !isSame(saved.own().storageSchema(then), now.storageSchema(table))) {
+        return true;
+      }
+    }
+    CatalogValue newest = session.catalogOf(now.database());
+    TableEntry committed = inSameStorage(newest, table);
+    // A newer version is another transaction's, which has committed this moment.
+    return committed != null
+        && committed.version() < table.version()
+        && !isSame(newest.storageSchema(committed), now.storageSchema(table));
+  }
+
+  /** A table as another catalog has it; null unless its rows are in the same storage there. */
+  private static @Nullable TableEntry inSameStorage(CatalogValue other, TableEntry table) {
+    return other.relation(table.oid()) instanceof TableEntry found
+            && found.storageId() == table.storageId()
+        ? found
         : null;
   }
 
-  /** Whether rows and keys are the same in both; names and what speeds reading up may differ. */
-  public static boolean isSame(TableSchema a, TableSchema b) {
+  /** Whether rows and keys are the same in both; names of columns and indexes may differ. */
+  private static boolean isSame(TableSchema a, TableSchema b) {
     List<ColumnSchema> columns = a.columns();
     if (columns.size() != b.columns().size()
         || !a.uniqueKeys().equals(b.uniqueKeys())

@@ -78,13 +78,16 @@ public record PlannedStatement(
    * may not answer. From REPEATABLE READ on, the new snapshot is as old as the caller's.
    */
   public Snapshot snapshotUnder(Snapshot callers, Transaction transaction) {
+    Snapshot read = callers;
     for (int i = 0; i < dependencies.size(); i++) {
-      if (dependencies.get(i).relation() instanceof TableEntry table
-          && transaction.isYoungerThan(table.storageId(), callers)) {
-        return transaction.snapshot().before(callers.firstUnseen());
+      if (dependencies.get(i).relation() instanceof TableEntry table) {
+        if (transaction.isYoungerThan(table.storageId(), read)) {
+          read = transaction.snapshot().before(read.firstUnseen());
+        }
+        read = transaction.withMovedRows(table.storageId(), read);
       }
     }
-    return callers;
+    return read;
   }
 
   /** Whether a query has FOR UPDATE or one of its relatives. */

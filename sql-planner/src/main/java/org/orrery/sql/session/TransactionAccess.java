@@ -1,5 +1,6 @@
 package org.orrery.sql.session;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.CatalogEntry;
@@ -29,6 +30,9 @@ public interface TransactionAccess extends SessionInfo {
 
   /** The newest committed catalog of a database; {@code 3D000} when it has been dropped. */
   CatalogValue catalogOf(DatabaseEntry database);
+
+  /** The catalog at the innermost savepoint; null unless the transaction had changed it by then. */
+  @Nullable SavedCatalog savedCatalog();
 
   /** The tables. */
   TableAccess tables();

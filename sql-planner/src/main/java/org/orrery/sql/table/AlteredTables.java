@@ -1,9 +1,7 @@
 package org.orrery.sql.table;
 
-import java.util.HashMap;
-import java.util.Map;
+import org.orrery.base.error.Invariant;
 import org.orrery.sql.catalog.CatalogChange;
-import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TableEntry;
@@ -14,53 +12,34 @@ import org.orrery.storage.api.schema.TableSchema;
 /**
  * Tables whose columns or keys a transaction has changed before it writes to them. A chunk has one
  * schema. It adopts a writer's newer schema, and keeps that schema even if the writer rolls back.
- * So the rows first move to a storage of the transaction's own, which a rollback takes away. One
- * transaction's; used by its thread.
+ * So the rows first move to a storage of the transaction's own, which a rollback takes away.
  */
 public final class AlteredTables {
 
-  /** What the storages that the transaction has made were written with last. */
-  private final Map<Long, TableSchema> written = new HashMap<>();
+  private AlteredTables() {}
 
   /**
    * Makes a relation ready to be written to.
    *
-   * @param committed the catalog without the transaction's changes
-   * @param canUndo whether a part of the transaction may be rolled back alone
    * @return whether its rows have moved, so that plans for it must be made anew
    */
-  public boolean settle(
-      SessionAccess session, CatalogValue committed, boolean canUndo, Relation relation) {
-    TableEntry named = relation instanceof ChunkRelation chunk ? chunk.table() : null;
-    int oid = named == null ? relation.oid() : named.oid();
-    if (!(session.catalog().relation(oid) instanceof TableEntry table)) {
+  public static boolean settle(SessionAccess session, Relation relation) {
+    int oid = relation instanceof ChunkRelation chunk ? chunk.table().oid() : relation.oid();
+    if (!(session.catalog().relation(oid) instanceof TableEntry table)
+        || !CommittedSchemas.mayBeTakenBack(session, table)) {
       return false;
     }
-    TableSchema schema = session.catalog().storageSchema(table);
-    boolean isOlder =
-        committed.relation(oid) instanceof TableEntry before
-            && before.storageId() == table.storageId();
-    TableSchema known =
-        isOlder
-            ? CommittedSchemas.of(committed, oid)
-            : written.putIfAbsent(table.storageId(), schema);
-    if (known == null || CommittedSchemas.isSame(known, schema)) {
-      return false;
-    }
-    if (!isOlder && !canUndo) {
-      written.put(table.storageId(), schema);
-      return false;
-    }
-
     new TableRewrite(session).copy(table, new CatalogChange(session.catalog()));
-    if (session.catalog().relation(oid) instanceof TableEntry moved) {
-      written.put(moved.storageId(), session.catalog().storageSchema(moved));
-    }
     return true;
   }
 
-  /** Forgets all, at the transaction's end. */
-  public void clear() {
-    written.clear();
+  /** Fails for a schema that reaches chunks although its table was not {@link #settle settled}. */
+  public static void requireSettled(SessionAccess session, TableSchema schema) {
+    if (session.catalog().relation(schema.tableOid()) instanceof TableEntry table
+        && table.storageId() == schema.storageId()
+        && table.version() == schema.version()
+        && CommittedSchemas.mayBeTakenBack(session, table)) {
+      throw Invariant.broken("a rollback may take back the schema of " + schema.qualifiedName());
+    }
   }
 }

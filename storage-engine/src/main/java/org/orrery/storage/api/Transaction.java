@@ -1,6 +1,7 @@
 package org.orrery.storage.api;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -218,6 +219,20 @@ public interface Transaction extends AutoCloseable {
   default boolean isYoungerThan(long storageId, Snapshot snapshot) {
     return false;
   }
+
+  /**
+   * A snapshot that sees the rows which this transaction has {@linkplain #bequeath moved} into a
+   * storage. One from before the move is advanced to its end, and so sees earlier own writes too.
+   */
+  default Snapshot withMovedRows(long storageId, Snapshot snapshot) {
+    return snapshot;
+  }
+
+  /**
+   * Has the schema of each write and row lock checked from now on. Chunks adopt these schemas, and
+   * no rollback undoes that.
+   */
+  default void checkSchemas(Consumer<TableSchema> check) {}
 
   /**
    * Says which rows of a hypertable a chunk holds: for this transaction from now on, for others

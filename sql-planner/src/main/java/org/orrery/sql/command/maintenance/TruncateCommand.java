@@ -160,8 +160,11 @@ public final class TruncateCommand {
     }
   }
 
-  /** Removes all rows of a table at once. */
+  /** Removes all rows of a table at once, if it has any. */
   public void empty(TableEntry table) {
+    if (!TableRows.exist(session, table)) {
+      return;
+    }
     var change = new CatalogChange(session.catalog());
     truncate(change, table, false);
     session.apply(change);

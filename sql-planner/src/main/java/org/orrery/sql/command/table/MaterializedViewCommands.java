@@ -30,6 +30,7 @@ import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.role.Acting;
+import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
@@ -137,7 +138,7 @@ public final class MaterializedViewCommands {
     session.maintain(
         table,
         () -> {
-          if (refresh.concurrently()) {
+          if (refresh.concurrently() && !CommittedSchemas.mayBeTakenBack(session, table)) {
             replaceRows(table, view);
           } else {
             replaceStorage(table, view, refresh.withData());

@@ -72,6 +72,10 @@ public final class RelationRenaming {
         throw CheckConstraints.duplicate(table, rename.newName());
       }
       change.put(index.withPlace(index.schemaOid(), rename.newName()));
+      if (chunk == null && index.isEnforced()) {
+        // Chunks name the key in their errors, and learn its name from a newer version.
+        change.put(table.nextVersion());
+      }
     } else {
       Names.requireNoType(session.catalog(), target.schemaOid(), rename.newName());
       Relation relation = Objects.requireNonNull(target.relation());

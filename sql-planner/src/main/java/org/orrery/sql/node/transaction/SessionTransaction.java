@@ -2,6 +2,7 @@ package org.orrery.sql.node.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -17,10 +18,9 @@ import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.notify.SessionChannels;
 import org.orrery.sql.reference.DeferredChecks;
 import org.orrery.sql.session.RerunPoint;
-import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.session.SavedCatalog;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.TransactionCounters;
-import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
@@ -60,7 +60,8 @@ public final class SessionTransaction {
       RerunPoint point,
       int lockMark,
       int portalMark,
-      boolean wasReadOnly) {}
+      boolean wasReadOnly,
+      @Nullable SavedCatalog catalog) {}
 
   /** The database's catalog at a {@link SharedCatalog#version} or later. */
   private record Committed(Object version, CatalogValue catalog) {}
@@ -87,7 +88,6 @@ public final class SessionTransaction {
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final DeferredChecks deferred = new DeferredChecks();
   private final ChangedRanges changedRanges = new ChangedRanges();
-  private final AlteredTables altered = new AlteredTables();
   private final List<Runnable> afterCommit = new ArrayList<>();
 
   /** The point before any change of the catalog, deferred check or notification. */
@@ -356,7 +356,7 @@ public final class SessionTransaction {
   }
 
   /** Whether the transaction has changed the catalog. */
-  boolean hasCatalogChanges() {
+  public boolean hasCatalogChanges() {
     return !changes.isEmpty();
   }
 
@@ -372,14 +372,9 @@ public final class SessionTransaction {
     return known.catalog;
   }
 
-  /**
-   * Makes relations ready to be written to; whether plans for them must be made anew.
-   *
-   * @param session the session whose transaction this is
-   */
-  public boolean settle(SessionAccess session, Relation relation) {
-    return !changes.isEmpty()
-        && altered.settle(session, shared.current(database), !savepoints.isEmpty(), relation);
+  /** The catalog at the innermost savepoint; null unless the transaction had changed it by then. */
+  public @Nullable SavedCatalog savedCatalog() {
+    return savepoints.isEmpty() ? null : savepoints.getLast().catalog();
   }
 
   public void apply(CatalogChange change) {
@@ -529,7 +524,6 @@ public final class SessionTransaction {
       channels.rollback();
       deferred.clear();
       changedRanges.clear();
-      altered.clear();
       ownCatalog = null;
       ownBase = null;
       isReadOnly = false;
@@ -581,7 +575,12 @@ public final class SessionTransaction {
    */
   public void savepoint(String name, int portalMark) {
     int stored = storage().savepoint();
-    savepoints.add(new Savepoint(name, stored, rerunPoint(), locks.mark(), portalMark, isReadOnly));
+    SavedCatalog saved = savedCatalog();
+    if (!changes.isEmpty() && (saved == null || !saved.own().equals(catalog()))) {
+      saved = new SavedCatalog(catalog(), Objects.requireNonNull(ownBase), saved);
+    }
+    savepoints.add(
+        new Savepoint(name, stored, rerunPoint(), locks.mark(), portalMark, isReadOnly, saved));
     settings.push();
   }
 

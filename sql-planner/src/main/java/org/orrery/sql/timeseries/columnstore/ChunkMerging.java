@@ -141,12 +141,15 @@ public final class ChunkMerging {
         Comparator.comparingLong((ChunkRelation each) -> each.info().rangeStart())
             .thenComparingLong(each -> each.info().number()));
     if (session.settle(table)) {
-      // The transaction has altered the table, so its rows have moved to chunks of new OIDs.
-      chunks.replaceAll(
-          each -> Objects.requireNonNull(session.catalog().chunkNumbered(each.info().number())));
+      chunks.replaceAll(this::moved);
     }
     merge(chunks.getFirst().table(), chunks);
     return null;
+  }
+
+  /** A chunk under its new OID, after the rows of its altered table have moved. */
+  private ChunkRelation moved(ChunkRelation chunk) {
+    return Objects.requireNonNull(session.catalog().chunkNumbered(chunk.info().number()));
   }
 
   private ChunkRelation mergeable(@Nullable Object oid) {
@@ -312,8 +315,10 @@ public final class ChunkMerging {
 
   private @Nullable Object split(@Nullable Object oid, @Nullable Object at, SqlType type) {
     session.checkWritable("split_chunk()");
-    TableEntry table = locked(Hypertables.chunk(session, oid), "split a chunk of");
-    ChunkRelation chunk = Hypertables.chunk(session, oid);
+    TableEntry locked = locked(Hypertables.chunk(session, oid), "split a chunk of");
+    ChunkRelation named = Hypertables.chunk(session, oid);
+    ChunkRelation chunk = session.settle(locked) ? moved(named) : named;
+    TableEntry table = chunk.table();
     if (!chunk.hypertable().further().isEmpty()) {
       throw OrreryException.notSupported("cannot split chunk in multi-dimensional hypertable");
     }
