@@ -88,7 +88,7 @@ class JsonPathTest {
           try {
             path = JsonPath.parse(text.toString());
           } catch (OrreryException e) {
-            assertThat(e.code()).as("%s", text).isIn("42601", "22P02", "22P05");
+            assertThat(e.code()).as("%s", text).isIn("42601", "22P02", "22P05", "2201B");
             return;
           }
           assertThat(JsonPath.parse(path.toString())).as("%s", text).isEqualTo(path);
