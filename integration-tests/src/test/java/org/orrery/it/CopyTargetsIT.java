@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -93,6 +94,26 @@ class CopyTargetsIT {
     assertThatThrownBy(() -> copy("COPY refusing FROM STDIN", "0\t1\n7\t1\n0\t2\n"))
         .hasMessageContaining("no partition of relation")
         .hasMessageContaining("COPY refusing, line 2");
+  }
+
+  @Test
+  void aRollbackBringsBackTheColumnThatAChunkWasLoadedWithout() throws Exception {
+    execute("CREATE TABLE narrowed (t int NOT NULL, note text)");
+    execute("SELECT create_hypertable('narrowed', 't', chunk_time_interval => 10)");
+    execute("INSERT INTO narrowed VALUES (1, 'kept')");
+    String sql = "COPY " + value("SELECT show_chunks('narrowed')") + " FROM STDIN";
+
+    try (Connection connection = requireNonNull(subject).connect();
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.execute("ALTER TABLE narrowed DROP note");
+      var copies = connection.unwrap(PGConnection.class).getCopyAPI();
+      assertThat(copies.copyIn(sql, new StringReader("2\n"))).isEqualTo(1);
+      connection.rollback();
+    }
+    execute("CHECKPOINT");
+
+    assertThat(value("SELECT string_agg(t || note, ',') FROM narrowed")).isEqualTo("1kept");
   }
 
   @Test

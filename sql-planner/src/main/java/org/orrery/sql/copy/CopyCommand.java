@@ -127,6 +127,8 @@ public final class CopyCommand {
         session.settle(each);
       }
       relation = Names.relation(session, name);
+    } else if (relation instanceof ChunkRelation && session.settle(relation)) {
+      relation = Names.relation(session, name);
     }
     requireTakesRows(relation, source);
     TableEntry table =
