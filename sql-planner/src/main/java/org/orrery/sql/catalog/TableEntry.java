@@ -310,18 +310,9 @@ public record TableEntry(
 
   /** A copy under another OID. */
   public TableEntry withOid(int newOid) {
-    return new TableEntry(
-        newOid,
-        schemaOid,
-        name,
-        ownerOid,
-        storageId,
-        version,
-        columns,
-        lastColumnNumber,
-        checks,
-        hypertable,
-        keepsWriters);
+    var copy = new Copy();
+    copy.oid = newOid;
+    return copy.build();
   }
 
   /** A copy with its rows elsewhere. */

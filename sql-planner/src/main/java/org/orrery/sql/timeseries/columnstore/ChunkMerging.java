@@ -147,7 +147,7 @@ public final class ChunkMerging {
     return null;
   }
 
-  /** A chunk under its new OID, after the rows of its altered table have moved. */
+  /** A chunk as it is after the rows of its altered table have moved. */
   private ChunkRelation moved(ChunkRelation chunk) {
     return Objects.requireNonNull(session.catalog().chunkNumbered(chunk.info().number()));
   }
