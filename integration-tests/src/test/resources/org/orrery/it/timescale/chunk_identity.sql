@@ -265,3 +265,59 @@ SELECT count(*) FROM noted JOIN pg_class ON oid = c;
 --> 0
 DROP TABLE lasting CASCADE;
 --> NOTICE | 00000 | drop cascades to view of_part
+
+-- A detached chunk keeps the foreign keys of its hypertable.
+CREATE TABLE maker (id int PRIMARY KEY);
+CREATE TABLE site (id int PRIMARY KEY) PARTITION BY LIST (id);
+CREATE TABLE site_1 PARTITION OF site FOR VALUES IN (1);
+CREATE TABLE site_2 PARTITION OF site DEFAULT;
+INSERT INTO maker VALUES (1), (2);
+--> 2 rows
+INSERT INTO site VALUES (1), (2);
+--> 2 rows
+CREATE TABLE made (gone int, n int NOT NULL, maker int REFERENCES maker ON DELETE SET NULL (maker), site int REFERENCES site);
+ALTER TABLE made DROP COLUMN gone;
+SELECT created FROM create_hypertable('made', 'n', chunk_time_interval => 10);
+--> (created bool)
+--> t
+INSERT INTO made VALUES (1, 1, 1), (2, 2, 1), (11, 1, 2);
+--> 3 rows
+DELETE FROM maker WHERE id = 3;
+DO $$ BEGIN EXECUTE format('ALTER TABLE %s RENAME TO early', (SELECT show_chunks('made', older_than => 10))); END $$;
+DO $$ BEGIN EXECUTE format('ALTER TABLE %s SET SCHEMA %I', (SELECT show_chunks('made', older_than => 10)), current_schema); END $$;
+CALL detach_chunk('early');
+SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'early'::regclass AND conparentid = 0 ORDER BY 1;
+--> (conname name, pg_get_constraintdef text)
+--> made_maker_fkey | FOREIGN KEY (maker) REFERENCES maker(id) ON DELETE SET NULL (maker)
+--> made_site_fkey | FOREIGN KEY (site) REFERENCES site(id)
+INSERT INTO early VALUES (3, 3, 1);
+--> ERROR | 23503 | insert or update on table "early" violates foreign key constraint "made_maker_fkey"
+--> detail: Key (maker)=(3) is not present in table "maker".
+INSERT INTO early VALUES (3, 1, 3);
+--> ERROR | 23503 | insert or update on table "early" violates foreign key constraint "made_site_fkey"
+--> detail: Key (site)=(3) is not present in table "site".
+DELETE FROM site WHERE id = 1;
+--> ERROR | 23503 | update or delete on table "site_1" violates foreign key constraint "made_site_fkey1" on table "early"
+--> detail: Key (id)=(1) is still referenced from table "early".
+DELETE FROM maker WHERE id = 1;
+--> 1 rows
+SELECT * FROM early ORDER BY n;
+--> (n int4, maker int4, site int4)
+--> 1 | null | 1
+--> 2 | 2 | 1
+-- Attached again, it loses only the constraints that the hypertable lacks.
+ALTER TABLE early ADD CONSTRAINT positive CHECK (n > 0);
+CALL attach_chunk('made', 'early', '{"n": [0, 10]}');
+--> WARNING | 01000 | dropping constraint "positive" of table "early" | A chunk has only the constraints of its hypertable.
+DELETE FROM site WHERE id = 1;
+--> ERROR | 23503 | update or delete on table "site_1" violates foreign key constraint "made_site_fkey1" on table "early"
+--> detail: Key (id)=(1) is still referenced from table "early".
+SELECT * FROM made ORDER BY n;
+--> (n int4, maker int4, site int4)
+--> 1 | null | 1
+--> 2 | 2 | 1
+--> 11 | null | 2
+SELECT conname FROM pg_constraint WHERE conrelid = 'early'::regclass AND contype = 'f' AND conparentid = 0 ORDER BY 1;
+--> (conname name)
+--> made_maker_fkey
+--> made_site_fkey

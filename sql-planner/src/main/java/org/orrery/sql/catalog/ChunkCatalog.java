@@ -49,7 +49,10 @@ public final class ChunkCatalog implements Catalog {
     long chunkId = chunk.info().chunkId();
     int place = 0;
     for (ForeignKeyEntry key : catalog.foreignKeys(chunk.table().oid())) {
-      foreignKeys.add(key.on(ChunkNames.partOid(chunkId, place++), chunk.oid()));
+      // The part for one referenced partition would be dumped as a key that all rows must meet.
+      if (catalog.inheritance(key.oid()) == null) {
+        foreignKeys.add(key.on(ChunkNames.partOid(chunkId, place++), chunk.oid(), same -> same));
+      }
     }
     for (TriggerEntry trigger : catalog.triggers(chunk.table().oid())) {
       if (trigger.isForEachRow()) {

@@ -87,6 +87,11 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
         .withIncluded(columns(index.included()));
   }
 
+  /** A foreign key of the chunk's hypertable as a key of the plain table. */
+  public ForeignKeyEntry copied(ForeignKeyEntry key, int newOid) {
+    return key.on(newOid, toOid, this::columns);
+  }
+
   /** The views and materialized views that read the relation, as they are afterwards. */
   public List<CatalogEntry> readers(Catalog catalog) {
     Set<CatalogEntry> readers = new LinkedHashSet<>();

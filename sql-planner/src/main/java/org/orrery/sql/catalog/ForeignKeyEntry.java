@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A FOREIGN KEY constraint. Its name is unique among the constraints of its table.
@@ -125,20 +126,24 @@ public record ForeignKeyEntry(
         sides);
   }
 
-  /** This key under another OID, on a relation with the same columns. */
-  ForeignKeyEntry on(int newOid, int relationOid) {
+  /**
+   * This key under another OID, on a relation with the same columns.
+   *
+   * @param numbers gives the number that each column has there
+   */
+  ForeignKeyEntry on(int newOid, int relationOid, UnaryOperator<List<Integer>> numbers) {
     return new ForeignKeyEntry(
         newOid,
         name,
         relationOid,
-        columns,
+        numbers.apply(columns),
         referencedOid,
         referencedColumns,
         indexOid,
         isFull,
         onUpdate,
         onDelete,
-        setColumns,
+        numbers.apply(setColumns),
         isDeferrable,
         isDeferred,
         isValidated,

@@ -6,9 +6,13 @@ import static org.orrery.sql.function.FunctionList.required;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.AclEntry;
@@ -26,6 +30,7 @@ import org.orrery.sql.catalog.CommentEntry;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.IndexEntry;
+import org.orrery.sql.catalog.InheritanceEntry;
 import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.StorageSettingsEntry;
@@ -35,6 +40,8 @@ import org.orrery.sql.catalog.TemporaryObjects;
 import org.orrery.sql.catalog.TriggerEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionList;
+import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.reference.PendingWork;
@@ -88,8 +95,12 @@ public final class ChunkAttachment {
     session.checkWritable("detach_chunk()");
     TableEntry hypertable =
         Hypertables.chunk(session, given(oid, "invalid chunk relation OID")).table();
+    session.permissions().requireHypertable(hypertable);
+    // Writers of a referenced table go on to the hypertable, so they must end before it is locked.
+    lockReferenced(hypertable);
     Hypertables.locked(
         session, Integer.toUnsignedLong(hypertable.oid()), LockMode.ACCESS_EXCLUSIVE);
+    lockReferenced(hypertable);
     ChunkRelation chunk = Hypertables.chunk(session, oid);
     PendingWork.requireUnwritten(session, hypertable, "detach a chunk of");
     TableEntry made = tableLike(chunk);
@@ -140,9 +151,37 @@ public final class ChunkAttachment {
     names.stream()
         .filter(each -> !ChunkIndexes.isOid(each.oid()))
         .forEach(own -> change.put(move.moved(own)));
+    copyForeignKeys(hypertable, move, change);
     session.apply(change);
     catalog.referencing(hypertable.oid()).forEach(ReferentialIntegrity.of(session)::validate);
     return null;
+  }
+
+  private List<TableEntry> referenced(TableEntry hypertable) {
+    return session.catalog().foreignKeys(hypertable.oid()).stream()
+        .map(ForeignKeyEntry::referencedOid)
+        .distinct()
+        .map(oid -> TableTree.table(session.catalog(), oid))
+        .toList();
+  }
+
+  private void lockReferenced(TableEntry hypertable) {
+    referenced(hypertable).forEach(each -> session.lock(each, LockMode.SHARE_ROW_EXCLUSIVE));
+  }
+
+  /** The detached table gets the foreign keys that held for its rows, with their parts. */
+  private void copyForeignKeys(TableEntry hypertable, ChunkMove move, CatalogChange change) {
+    var copies = new HashMap<Integer, Integer>();
+    IntUnaryOperator copyOf =
+        oid -> copies.computeIfAbsent(oid, _ -> (int) session.tables().catalog().allocateOids(1));
+    for (ForeignKeyEntry key : session.catalog().foreignKeys(hypertable.oid())) {
+      int oid = copyOf.applyAsInt(key.oid());
+      change.put(move.copied(key, oid));
+      for (InheritanceEntry part : session.catalog().children(key.oid())) {
+        change.put(InheritanceEntry.partOf(copyOf.applyAsInt(part.oid()), oid));
+      }
+    }
+    referenced(hypertable).forEach(each -> change.put(each.nextVersion()));
   }
 
   /** An empty table with the columns, indexes and constraints of a chunk's hypertable. */
@@ -214,8 +253,9 @@ public final class ChunkAttachment {
     ChunkRelation made = ranges.create();
     requireRows(table, made);
     TableRows.copy(session, table, made.table());
+    warnOfLostConstraints(table, made.table());
     ChunkRelation chunk = new ChunkAdoption(session, table).handOver(made, true);
-    session.catalog().foreignKeys(chunk.table().oid()).stream()
+    wholeKeys(chunk.table())
         .filter(ForeignKeyEntry::isValidated)
         .forEach(ReferentialIntegrity.of(session)::validate);
     session.catalog().indexes(chunk.table().oid()).stream()
@@ -223,6 +263,32 @@ public final class ChunkAttachment {
         .forEach(ReferentialIntegrity.of(session)::validate);
     ChunkRemoval.lost(session, chunk);
     return chunk;
+  }
+
+  /** A chunk has the constraints of its hypertable and no others. */
+  private void warnOfLostConstraints(TableEntry table, TableEntry hypertable) {
+    List<String> kept = constraintNames(hypertable);
+    for (String name : constraintNames(table)) {
+      if (!kept.contains(name)) {
+        context.notice(
+            Notice.warning(
+                    SqlState.WARNING,
+                    "dropping constraint \"%s\" of table \"%s\"".formatted(name, table.name()))
+                .withDetail("A chunk has only the constraints of its hypertable."));
+      }
+    }
+  }
+
+  private List<String> constraintNames(TableEntry table) {
+    return Stream.concat(
+            table.checks().stream().map(each -> each.name()),
+            wholeKeys(table).map(ForeignKeyEntry::name))
+        .toList();
+  }
+
+  private Stream<ForeignKeyEntry> wholeKeys(TableEntry table) {
+    return session.catalog().foreignKeys(table.oid()).stream()
+        .filter(each -> !ReferencedParts.isPart(session.catalog(), each));
   }
 
   private static void requireColumns(TableEntry table, TableEntry hypertable) {
