@@ -119,3 +119,242 @@ INSERT INTO t SELECT (SELECT max(id) FROM t) + n, NULL, 'new' FROM generate_seri
 SELECT max(id) FROM t;
 --> (max int4)
 --> 2999
+
+CREATE TABLE lv (id int PRIMARY KEY, g int, x int, t text, v varchar(9), n numeric);
+INSERT INTO lv SELECT i, i % 7, nullif(i % 5, 0), 't' || i % 3, 'v' || nullif(i % 9, 4), i % 4 FROM generate_series(1, 60) i;
+--> 60 rows
+CREATE INDEX ON lv (g, id);
+CREATE TABLE lw (id bigint, g int, v varchar(9), n numeric);
+INSERT INTO lw SELECT nullif(i, 57), i % 9, 'v' || i % 11, (i % 5) * 1.00 FROM generate_series(55, 66) i;
+--> 12 rows
+CREATE TABLE lp (k int, x int) PARTITION BY RANGE (k);
+CREATE TABLE lp1 PARTITION OF lp FOR VALUES FROM (0) TO (10);
+CREATE TABLE lp2 PARTITION OF lp FOR VALUES FROM (10) TO (20);
+INSERT INTO lp SELECT i, i FROM generate_series(0, 19) i;
+--> 20 rows
+
+-- A value that fails counts only if a row reaches it.
+SELECT count(*) FROM lv WHERE id < 0 AND x = (SELECT g FROM lw);
+--> (count int8)
+--> 0
+SELECT count(*) FROM lv WHERE id < 0 AND t = (SELECT v FROM lw);
+--> (count int8)
+--> 0
+SELECT count(*) FROM lv WHERE id < 2 AND x = (SELECT g FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count(*) FROM lv WHERE id < 2 AND t = (SELECT v FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT id FROM lv WHERE x = (SELECT g FROM lw) ORDER BY id LIMIT 1;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT max(id) FROM lv WHERE x = (SELECT g FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count(*) FROM lv WHERE id = 1 OR g = (SELECT g FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count(*) FROM lv WHERE id > 0 OR g = (SELECT g FROM lw);
+--> (count int8)
+--> 60
+DELETE FROM lv WHERE id < 0 AND x = (SELECT g FROM lw);
+DELETE FROM lv WHERE x = (SELECT g FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count(*) FROM lp WHERE k = (SELECT g FROM lw);
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count(*) FROM lp WHERE k < 0 AND x = (SELECT g FROM lw);
+--> (count int8)
+--> 0
+SELECT x FROM lp WHERE k = (SELECT max(g) + 4 FROM lw);
+--> (x int4)
+--> 12
+SELECT sum((SELECT count(*) FROM lv WHERE t = 'none' AND x = 10 / w.g)) FROM lw w;
+--> (sum numeric)
+--> 0
+SELECT sum((SELECT count(*) FROM lv WHERE x = 10 / w.g)) FROM lw w;
+--> ERROR | 22012 | division by zero
+
+-- Subqueries on the row around their own subquery.
+SELECT id, (SELECT t FROM lv WHERE id = (SELECT id FROM lv WHERE g = w.g ORDER BY id DESC LIMIT 1)) FROM lw w ORDER BY 1;
+--> (id int8, t text)
+--> 55 | t0
+--> 56 | t1
+--> 58 | t0
+--> 59 | t0
+--> 60 | t1
+--> 61 | NULL
+--> 62 | NULL
+--> 63 | t2
+--> 64 | t0
+--> 65 | t1
+--> 66 | t2
+--> NULL | t2
+SELECT id, (SELECT sum(id) FROM lv WHERE id = ANY (ARRAY(SELECT id FROM lv WHERE g = w.g ORDER BY id LIMIT 2))) FROM lw w ORDER BY 1;
+--> (id int8, sum int8)
+--> 55 | 9
+--> 56 | 11
+--> 58 | 15
+--> 59 | 17
+--> 60 | 19
+--> 61 | NULL
+--> 62 | NULL
+--> 63 | 21
+--> 64 | 9
+--> 65 | 11
+--> 66 | 13
+--> NULL | 13
+SELECT w.id, l.* FROM lw w LEFT JOIN LATERAL (SELECT id FROM lv WHERE id > (SELECT sum(id) / 5 FROM lv WHERE g = w.g) ORDER BY id LIMIT 1) l ON true ORDER BY 1;
+--> (id int8, id int4)
+--> 55 | 53
+--> 56 | 55
+--> 58 | 58
+--> 59 | 48
+--> 60 | 49
+--> 61 | NULL
+--> 62 | NULL
+--> 63 | 51
+--> 64 | 53
+--> 65 | 55
+--> 66 | 56
+--> NULL | 56
+SELECT id FROM lw w WHERE EXISTS (SELECT FROM lv WHERE g = w.g AND x = (SELECT x FROM lv WHERE id = w.id - 11)) OR id = 66 ORDER BY 1;
+--> (id int8)
+--> 55
+--> 58
+--> 59
+--> 60
+--> 63
+--> 64
+--> 65
+--> 66
+SELECT (SELECT t FROM lv WHERE id = (SELECT id FROM lv WHERE g = w.g)) FROM lw w;
+--> ERROR | 21000 | more than one row returned by a subquery used as an expression
+SELECT count((SELECT t FROM lv WHERE t = 'none' AND x = (SELECT id FROM lv WHERE g = w.g))) FROM lw w;
+--> (count int8)
+--> 0
+WITH RECURSIVE r (i) AS (SELECT 1 UNION ALL SELECT (SELECT id FROM lv WHERE id = (SELECT id + 20 FROM lv WHERE id = i)) FROM r WHERE i IS NOT NULL) SELECT * FROM r;
+--> (i int4)
+--> 1
+--> 21
+--> 41
+--> NULL
+SELECT id FROM lv WHERE (g, id) > (SELECT g, id FROM lv WHERE id = 52) ORDER BY g, id LIMIT 3;
+--> (id int4)
+--> 59
+--> 4
+--> 11
+SELECT id FROM lv WHERE (g, id) > (SELECT g, id FROM lv WHERE id = 0) ORDER BY g, id LIMIT 3;
+--> (id int4)
+SELECT id, (SELECT min(id) FROM lv WHERE (g, id) > (SELECT g, id FROM lv WHERE id = w.id)) FROM lw w ORDER BY 1;
+--> (id int8, min int4)
+--> 55 | NULL
+--> 56 | 1
+--> 58 | 3
+--> 59 | 4
+--> 60 | 5
+--> 61 | NULL
+--> 62 | NULL
+--> 63 | NULL
+--> 64 | NULL
+--> 65 | NULL
+--> 66 | NULL
+--> NULL | NULL
+
+-- Below groups, windows and set operations.
+SELECT * FROM (SELECT x, t, count(*) FROM lv GROUP BY t, x) s WHERE x = (SELECT min(g) + 2 FROM lw) AND count > 3 AND EXISTS (SELECT FROM lw WHERE g = x) ORDER BY 2;
+--> (x int4, t text, count int8)
+--> 2 | t0 | 4
+--> 2 | t1 | 4
+--> 2 | t2 | 4
+SELECT * FROM (SELECT x, count(*) FROM lv GROUP BY ROLLUP (x)) s WHERE coalesce(x, 0) = (SELECT min(g) FROM lw) ORDER BY 2;
+--> (x int4, count int8)
+--> NULL | 12
+--> NULL | 60
+SELECT * FROM (SELECT g, id, rank() OVER (PARTITION BY g ORDER BY id) FROM lv) s WHERE g = (SELECT 3) AND id > (SELECT 50) ORDER BY 2;
+--> (g int4, id int4, rank int8)
+--> 3 | 52 | 8
+--> 3 | 59 | 9
+SELECT * FROM (SELECT g FROM lv INTERSECT ALL SELECT g FROM lw) s WHERE g < (SELECT 3) ORDER BY 1;
+--> (g int4)
+--> 0
+--> 1
+--> 1
+--> 2
+--> 2
+SELECT * FROM (SELECT g FROM lv UNION SELECT g FROM lw) s WHERE g > (SELECT 5) ORDER BY 1;
+--> (g int4)
+--> 6
+--> 7
+--> 8
+SELECT id, (SELECT sum(r) FROM (SELECT g, id, rank() OVER (PARTITION BY g ORDER BY id) r FROM lv) s WHERE s.g BETWEEN w.g AND w.g + 1 AND s.id > w.id - 20) FROM lw w ORDER BY 1;
+--> (id int8, sum numeric)
+--> 55 | 60
+--> 56 | 60
+--> 58 | 51
+--> 59 | 42
+--> 60 | 21
+--> 61 | NULL
+--> 62 | NULL
+--> 63 | 32
+--> 64 | 34
+--> 65 | 34
+--> 66 | 34
+--> NULL | NULL
+SELECT id, (SELECT sum(id) FROM (SELECT DISTINCT ON (g) g, id FROM lv ORDER BY g, id DESC) s WHERE w.g <> 0 AND s.g > 10 / w.g) FROM lw w ORDER BY 1;
+--> (id int8, sum int8)
+--> 55 | NULL
+--> 56 | 55
+--> 58 | 228
+--> 59 | 228
+--> 60 | 286
+--> 61 | 286
+--> 62 | 286
+--> 63 | NULL
+--> 64 | NULL
+--> 65 | 55
+--> 66 | 169
+--> NULL | 169
+
+-- The merged key of a FULL JOIN.
+SELECT id, lv.g, lw.g FROM lv FULL JOIN lw USING (id) WHERE id IN (1, 56, 57, 65) ORDER BY 1;
+--> (id int8, g int4, g int4)
+--> 1 | 1 | NULL
+--> 56 | 0 | 2
+--> 57 | 1 | NULL
+--> 65 | NULL | 2
+SELECT id, lv.g, lw.g FROM lv FULL JOIN lw USING (id) WHERE NOT (id < 59 OR id > (SELECT 62)) AND lw.g IS DISTINCT FROM 6 ORDER BY 1;
+--> (id int8, g int4, g int4)
+--> 59 | 3 | 5
+--> 61 | NULL | 7
+--> 62 | NULL | 8
+SELECT id, lv.g, lw.g FROM lv FULL JOIN lw USING (id) WHERE id IS NULL OR id = 57 ORDER BY 1;
+--> (id int8, g int4, g int4)
+--> 57 | 1 | NULL
+--> NULL | NULL | 3
+SELECT id, lv.g, lw.g FROM lv FULL JOIN lw USING (id) WHERE id <> ALL ('{}'::int[]) AND lv.g IS NULL ORDER BY 1;
+--> (id int8, g int4, g int4)
+--> 61 | NULL | 7
+--> 62 | NULL | 8
+--> 63 | NULL | 0
+--> 64 | NULL | 1
+--> 65 | NULL | 2
+--> 66 | NULL | 3
+--> NULL | NULL | 3
+SELECT id, count(*) FROM lv FULL JOIN lw USING (id) FULL JOIN lv c USING (id) WHERE id BETWEEN 60 AND 61 GROUP BY 1 ORDER BY 1;
+--> (id int8, count int8)
+--> 60 | 1
+--> 61 | 1
+SELECT v, count(lv.id), count(lw.g) FROM lv FULL JOIN lw USING (v) WHERE v IN ('v1', 'v4', 'v10') GROUP BY 1 ORDER BY 1;
+--> (v varchar, count int8, count int8)
+--> v1 | 7 | 7
+--> v10 | 0 | 1
+--> v4 | 0 | 1
+SELECT count(lv.id), count(lw.g) FROM lv FULL JOIN lw USING (n) WHERE n::text = '1';
+--> (count int8, count int8)
+--> 45 | 45
+SELECT count(lv.id), count(lw.g) FROM lv FULL JOIN lw USING (n, g) WHERE n = 1 AND g > 2;
+--> (count int8, count int8)
+--> 8 | 3
+SELECT count(*) FROM lv FULL JOIN lw ON lv.id = lw.id AND lv.g = 0 WHERE coalesce(lw.id, lv.id) >= 56;
+--> (count int8)
+--> 14
+SELECT count(*) FROM lv FULL JOIN lw ON lv.id = lw.id WHERE coalesce(lv.g, lw.g) = 2;
+--> (count int8)
+--> 10
+DROP TABLE lv, lw, lp;

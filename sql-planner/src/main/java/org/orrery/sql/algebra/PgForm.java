@@ -138,6 +138,12 @@ public final class PgForm extends SqlFunction {
       operators = List.copyOf(operators);
     }
 
+    /** Whether it is a value that reads nothing of the row. It may read rows further out. */
+    public boolean isOneValue() {
+      return (kind == Expr.Subquery.Kind.SCALAR || kind == Expr.Subquery.Kind.ARRAY)
+          && correlation < 0;
+    }
+
     /** Where the captured values begin among the call's operands. */
     public int firstCaptured() {
       return operators.size();

@@ -5,6 +5,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 
 /**
@@ -18,6 +19,26 @@ public final class Reevaluation {
   /** Whether an expression has nothing volatile, and no subquery, which would run again. */
   public static boolean isRepeatable(RexNode expression) {
     return RexUtil.isDeterministic(expression) && !SubqueryFinder.hasSubquery(expression);
+  }
+
+  /**
+   * Whether an expression is repeatable but for subqueries that give one value for all rows. All
+   * copies of such a subquery share one run, so the expression may be tested in several places.
+   */
+  public static boolean isMovable(RexNode expression) {
+    if (!(expression instanceof RexCall call)) {
+      return true;
+    }
+    boolean isOwnMovable =
+        (call.getOperator() instanceof PgForm form
+                && form.form() instanceof PgForm.Subquery subquery)
+            ? subquery.isOneValue() && !isVolatile(subquery.plan()) && !locks(subquery.plan())
+            : !(call instanceof RexSubQuery) && call.getOperator().isDeterministic();
+    return isOwnMovable && call.getOperands().stream().allMatch(Reevaluation::isMovable);
+  }
+
+  private static boolean locks(RelNode plan) {
+    return plan instanceof LockRowsRel || plan.getInputs().stream().anyMatch(Reevaluation::locks);
   }
 
   /** Whether all expressions of a projection are repeatable. */

@@ -117,9 +117,18 @@ final class PlanLowering {
       boolean mayBeKeyed =
           subquery.correlation() >= 0 && subquery.kind() != Expr.Subquery.Kind.EXISTS;
       known = mayBeKeyed ? keyed(plan) : lower(plan);
+      if (subquery.isOneValue() && mayRunAhead(known)) {
+        known = new PhysicalPlan.Spool(context.nextCorrelation(), known);
+      }
       subqueries.put(plan, known);
     }
     return known;
+  }
+
+  /** Whether a subquery's value may be computed before a row asks, and kept for all its copies. */
+  private static boolean mayRunAhead(PhysicalPlan plan) {
+    return Plans.isRepeatable(plan)
+        && (!Plans.readsAround(plan) || (!Plans.hasEffects(plan) && Plans.rowLock(plan) == null));
   }
 
   /** Lowers a plan that runs for each outer row, with a plan for all rows where keys find them. */
@@ -354,6 +363,10 @@ final class PlanLowering {
   }
 
   private Lowered filter(LogicalFilter filter, ImmutableBitSet needed) {
+    RelNode narrowed = LogicalOptimizer.forOneOuterRow(filter);
+    if (!narrowed.equals(filter)) {
+      return lower(narrowed, needed);
+    }
     ImmutableBitSet used = needed.union(RelOptUtil.InputFinder.bits(filter.getCondition()));
     Lowered input = lower(filter.getInput(), used);
     RexNode condition = filter.getCondition();
@@ -371,10 +384,7 @@ final class PlanLowering {
     return semiJoins.filter(
         input,
         condition,
-        (plan, plain) ->
-            scans.filter(
-                AskedGroups.below(plain, LimitedWindows.below(plain, plan, context), context),
-                plain));
+        (plan, plain) -> scans.filter(LimitedWindows.below(plain, plan, context), plain));
   }
 
   /**

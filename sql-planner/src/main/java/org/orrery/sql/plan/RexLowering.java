@@ -263,7 +263,7 @@ final class RexLowering {
     }
     return new Expr.Subquery(
         subquery.kind(),
-        isOneValue(subquery, plan) ? new PhysicalPlan.Spool(context.nextCorrelation(), plan) : plan,
+        plan,
         subquery.correlation(),
         captures,
         compared,
@@ -452,14 +452,5 @@ final class RexLowering {
   private static PhysicalPlan projected(PhysicalPlan plan, List<Expr> columns) {
     boolean isSame = columns.stream().allMatch(Expr.Input.class::isInstance);
     return isSame ? plan : new PhysicalPlan.Project(plan, columns);
-  }
-
-  /** Whether a subquery's value is the same wherever and whenever the statement asks for it. */
-  private static boolean isOneValue(PgForm.Subquery subquery, PhysicalPlan plan) {
-    return (subquery.kind() == Expr.Subquery.Kind.SCALAR
-            || subquery.kind() == Expr.Subquery.Kind.ARRAY)
-        && subquery.correlation() < 0
-        && Plans.isRepeatable(plan)
-        && !Plans.readsAround(plan);
   }
 }

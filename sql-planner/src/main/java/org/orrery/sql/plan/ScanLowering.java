@@ -186,10 +186,8 @@ final class ScanLowering {
 
   /** A condition with subqueries gives bounds, and stays out of the filter. */
   private PhysicalPlan.TableScan bounded(PhysicalPlan.TableScan scan, Expr condition) {
-    Expr all =
-        !isForScan(condition)
-            ? scan.filter()
-            : scan.filter() == null ? condition : and(scan.filter(), condition);
+    Expr tested = scan.filter() == null ? condition : and(scan.filter(), condition);
+    Expr all = isForScan(condition) ? tested : scan.filter();
     List<Bound> bounds = new ArrayList<>(scan.bounds());
     var optional = new ArrayList<>(scan.indexes().optional());
     IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
@@ -226,7 +224,7 @@ final class ScanLowering {
                     terms,
                     all == null ? List.of() : derived.nullColumns(Exprs.conjuncts(all)),
                     ExcludedValues.of(scan, all, context),
-                    Alternatives.of(scan, bounds, all, derived),
+                    Alternatives.of(scan, bounds, tested, derived),
                     tids(scan, condition)),
                 optional,
                 expressions,

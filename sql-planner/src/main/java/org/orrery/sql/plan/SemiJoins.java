@@ -8,6 +8,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.SubqueryFinder;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -44,15 +45,22 @@ final class SemiJoins {
   /** Makes a filter of an input; {@code put} puts a plain condition over a plan. */
   Lowered filter(Lowered input, RexNode condition, FilterMaker put) {
     List<Expr> plain = new ArrayList<>();
+    List<Expr> withValues = new ArrayList<>();
     List<RexNode> withSubqueries = new ArrayList<>();
     for (RexNode conjunct : Failures.safeFirst(condition)) {
-      if (SubqueryFinder.hasSubquery(conjunct)) {
-        withSubqueries.add(conjunct);
-      } else {
+      if (!SubqueryFinder.hasSubquery(conjunct)) {
         plain.add(expressions.lower(conjunct, input::column));
+      } else if (Reevaluation.isMovable(conjunct) && !Failures.needsGuard(conjunct)) {
+        withValues.add(expressions.lower(conjunct, input::column));
+      } else {
+        withSubqueries.add(conjunct);
       }
     }
     Lowered filtered = plain.isEmpty() ? input : input.over(put.filter(input.plan(), all(plain)));
+    if (!withValues.isEmpty()) {
+      // Before the joins, so that they bound the scan.
+      filtered = filtered.over(put.filter(filtered.plan(), all(withValues)));
+    }
     List<Expr> last = new ArrayList<>();
     for (RexNode conjunct : withSubqueries) {
       Lowered joined = join(conjunct, filtered);

@@ -2,14 +2,20 @@ package org.orrery.sql.rule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Intersect;
+import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -24,9 +30,10 @@ import org.orrery.sql.algebra.WindowRel;
 
 /**
  * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
- * the same: below a sort, below windows and DISTINCT ON if they read only the keys, below a
- * projection whose subqueries and volatile calls they do not read, and below a {@link BarrierRel}
- * if they can tell nobody of the rows they see, because only leakproof functions read columns.
+ * the same: below a sort, into unions and intersections, below groupings, windows and DISTINCT ON
+ * if they read only the keys, below a projection whose subqueries and volatile calls they do not
+ * read, and below a {@link BarrierRel} if they can tell nobody of the rows they see, because only
+ * leakproof functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
  */
@@ -37,31 +44,53 @@ final class Barriers extends PlanShuttle {
     return plan.accept(new Barriers());
   }
 
+  /** One filter with its conditions on an outer row below its input, where they may go. */
+  static RelNode admitForOuterRow(LogicalFilter filter) {
+    return admit(filter, each -> readsOuter(each) && keepsGroups(each, filter.getInput()));
+  }
+
   @Override
   public RelNode visit(RelNode node) {
     RelNode visited = super.visit(node);
-    if (!(visited instanceof LogicalFilter filter)) {
-      return visited;
-    }
-    RelNode input = filter.getInput();
+    return visited instanceof LogicalFilter filter
+        ? admit(filter, each -> isAdmitted(each, filter.getInput()))
+        : visited;
+  }
+
+  private static RelNode admit(LogicalFilter filter, Predicate<RexNode> isAdmitted) {
     List<RexNode> admitted = new ArrayList<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-      (isAdmitted(conjunct, input) ? admitted : others).add(conjunct);
+      (isAdmitted.test(conjunct) ? admitted : others).add(conjunct);
     }
     if (admitted.isEmpty()) {
-      return visited;
+      return filter;
     }
-    RexBuilder rex = node.getCluster().getRexBuilder();
-    if (input instanceof LogicalProject project) {
-      admitted = RelOptUtil.pushPastProject(admitted, project);
-    }
-    RelNode filtered =
-        LogicalFilter.create(input.getInput(0), RexUtil.composeConjunction(rex, admitted));
-    RelNode below = input.copy(input.getTraitSet(), List.of(filtered));
+    RexBuilder rex = filter.getCluster().getRexBuilder();
+    RelNode input = filter.getInput();
+    RexNode condition = below(input, RexUtil.composeConjunction(rex, admitted));
+    List<RelNode> filtered =
+        input.getInputs().stream().map(each -> WideUnions.with(each, condition)).toList();
+    RelNode below = input.copy(input.getTraitSet(), filtered);
     return others.isEmpty()
         ? below
         : filter.copy(filter.getTraitSet(), below, RexUtil.composeConjunction(rex, others));
+  }
+
+  /** A condition on a node's columns as one on its input's. */
+  private static RexNode below(RelNode node, RexNode condition) {
+    return switch (node) {
+      case LogicalProject project -> RelOptUtil.pushPastProject(condition, project);
+      case LogicalAggregate groups ->
+          condition.accept(
+              new RexShuttle() {
+                @Override
+                public RexNode visitInputRef(RexInputRef key) {
+                  return new RexInputRef(groups.getGroupSet().nth(key.getIndex()), key.getType());
+                }
+              });
+      default -> condition;
+    };
   }
 
   private static boolean isAdmitted(RexNode condition, RelNode node) {
@@ -73,8 +102,23 @@ final class Barriers extends PlanShuttle {
               && RelOptUtil.InputFinder.bits(condition).asList().stream()
                   .map(project.getProjects()::get)
                   .allMatch(Reevaluation::isRepeatable);
-      case LogicalSort _ -> Reevaluation.isRepeatable(condition);
+      case LogicalSort _ -> Reevaluation.isMovable(condition);
+      // Calcite's rules move a filter only as a whole, and none with a subquery.
+      case Union _ -> RexUtil.containsInputRef(condition) && Reevaluation.isMovable(condition);
+      case LogicalAggregate groups ->
+          groups.getGroupSets().size() == 1
+              && RexUtil.containsInputRef(condition)
+              && readsOnly(condition, ImmutableBitSet.range(groups.getGroupCount()));
+      // A condition on an outer row stays above, where it can become the key of a join.
+      default -> keepsGroups(condition, node) && !readsOuter(condition);
+    };
+  }
+
+  /** Whether a condition keeps or drops all the rows that a node computes together. */
+  private static boolean keepsGroups(RexNode condition, RelNode node) {
+    return switch (node) {
       case WindowRel window -> readsOnly(condition, ImmutableBitSet.of(window.partition()));
+      case Intersect _ -> RexUtil.containsInputRef(condition) && Reevaluation.isMovable(condition);
       case DistinctOnRel distinct -> readsOnly(condition, ImmutableBitSet.of(distinct.keys()));
       case ProjectSetRel set ->
           !Failures.mayFail(condition)
@@ -84,11 +128,9 @@ final class Barriers extends PlanShuttle {
     };
   }
 
-  /** A condition on an outer row stays above, where it can become the key of a join. */
   private static boolean readsOnly(RexNode condition, ImmutableBitSet columns) {
-    return Reevaluation.isRepeatable(condition)
-        && columns.contains(RelOptUtil.InputFinder.bits(condition))
-        && !readsOuter(condition);
+    return Reevaluation.isMovable(condition)
+        && columns.contains(RelOptUtil.InputFinder.bits(condition));
   }
 
   private static boolean readsOuter(RexNode node) {

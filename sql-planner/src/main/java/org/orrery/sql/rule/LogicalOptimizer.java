@@ -1,5 +1,6 @@
 package org.orrery.sql.rule;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
@@ -181,13 +182,23 @@ public final class LogicalOptimizer {
     return lifted.equals(optimized) ? optimized : pushed(lifted);
   }
 
+  /**
+   * A filter that runs for each outer row, with its conditions on that row below the windows,
+   * DISTINCT ON and set-returning calls whose keys they read; the same object when it has none.
+   * They have stayed above so far, because there they could have become the keys of a join.
+   */
+  public static RelNode forOneOuterRow(LogicalFilter filter) {
+    RelNode admitted = Barriers.admitForOuterRow(filter);
+    return admitted.equals(filter) ? filter : pushed(admitted);
+  }
+
   private static RelNode pushed(RelNode plan) {
-    RelNode pushed = rewritten(plan);
-    RelNode admitted = Barriers.admit(pushed);
-    while (!admitted.equals(pushed)) {
+    RelNode admitted = plan;
+    RelNode pushed;
+    do {
       pushed = rewritten(admitted);
-      admitted = Barriers.admit(pushed);
-    }
+      admitted = FullJoinKeys.narrowed(Barriers.admit(pushed));
+    } while (!admitted.equals(pushed));
     return pushed;
   }
 
@@ -204,6 +215,9 @@ public final class LogicalOptimizer {
   private static final class SubqueryOptimizer extends RexShuttle {
     private final PlanContext context;
 
+    /** The copies of a subquery keep one plan. */
+    private final IdentityHashMap<RelNode, RelNode> plans = new IdentityHashMap<>();
+
     SubqueryOptimizer(PlanContext context) {
       this.context = context;
     }
@@ -218,7 +232,7 @@ public final class LogicalOptimizer {
       var optimized =
           new PgForm.Subquery(
               subquery.kind(),
-              optimize(subquery.plan(), context),
+              plans.computeIfAbsent(subquery.plan(), plan -> optimize(plan, context)),
               subquery.correlation(),
               subquery.operators());
       return context

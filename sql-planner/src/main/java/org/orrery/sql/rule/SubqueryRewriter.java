@@ -1,6 +1,7 @@
 package org.orrery.sql.rule;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,9 @@ final class SubqueryRewriter {
   private final class ExpressionShuttle extends RexShuttle {
     private final RelNode node;
 
+    /** A comparison of rows reads one subquery for each of its fields. */
+    private final IdentityHashMap<RexSubQuery, RexNode> copies = new IdentityHashMap<>();
+
     ExpressionShuttle(RelNode node) {
       this.node = node;
     }
@@ -84,6 +88,15 @@ final class SubqueryRewriter {
 
     @Override
     public RexNode visitSubQuery(RexSubQuery subquery) {
+      RexNode known = copies.get(subquery);
+      if (known == null) {
+        known = rewritten(subquery);
+        copies.put(subquery, known);
+      }
+      return known;
+    }
+
+    private RexNode rewritten(RexSubQuery subquery) {
       var operands = new ArrayList<RexNode>(visitList(subquery.getOperands()));
       int correlation = context.nextCorrelation();
       var captures = new CaptureShuttle(node, correlation);

@@ -102,6 +102,11 @@ final class WideUnions {
     return folded.union.copy(folded.union.getTraitSet(), inputs);
   }
 
+  /** Rows with a condition on them; it is next to the scan where no rule is needed for that. */
+  static RelNode with(RelNode input, RexNode condition) {
+    return isDone(input) ? filtered(input, condition) : filter(input, condition);
+  }
+
   private static RelNode filter(RelNode input, @Nullable RexNode condition) {
     return condition == null ? input : LogicalFilter.create(input, condition);
   }

@@ -184,6 +184,26 @@ class PlanTest {
     assertThat(bounds(sql)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "SELECT * FROM t FULL JOIN t o USING (a) WHERE a = 1; a = constant, a = constant",
+        "SELECT * FROM (SELECT a FROM t INTERSECT SELECT id FROM dev) s WHERE a = 1;"
+            + " a = constant, id = constant",
+        "SELECT * FROM (SELECT a, count(*) FROM t GROUP BY a) s WHERE a = (SELECT 1); a = Subquery",
+        "SELECT * FROM (SELECT a FROM t UNION ALL SELECT id FROM dev) s WHERE a > (SELECT 1);"
+            + " a > Subquery, id > Subquery",
+        "SELECT * FROM t WHERE a = (SELECT 1) AND a IN (SELECT id FROM dev); a = Subquery",
+        "SELECT (SELECT b FROM t WHERE a = (SELECT a FROM u WHERE v = name LIMIT 1)) FROM dev;"
+            + " a = Subquery, v = outer",
+        "SELECT (SELECT max(r) FROM (SELECT a, rank() OVER (PARTITION BY a ORDER BY b) r FROM t) s"
+            + " WHERE a > id) FROM dev; a > outer"
+      })
+  void conditionsReachTheScansBelowWhatKeepsTheirColumns(String sql, String expected) {
+    assertThat(bounds(sql)).isEqualTo(expected);
+  }
+
   @Test
   void aCorrelatedPredicateBoundsTheInnerScanByTheOuterRow() {
     assertThat(bounds("SELECT (SELECT max(usage) FROM cpu c WHERE c.time <= t.ts) FROM t"))

@@ -2,7 +2,6 @@ package org.orrery.sql.exec.join;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +20,7 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.stream.LateError;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
@@ -28,9 +28,6 @@ import org.orrery.sql.exec.rows.RowStore;
  * rows for the keys of one batch together. Used by one thread.
  */
 public final class RowsByKey implements Subplans.Keyed {
-
-  /** The classes of errors that values of single rows lead to. */
-  private static final Set<String> OF_VALUES = Set.of("21", "22", "23");
 
   /** How many times as long it takes to read rows that are sorted for a LIMIT. */
   private static final int SORT_COST = 3;
@@ -139,7 +136,19 @@ public final class RowsByKey implements Subplans.Keyed {
     if (ofRowsAround == null) {
       ofRowsAround = factory.expressions().overOuter(correlation).compileAll(plan.keys());
     }
-    Vector[] key = evaluate(ofRowsAround, around, selection, count);
+    Vector[] key;
+    try {
+      key = evaluate(ofRowsAround, around, selection, count);
+    } catch (OrreryException e) {
+      if (!LateError.isOfValue(e)) {
+        throw e;
+      }
+      // The runs for each row tell whether any row of the subquery reaches the failing key.
+      isRead = false;
+      isListing = false;
+      isHopeless = true;
+      return null;
+    }
     if (!isReady) {
       forget();
       if (!factory.readListed(plan.all(), key, selection, count, this::keep)) {
@@ -239,7 +248,7 @@ public final class RowsByKey implements Subplans.Keyed {
       }
       return true;
     } catch (OrreryException e) {
-      if (!OF_VALUES.contains(e.code().substring(0, 2))) {
+      if (!LateError.isOfValue(e)) {
         throw e;
       }
       return false;

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
@@ -28,7 +29,7 @@ final class AppendOperator implements Operator {
   private final OperatorFactory factory;
   private final List<KeyFilter> filters;
   private final Function<PhysicalPlan, Operator> start;
-  private @Nullable List<List<Object>> wanted;
+  private @Nullable List<@Nullable List<Object>> wanted;
   private @Nullable Operator current;
   private int nextInput;
 
@@ -114,17 +115,18 @@ final class AppendOperator implements Operator {
   }
 
   /** Finds the first and the last of the ordered partitions that may have wanted rows. */
-  private void search(PartitionChoice choice, List<List<Object>> values) {
+  private void search(PartitionChoice choice, List<@Nullable List<Object>> values) {
     endOfOrdered = choice.orderedCount();
     int testCount = endOfOrdered == 0 ? 0 : choice.tests().getFirst().size();
     for (int i = 0; i < testCount; i++) {
       int test = i;
       int number = choice.tests().getFirst().get(test).wanted();
       Comparison comparison = choice.wanted().get(number).comparison();
-      if (values.get(number).size() != 1) {
+      List<Object> listed = values.get(number);
+      if (listed == null || listed.size() != 1) {
         continue;
       }
-      Object value = values.get(number).getFirst();
+      Object value = listed.getFirst();
       IntFunction<KeyRange> range = input -> choice.tests().get(input).get(test).range();
       if (comparison != Comparison.LESS && comparison != Comparison.LESS_OR_EQUAL) {
         nextInput =
@@ -153,10 +155,12 @@ final class AppendOperator implements Operator {
     return low;
   }
 
-  private static boolean isLeftOut(PartitionChoice choice, List<List<Object>> wanted, int input) {
+  private static boolean isLeftOut(
+      PartitionChoice choice, List<@Nullable List<Object>> wanted, int input) {
     for (PartitionChoice.Test test : choice.tests().get(input)) {
       Comparison comparison = choice.wanted().get(test.wanted()).comparison();
-      if (excludes(test.range(), comparison, wanted.get(test.wanted()))) {
+      List<Object> values = wanted.get(test.wanted());
+      if (values != null && excludes(test.range(), comparison, values)) {
         return true;
       }
     }
@@ -197,11 +201,23 @@ final class AppendOperator implements Operator {
     return true;
   }
 
-  /** What each comparison is with; nothing where that is NULL, to which no row compares. */
-  private List<List<Object>> values(PartitionChoice choice) {
-    var values = new ArrayList<List<Object>>();
+  /**
+   * What each comparison is with; nothing where that is NULL, to which no row compares. Null where
+   * it fails, which is left to the scans.
+   */
+  private List<@Nullable List<Object>> values(PartitionChoice choice) {
+    var values = new ArrayList<@Nullable List<Object>>();
     for (PartitionChoice.Wanted each : choice.wanted()) {
-      Object value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(each.value()));
+      Object value;
+      try {
+        value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(each.value()));
+      } catch (OrreryException e) {
+        if (!ScanBounds.waitsForRow(e, each.value())) {
+          throw e;
+        }
+        values.add(null);
+        continue;
+      }
       if (value == null) {
         values.add(List.of());
       } else if (each.comparison() == Comparison.ANY) {

@@ -83,6 +83,9 @@ public final class OperatorFactory implements Operators {
   /** Shared queries that are computed as far as they are read, by the numbers of their spools. */
   private final Map<Integer, SharedRows> shared = new HashMap<>();
 
+  /** By the node itself: {@link #mayPause}, which a subquery would ask at each of its runs. */
+  private @Nullable IdentityHashMap<PhysicalPlan, Boolean> pauses;
+
   private @Nullable KeptBuilds builds;
 
   /** The whole plan; null when only parts or expressions are run. */
@@ -272,7 +275,10 @@ public final class OperatorFactory implements Operators {
   Operator spool(PhysicalPlan.Spool spool, LongSupplier needed) {
     SharedRows rows = shared.get(spool.number());
     PhysicalPlan query = spool.input();
-    if (rows == null && context.stored(spool.number()) == null && mayPause(query)) {
+    pauses = pauses == null ? new IdentityHashMap<>(1) : pauses;
+    if (rows == null
+        && context.stored(spool.number()) == null
+        && pauses.computeIfAbsent(query, this::mayPause)) {
       rows =
           new SharedRows(
               query.types(),

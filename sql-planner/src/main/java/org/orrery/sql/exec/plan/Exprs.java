@@ -64,11 +64,15 @@ public final class Exprs {
         node ->
             switch (node) {
               case Expr.Input _ -> false;
-              case Expr.Subquery subquery ->
-                  subquery.plan() instanceof PhysicalPlan.Spool || SafeSubqueries.isValue(subquery);
+              case Expr.Subquery subquery -> subquery.plan() instanceof PhysicalPlan.Spool;
               case Expr.Call call -> !call.function().isVolatile();
               default -> true;
             });
+  }
+
+  /** Whether an expression reads neither an outer row nor a subquery. */
+  public static boolean isFixed(Expr expression) {
+    return !has(expression, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
   }
 
   /** The conditions that all hold when a condition does. None of them is an AND. */

@@ -73,7 +73,7 @@ public record ScanIndexes(
     public boolean branchesReadAround() {
       return oneOf.stream()
           .flatMap(branch -> branch.bounds.stream())
-          .anyMatch(bound -> Exprs.has(bound.value(), Expr.Outer.class::isInstance));
+          .anyMatch(bound -> !Exprs.isFixed(bound.value()));
     }
   }
 

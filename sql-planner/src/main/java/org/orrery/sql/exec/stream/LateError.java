@@ -17,8 +17,10 @@ import org.orrery.sql.exec.plan.Exprs;
  * <p>Cost: none until a batch fails; then its rows are computed again, one by one.
  */
 public final class LateError {
-  /** Classes of SQLSTATE that a value causes: bad data, and broken rules of domains. */
-  private static final Set<String> OF_VALUES = Set.of("22", "23");
+  /**
+   * Classes of SQLSTATE that a value causes: several rows, bad data, and broken rules of domains.
+   */
+  private static final Set<String> OF_VALUES = Set.of("21", "22", "23");
 
   private final List<? extends Expr> expressions;
   private @Nullable OrreryException held;

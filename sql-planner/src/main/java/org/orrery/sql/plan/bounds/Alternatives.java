@@ -2,12 +2,12 @@ package org.orrery.sql.plan.bounds;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes.Branch;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.schema.TableSchema;
@@ -30,8 +30,8 @@ public final class Alternatives {
    * @param bounds what holds for all wanted rows
    */
   public static List<Branch> of(
-      TableScan scan, List<Bound> bounds, @Nullable Expr filter, ConditionBounds derived) {
-    if (filter == null || isOneRow(scan.table(), bounds)) {
+      TableScan scan, List<Bound> bounds, Expr filter, ConditionBounds derived) {
+    if (isOneRow(scan.table(), bounds)) {
       return List.of();
     }
     for (Expr conjunct : Exprs.conjuncts(filter)) {
@@ -121,13 +121,19 @@ public final class Alternatives {
   }
 
   /**
-   * What is computed of an outer row may fail, while a row of the scan would not have reached it.
+   * What is computed of an outer row may fail, and a subquery may have effects, while a row of the
+   * scan would not have reached it.
    */
   private static boolean waitsForOuterRow(Expr node) {
-    return node instanceof Expr.Subquery
-        || (!(node instanceof Expr.Outer || node instanceof Expr.Relabel)
-            && Exprs.isKnownAtStart(node)
-            && !ConditionBounds.isFixed(node));
+    if (node instanceof Expr.Subquery subquery) {
+      return !Exprs.isKnownAtStart(node)
+          || Plans.hasEffects(subquery.plan())
+          || Plans.rowLock(subquery.plan()) != null;
+    }
+    return !(node instanceof Expr.Outer || node instanceof Expr.Relabel)
+        && Exprs.isKnownAtStart(node)
+        && (Exprs.has(node, Expr.Outer.class::isInstance)
+            || (Exprs.hasSubquery(node) && Exprs.hasEffects(node)));
   }
 
   /** Whether a column is in an index, or rows are sorted or cut into chunks by it. */

@@ -64,7 +64,7 @@ public final class ConditionBounds {
     ImpliedBounds.switched(conjunct).forEach(or -> addSwitched(or, optional));
     PrefixCondition prefix =
         conjunct instanceof Expr.Call call ? PrefixCondition.of(call.function()) : null;
-    if (prefix == null || !isFixed(conjunct)) {
+    if (prefix == null || !Exprs.isFixed(conjunct)) {
       return;
     }
     List<Expr> sides = Exprs.children(conjunct);
@@ -74,12 +74,6 @@ public final class ConditionBounds {
     } else if (!(sides.getLast() instanceof Expr.Constant)) {
       addEdges(prefix, sides, optional);
     }
-  }
-
-  /** Whether a condition reads neither an outer row nor a subquery. */
-  static boolean isFixed(Expr condition) {
-    return !Exprs.has(
-        condition, node -> node instanceof Expr.Outer || node instanceof Expr.Subquery);
   }
 
   private void addEdges(
@@ -97,7 +91,7 @@ public final class ConditionBounds {
   /** Adds the bounds of an OR of which only one branch reads the row. */
   private void addSwitched(Expr.Or or, List<ScanIndexes.OptionalBounds> optional) {
     List<Expr> ofRow = or.operands().stream().filter(each -> !Exprs.isKnownAtStart(each)).toList();
-    if (ofRow.size() != 1 || or.operands().size() == 1 || !isFixed(or)) {
+    if (ofRow.size() != 1 || or.operands().size() == 1 || !Exprs.isFixed(or)) {
       return;
     }
     var bounds = new ArrayList<Bound>();
