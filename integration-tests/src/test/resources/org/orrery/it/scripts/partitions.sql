@@ -499,3 +499,12 @@ ALTER TABLE heirless ATTACH PARTITION ancestor FOR VALUES FROM (1) TO (2);
 --> ERROR | 42809 | cannot attach inheritance parent as partition
 ALTER TABLE heirless ATTACH PARTITION heir FOR VALUES FROM (1) TO (2);
 --> ERROR | 42809 | cannot attach inheritance child as partition
+CREATE TABLE viewed (id int, spare int, v int) PARTITION BY LIST (id);
+CREATE TABLE viewed_1 PARTITION OF viewed DEFAULT;
+INSERT INTO viewed VALUES (1, 2, 3);
+--> 1 row
+CREATE VIEW viewing AS SELECT id, v FROM viewed;
+ALTER TABLE viewed DROP COLUMN spare;
+SELECT * FROM viewing;
+--> (id int4, v int4)
+--> 1 | 3

@@ -150,7 +150,7 @@ public final class RelationBinder {
     if (relation instanceof TableEntry parent
         && !reference.only()
         && TableTree.isRoot(analysis.catalog, parent)) {
-      return tree(parent, scope, itemName, schema, reference);
+      return tree(parent, scope, itemName, schema, alias, reference);
     }
     if (locking != null && table != null && locking.covers(itemName, table)) {
       RelNode scan =
@@ -193,6 +193,7 @@ public final class RelationBinder {
       Scope scope,
       String itemName,
       @Nullable String schema,
+      TableRef.@Nullable Alias alias,
       TableRef.Relation reference) {
     RowLocking locking = scope.locking();
     TableRef.TableSample sample = reference.sample();
@@ -206,7 +207,7 @@ public final class RelationBinder {
             ? RowSecurity.filtered(analysis, root, all, Command.SELECT, Command.UPDATE)
             : RowSecurity.filtered(analysis, root, all, Command.SELECT);
     var items = new ArrayList<Item>();
-    items.add(item(root, rows, itemName, schema, reference.alias()));
+    items.add(item(root, rows, itemName, schema, alias));
     if (isLocked) {
       items.addAll(tree.rowIds(rows, tables));
     }
