@@ -65,17 +65,14 @@ public final class SessionSettings implements SettingView {
   private final Map<String, String> lastReported = new HashMap<>();
 
   /**
-   * Answers by the name asked for, while {@link #askedVersion} and the server's are the same. The
-   * threads of a parallel query ask, too, while nothing changes.
+   * Answers by the name asked for, while the server's version is the same. The threads of a
+   * parallel query ask, too, while nothing changes.
    */
-  private final Map<String, SettingValue> asked = new ConcurrentHashMap<>();
+  private final Map<String, Answer> asked = new ConcurrentHashMap<>();
 
-  private @Nullable Object askedVersion;
   private @Nullable Object askedServerVersion;
 
-  /** {@link #version} of this and the server when reports were last drained; null for another. */
-  private @Nullable Object reportedVersion;
-
+  /** The server's version when reports were last drained; null when one may have come since. */
   private @Nullable Object reportedServerVersion;
 
   /** A session that has not been started. */
@@ -111,13 +108,55 @@ public final class SessionSettings implements SettingView {
     checkContext(setting, name, true, source == SettingSource.CLIENT);
     String key = SettingsRegistry.key(setting.name());
     initial.put(key, ValueReader.read(setting, name, text, currentText(setting), source));
-    state = new State(state.session, state.local);
+    beginAnew(state);
   }
 
   /** Says who the session is at first: a role by its name and OID. */
   public void setIdentity(String name, String role, int oid, SettingSource source) {
     initial.put(SettingsRegistry.key(name), identity(role, oid, source));
-    state = new State(state.session, state.local);
+    beginAnew(state);
+  }
+
+  /** Goes on with a copy of a state after {@link #initial} has changed. */
+  private void beginAnew(State next) {
+    state = new State(next.session, next.local);
+    asked.clear();
+    reportedServerVersion = null;
+  }
+
+  /** Goes on with another state, and forgets only the answers in which the two differ. */
+  @SuppressWarnings("ReferenceEquality") // states share the maps that a change leaves alone
+  private void become(State next) {
+    State former = state;
+    state = next;
+    if (former.session != next.session) {
+      forgetDifferences(former.session, next.session);
+    }
+    if (former.local != next.local) {
+      forgetDifferences(former.local, next.local);
+    }
+  }
+
+  private void forgetDifferences(Map<String, SettingValue> former, Map<String, SettingValue> next) {
+    for (String key : former.keySet()) {
+      if (!next.containsKey(key)) {
+        forget(key);
+      }
+    }
+    next.forEach(
+        (key, value) -> {
+          if (!value.equals(former.get(key))) {
+            forget(key);
+          }
+        });
+  }
+
+  private void forget(String key) {
+    asked.values().removeIf(answer -> answer.key.equals(key));
+    Setting setting = server.registry().find(key);
+    if (setting != null && setting.is(Setting.Flag.REPORTED)) {
+      reportedServerVersion = null;
+    }
   }
 
   private static SettingValue identity(String role, int oid, SettingSource source) {
@@ -136,13 +175,10 @@ public final class SessionSettings implements SettingView {
       return;
     }
     Setting setting = server.registry().resolve(name);
-    asked.clear();
+    String key = SettingsRegistry.key(setting.name());
     facts.put(
-        SettingsRegistry.key(setting.name()),
-        ValueReader.read(setting, name, text, currentText(setting), SettingSource.COMPUTED));
-    if (setting.is(Setting.Flag.REPORTED)) {
-      reportedVersion = null;
-    }
+        key, ValueReader.read(setting, name, text, currentText(setting), SettingSource.COMPUTED));
+    forget(key);
   }
 
   /**
@@ -205,7 +241,7 @@ public final class SessionSettings implements SettingView {
             kept.put(key, value);
           }
         });
-    state = new State(kept, Map.of());
+    become(new State(kept, Map.of()));
   }
 
   /**
@@ -231,7 +267,7 @@ public final class SessionSettings implements SettingView {
     chosen.set.keySet().forEach(server.registry()::resolve);
     initial.clear();
     initial.putAll(chosen.initial);
-    state = new State(Map.copyOf(chosen.set), Map.of());
+    beginAnew(new State(Map.copyOf(chosen.set), Map.of()));
   }
 
   /** Changes whenever SET, RESET or the end of a transaction may have changed a value. */
@@ -264,14 +300,14 @@ public final class SessionSettings implements SettingView {
     set(name, text, true);
     return () -> {
       boolean wasSet = state.session.get(key) != session;
-      state = new State(state.session, with(state.local, key, wasSet ? null : local));
+      become(new State(state.session, with(state.local, key, wasSet ? null : local)));
     };
   }
 
   /** Gives an action that undoes all that SET and RESET change from now on. */
   public Runnable keep() {
     State kept = state;
-    return () -> state = kept;
+    return () -> become(kept);
   }
 
   /** Does what {@link #setWhile(String, String)} does, with a list of values. */
@@ -295,15 +331,10 @@ public final class SessionSettings implements SettingView {
     if (server.registry().find(key) == null) {
       madeUp.add(key);
     }
-    Map<String, SettingValue> session = new HashMap<>(state.session);
-    Map<String, SettingValue> local = new HashMap<>(state.local);
-    if (isLocal) {
-      local.put(key, value);
-    } else {
-      session.put(key, value);
-      local.remove(key);
-    }
-    state = new State(session, local);
+    become(
+        isLocal
+            ? new State(state.session, with(state.local, key, value))
+            : new State(with(state.session, key, value), with(state.local, key, null)));
   }
 
   /**
@@ -366,13 +397,13 @@ public final class SessionSettings implements SettingView {
   public void commit() {
     undo.pop();
     if (undo.isEmpty() && !state.local.isEmpty()) {
-      state = new State(state.session, Map.of());
+      become(new State(state.session, Map.of()));
     }
   }
 
   /** The innermost transaction or savepoint ends with its changes undone. */
   public void rollback() {
-    state = undo.pop();
+    become(undo.pop());
   }
 
   /**
@@ -382,10 +413,9 @@ public final class SessionSettings implements SettingView {
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   public Map<String, String> drainReports() {
     Object serverVersion = server.version();
-    if (reportedVersion == state && reportedServerVersion == serverVersion) {
+    if (reportedServerVersion == serverVersion) {
       return Map.of();
     }
-    reportedVersion = state;
     reportedServerVersion = serverVersion;
     Map<String, String> changed = new LinkedHashMap<>();
     for (Setting setting : server.registry().reported()) {
@@ -406,29 +436,27 @@ public final class SessionSettings implements SettingView {
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
   public SettingValue value(String name) {
     Object serverVersion = server.version();
-    if (askedVersion != state || askedServerVersion != serverVersion) {
+    if (askedServerVersion != serverVersion) {
       asked.clear();
-      askedVersion = state;
       askedServerVersion = serverVersion;
     }
-    SettingValue known = asked.get(name);
+    Answer known = asked.get(name);
     if (known != null) {
-      return known;
+      return known.value;
     }
     SettingValue value = find(name);
     if (value == null) {
       throw SettingsRegistry.unrecognized(name);
     }
     if (asked.size() < ASKED_MAX) {
-      asked.put(name, value);
+      asked.put(name, new Answer(keyOf(name), value));
     }
     return value;
   }
 
   /** The value that counts, or null when the name is neither declared nor set. */
   public @Nullable SettingValue find(String name) {
-    Setting declared = server.registry().find(name);
-    String key = SettingsRegistry.key(declared == null ? name : declared.name());
+    String key = keyOf(name);
     for (Map<String, SettingValue> layer : List.of(facts, state.local, state.session, initial)) {
       SettingValue value = layer.get(key);
       if (value != null) {
@@ -439,6 +467,11 @@ public final class SessionSettings implements SettingView {
     return ofServer == null && madeUp.contains(key) ? EMPTY : ofServer;
   }
 
+  private String keyOf(String name) {
+    Setting declared = server.registry().find(name);
+    return SettingsRegistry.key(declared == null ? name : declared.name());
+  }
+
   /** What RESET goes back to; null for an application's setting that was never set before. */
   public @Nullable SettingValue resetValue(Setting setting) {
     SettingValue value = initial.get(SettingsRegistry.key(setting.name()));
@@ -447,9 +480,7 @@ public final class SessionSettings implements SettingView {
 
   @Override
   public Setting setting(String name) {
-    if (find(name) == null) {
-      throw SettingsRegistry.unrecognized(name);
-    }
+    var _ = value(name);
     return server.registry().resolve(name);
   }
 
@@ -474,6 +505,9 @@ public final class SessionSettings implements SettingView {
     SettingValue current = find(setting.name());
     return current == null ? "" : current.text();
   }
+
+  /** A value, and the key of its setting, which may be asked for in several spellings. */
+  private record Answer(String key, SettingValue value) {}
 
   /** What SET changed; both maps are never changed themselves. */
   private record State(Map<String, SettingValue> session, Map<String, SettingValue> local) {}

@@ -18,6 +18,28 @@ class SessionSettingsTest {
   private final ServerSettings server = ServerSettings.at(registry, Map.of());
   private final SessionSettings session = new SessionSettings(server, true);
 
+  @Test
+  void aChangeReachesEverySpellingThatWasAskedFor() {
+    List<String> spellings = List.of("work_mem", "WORK_MEM", "sort_mem");
+    String first = session.show("work_mem");
+    assertThat(spellings).map(session::show).containsOnly(first);
+
+    session.push();
+    session.set("Sort_Mem", "7MB", false);
+    assertThat(spellings).map(session::show).containsOnly("7MB");
+    session.push();
+    session.set("work_mem", "9MB", true);
+    assertThat(spellings).map(session::show).containsOnly("9MB");
+    session.commit();
+    session.commit();
+    assertThat(spellings).map(session::show).containsOnly("7MB");
+    session.push();
+    session.resetAll();
+    assertThat(spellings).map(session::show).containsOnly(first);
+    session.rollback();
+    assertThat(spellings).map(session::show).containsOnly("7MB");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
