@@ -268,8 +268,17 @@ public final class Exprs {
           call.function().volatility() == FunctionDef.Volatility.IMMUTABLE
               && !call.function().runsStatements()
               && call.function().implementation() instanceof FunctionDef.Implementation.Scalar
-              && call.arguments().stream().allMatch(each -> isConstant(each, withParameters));
+              && areConstant(call.arguments(), withParameters);
       default -> false;
     };
+  }
+
+  private static boolean areConstant(List<Expr> expressions, boolean withParameters) {
+    for (int i = 0; i < expressions.size(); i++) {
+      if (!isConstant(expressions.get(i), withParameters)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -6,14 +6,11 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -84,7 +81,13 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
    */
   private record Queued(RowStore pairs, Map<Integer, BitSet> byTrigger) {
     Queued(List<SqlType> types) {
-      this(new RowStore(Stream.concat(types.stream(), types.stream()).toList()), new HashMap<>());
+      this(new RowStore(twice(types)), new HashMap<>());
+    }
+
+    private static List<SqlType> twice(List<SqlType> types) {
+      var both = new ArrayList<>(types);
+      both.addAll(types);
+      return both;
     }
   }
 
@@ -105,8 +108,12 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     this.rowTiming = table instanceof ViewEntry ? Timing.INSTEAD_OF : Timing.BEFORE;
     SchemaEntry of = session.catalog().schema(table.schemaOid());
     this.schema = of == null ? "" : of.name();
-    this.names = table.columns().stream().map(ColumnEntry::name).toList();
-    this.types = table.columns().stream().map(ColumnEntry::type).toList();
+    this.names = new ArrayList<>(table.columns().size());
+    this.types = new ArrayList<>(table.columns().size());
+    for (ColumnEntry column : table.columns()) {
+      names.add(column.name());
+      types.add(column.type());
+    }
     this.shape = Row.ofNulls(names, types);
   }
 
@@ -178,10 +185,13 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
 
   @Override
   public List<Integer> beforeRoutines(Kind kind) {
-    return triggers.stream()
-        .filter(each -> fires(each, rowTiming, true, event(kind)))
-        .map(TriggerEntry::functionOid)
-        .toList();
+    var routines = new ArrayList<Integer>();
+    for (TriggerEntry trigger : triggers) {
+      if (fires(trigger, rowTiming, true, event(kind))) {
+        routines.add(trigger.functionOid());
+      }
+    }
+    return routines;
   }
 
   @Override
@@ -426,20 +436,25 @@ public final class FiringTriggers implements StatementTriggers.OfRelation {
     Queued rows = queued.computeIfAbsent(event, _ -> new Queued(types));
     // WHEN is decided now, so that only rows for which a trigger fires are kept.
     var wanted = new BitSet(count);
-    var chosen = new LinkedHashMap<TriggerEntry, Batch>();
+    var chosen = new HashMap<Integer, Batch>();
     for (TriggerEntry trigger : triggers) {
       if (fires(trigger, Timing.AFTER, true, event)) {
         Batch some = holding(trigger, pairs, former != null);
-        chosen.put(trigger, some);
-        IntStream.range(0, some.size()).forEach(i -> wanted.set(some.position(i)));
+        chosen.put(trigger.oid(), some);
+        for (int i = 0; i < some.size(); i++) {
+          wanted.set(some.position(i));
+        }
       }
     }
-    int[] positions = wanted.stream().toArray();
+    int[] positions = new int[wanted.cardinality()];
+    for (int i = 0, at = wanted.nextSetBit(0); at >= 0; at = wanted.nextSetBit(at + 1)) {
+      positions[i++] = at;
+    }
     int from = rows.pairs.rowCount();
     rows.pairs.append(pairs.at(positions, positions.length));
     chosen.forEach(
-        (trigger, some) -> {
-          BitSet numbers = rows.byTrigger.computeIfAbsent(trigger.oid(), _ -> new BitSet());
+        (oid, some) -> {
+          BitSet numbers = rows.byTrigger.computeIfAbsent(oid, _ -> new BitSet());
           for (int i = 0; i < some.size(); i++) {
             numbers.set(from + Arrays.binarySearch(positions, some.position(i)));
           }
