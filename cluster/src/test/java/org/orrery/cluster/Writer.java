@@ -279,18 +279,36 @@ final class Writer {
         continue;
       }
       names.remove(victim.getKey());
-      delete(transaction, schema, snapshot, at);
       if (isUpdate) {
         double value = value();
         table.rows().put(victim.getKey(), value);
-        successors.add(row(victim.getKey(), "t", value));
+        replace(transaction, schema, snapshot, at, row(victim.getKey(), "t", value), successors);
       } else {
+        delete(transaction, schema, snapshot, at);
         table.rows().remove(victim.getKey());
       }
     }
     if (!successors.isEmpty()) {
       transaction.append(schema, TestTables.batch(successors));
       transaction.flush();
+    }
+  }
+
+  /** Replaces a row of an even time in one step; the successor of another is left for later. */
+  private static void replace(
+      Transaction transaction,
+      TableSchema schema,
+      Snapshot snapshot,
+      Name name,
+      TestTables.Row successor,
+      List<TestTables.Row> later) {
+    if (successor.time() % 2 == 0) {
+      var row = TestTables.batch(successor);
+      assertThat(transaction.replaceRow(schema, snapshot, name.chunkId(), name.rowId(), row))
+          .isTrue();
+    } else {
+      delete(transaction, schema, snapshot, name);
+      later.add(successor);
     }
   }
 
@@ -327,8 +345,8 @@ final class Writer {
           for (int i = 0; i < rows.size(); i++) {
             assertThat(met.isConflict(i)).isEqualTo(table.rows().containsKey(rows.get(i).time()));
             if (met.isConflict(i)) {
-              delete(transaction, schema, snapshot, new Name(met.chunkId(i), met.rowId(i)));
-              successors.add(rows.get(i));
+              var at = new Name(met.chunkId(i), met.rowId(i));
+              replace(transaction, schema, snapshot, at, rows.get(i), successors);
             }
           }
           if (!successors.isEmpty()) {

@@ -59,8 +59,8 @@ class AllocationBudgetTest {
           """
           10000 | SELECT value FROM readings WHERE id = $1
           17000 | INSERT INTO readings VALUES (-$1::int, now(), 1.5)
-          25000 | UPDATE readings SET value = value + 1 WHERE id = $1
-          26000 | INSERT INTO readings VALUES ($1, now(), 1) ON CONFLICT (id) DO UPDATE SET value = 2
+          22000 | UPDATE readings SET value = value + 1 WHERE id = $1
+          23000 | INSERT INTO readings VALUES ($1, now(), 1) ON CONFLICT (id) DO UPDATE SET value = 2
           """)
   void aStatementStaysWithinItsBytes(int bytesMax, String sql, @TempDir Path directory)
       throws IOException {

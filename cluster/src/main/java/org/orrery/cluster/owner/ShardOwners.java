@@ -324,6 +324,33 @@ public final class ShardOwners implements AutoCloseable {
         });
   }
 
+  /**
+   * Stages the deletion of a row and the row that takes its place, in one entry. Answers false,
+   * having staged nothing, when the transaction has deleted the row before.
+   */
+  public CompletableFuture<Boolean> replace(
+      long transactionId, int sub, Snapshot snapshot, long rowId, OwnerWrite successor) {
+    return ask(
+        () -> {
+          ChunkOwner owner = activate(successor.place(), successor.schema());
+          var own = new Snapshot(snapshot.readTimestamp(), transactionId);
+          long[] ids = locks.in(owner).checkDelete(own, sub, new long[] {rowId}, true);
+          if (ids.length == 0) {
+            return CompletableFuture.completedFuture(false);
+          }
+          owner.checkRows(successor, transactionId);
+          long chunkId = successor.place().info().chunkId();
+          var entry =
+              new EntryBuilder(64 + successor.rows().length + EntryBuilder.ROWS_OVERHEAD_BYTES);
+          entry.stageDelete(chunkId, transactionId, sub, ids, 0, 1);
+          entry.stage(chunkId, transactionId, sub, successor.rows());
+          CompletableFuture<Long> applied = step(entry);
+          owner.rows().proposedDelete(applied, transactionId, ids);
+          owner.proposed(applied);
+          return applied.thenApply(_ -> true);
+        });
+  }
+
   /** Locks rows of a chunk until {@link #unlock}; answers which are locked. */
   public CompletableFuture<boolean[]> lock(
       TableSchema schema, ChunkPlace place, RowLockRequest request) {

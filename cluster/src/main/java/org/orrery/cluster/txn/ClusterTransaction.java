@@ -219,14 +219,19 @@ public final class ClusterTransaction implements Transaction {
     if (rows.size() == 0) {
       return;
     }
+    admit(schema, rows);
+    router.route(schema, rows, (place, part) -> buffers.add(place, schema, areSuccessors, part));
+    buffers.stageLarge();
+  }
+
+  /** What precedes the writing of any new rows. */
+  private void admit(TableSchema schema, Batch rows) {
     context.awaitRoom(rows.size(), locks);
     BatchRouter.requireNotNull(schema, rows);
     if (serial != null) {
       serial.wrote(schema, rows);
     }
     isLasting |= !schema.isTemporary();
-    router.route(schema, rows, (place, part) -> buffers.add(place, schema, areSuccessors, part));
-    buffers.stageLarge();
   }
 
   /**
@@ -263,13 +268,8 @@ public final class ClusterTransaction implements Transaction {
     if (rows.size() == 0) {
       return conflicts;
     }
-    context.awaitRoom(rows.size(), locks);
-    BatchRouter.requireNotNull(schema, rows);
-    if (serial != null) {
-      serial.wrote(schema, rows);
-    }
+    admit(schema, rows);
     buffers.stage();
-    isLasting |= !schema.isTemporary();
     List<Integer> oids = new ArrayList<>(arbiters.size());
     arbiters.forEach(each -> oids.add(each.indexOid()));
     router.route(
@@ -322,21 +322,46 @@ public final class ClusterTransaction implements Transaction {
     return delete(schema, snapshot, chunkId, Arrays.copyOf(rowIds, count), true);
   }
 
+  @Override
+  public boolean replaceRow(
+      TableSchema schema, Snapshot snapshot, long chunkId, long rowId, Batch successor) {
+    requireWritable(schema);
+    if (!OwnerRequests.isShort(successor) || !staysIn(chunkId, schema, successor)) {
+      return Transaction.super.replaceRow(schema, snapshot, chunkId, rowId, successor);
+    }
+    ChunkPlace place = placeOfDeleted(schema, chunkId, new long[] {rowId});
+    admit(schema, successor);
+    buffers.stage();
+    context.awaitMemory(locks);
+    return requests.replace(place, schema, snapshot, rowId, successor);
+  }
+
+  private boolean staysIn(long chunkId, TableSchema schema, Batch row) {
+    if (schema.partitioning() == null) {
+      return true;
+    }
+    BatchRouter.requireNotNull(schema, row);
+    return router.chunkIds(schema, row)[0] == chunkId;
+  }
+
   private int delete(
       TableSchema schema, Snapshot snapshot, long chunkId, long[] ids, boolean isReplaced) {
+    ChunkPlace place = placeOfDeleted(schema, chunkId, ids);
+    return requests.delete(place, schema, snapshot, ids, isReplaced);
+  }
+
+  /** What precedes the deletion of any rows; returns where their chunk is. */
+  private ChunkPlace placeOfDeleted(TableSchema schema, long chunkId, long[] ids) {
     requireWritable(schema);
     ChunkPlace place = requests.lockedPlace(schema, chunkId);
     isLasting |= !schema.isTemporary();
     participants.add(place.shard());
-    long transaction = id();
-    ShardOwners owners = lockedShards.add(place.shard(), ids.length);
+    var _ = id();
     if (serial != null) {
       serial.deleted(
           schema, place.info(), ids.length, keys -> read(schema, chunkId, keys, ids, ids.length));
     }
-    return waits.await(
-        () ->
-            owners.delete(transaction, savepoints.sub(), snapshot, schema, place, ids, isReplaced));
+    return place;
   }
 
   @Override
@@ -374,7 +399,19 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public Snapshot newest() {
-    Snapshot own = snapshot();
+    return newestOf(snapshot());
+  }
+
+  @Override
+  public Snapshot newest(TableSchema schema) {
+    if (buffers.mayHaveRowsOf(schema)) {
+      return newest();
+    }
+    window.awaitAll();
+    return newestOf(snapshotToAppend());
+  }
+
+  private Snapshot newestOf(Snapshot own) {
     return !isolation.isRepeatable() ? own : watched(context.oracle().visibleTimestamp());
   }
 

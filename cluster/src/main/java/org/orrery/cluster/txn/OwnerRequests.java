@@ -20,13 +20,17 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Transaction.Isolation;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.chunk.BatchEntryCodec;
 import org.orrery.storage.chunk.Chunk;
 
 /**
- * A transaction's upserts and row locks. Unlike buffered rows they need the answer of a chunk's
- * owner at once, and may wait for other transactions. Thread: the session's.
+ * A transaction's upserts, deletions and row locks. Unlike buffered rows they need the answer of a
+ * chunk's owner at once, and may wait for other transactions. Thread: the session's.
  */
 final class OwnerRequests {
+
+  /** A longer row is staged by itself, in an entry that its writer does not wait for. */
+  private static final int SHORT_ROW_BYTES_MAX = 16 << 10;
 
   private final ClusterContext context;
   private final Isolation isolation;
@@ -69,14 +73,7 @@ final class OwnerRequests {
       Batch rows,
       List<Integer> arbiters,
       @Nullable RowLock lock) {
-    List<OwnerWrite> writes = new ArrayList<>();
-    var buffer = new OwnerBuffer(place, schema, false, context.writers());
-    try {
-      buffer.add(rows, writes::add);
-      writes.add(buffer.take());
-    } finally {
-      buffer.close();
-    }
+    List<OwnerWrite> writes = encoded(place, schema, false, rows);
     writes.forEach(unseen::staging);
     long transaction = transactionId.getAsLong();
     ShardOwners owners =
@@ -96,6 +93,43 @@ final class OwnerRequests {
       requireVisible(place, ids);
     }
     return ids;
+  }
+
+  private List<OwnerWrite> encoded(
+      ChunkPlace place, TableSchema schema, boolean areSuccessors, Batch rows) {
+    List<OwnerWrite> writes = new ArrayList<>(1);
+    var buffer = new OwnerBuffer(place, schema, areSuccessors, context.writers());
+    try {
+      buffer.add(rows, writes::add);
+      writes.add(buffer.take());
+    } finally {
+      buffer.close();
+    }
+    return writes;
+  }
+
+  /** Deletes rows; returns how many the transaction had not deleted before. */
+  int delete(
+      ChunkPlace place, TableSchema schema, Snapshot snapshot, long[] ids, boolean isReplaced) {
+    long transaction = transactionId.getAsLong();
+    ShardOwners owners = lockedShards.add(place.shard(), ids.length);
+    return waits.await(
+        () ->
+            owners.delete(transaction, savepoints.sub(), snapshot, schema, place, ids, isReplaced));
+  }
+
+  /** Whether {@link #replace} takes a row. */
+  static boolean isShort(Batch row) {
+    return BatchEntryCodec.sizeMax(row) <= SHORT_ROW_BYTES_MAX;
+  }
+
+  /** Deletes a row and stages its successor; false when the transaction had deleted the row. */
+  boolean replace(
+      ChunkPlace place, TableSchema schema, Snapshot snapshot, long rowId, Batch successor) {
+    OwnerWrite write = encoded(place, schema, true, successor).getFirst();
+    long transaction = transactionId.getAsLong();
+    ShardOwners owners = lockedShards.add(place.shard(), 1);
+    return waits.await(() -> owners.replace(transaction, savepoints.sub(), snapshot, rowId, write));
   }
 
   /** Throws {@code 40001} when a row found is newer than what the transaction may know. */

@@ -197,6 +197,16 @@ final class WriteBuffers {
     return false;
   }
 
+  /** Whether rows of a table may be here. */
+  boolean mayHaveRowsOf(TableSchema schema) {
+    for (OwnerBuffer buffer : buffers.values()) {
+      if (buffer.schema().storageId() == schema.storageId()) {
+        return true;
+      }
+    }
+    return bulk != null && !bulk.isEmpty();
+  }
+
   /** The shard of all rows if they fit one entry; 0 otherwise. */
   int singleShard() {
     if (bulk != null && !bulk.isEmpty()) {

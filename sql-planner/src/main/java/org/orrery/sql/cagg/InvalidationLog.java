@@ -50,9 +50,9 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
       return;
     }
     lockThresholds(session, LockMode.ROW_SHARE);
-    Snapshot newest = session.transaction().newest();
     StateTable thresholds = StateTable.thresholds(session);
-    StateTable log = StateTable.changes(session);
+    // The transaction's rows stay in its buffers, so that they can commit in one entry.
+    Snapshot newest = thresholds.newest();
     for (int oid : ranges.tables()) {
       if (session.catalog().relation(oid) instanceof TableEntry table
           && table.hypertable() != null
@@ -63,7 +63,7 @@ public final class InvalidationLog implements RangeListener, ChunkRemoval.Listen
         for (Range range : ranges.of(oid)) {
           long low = InternalTime.of(type, range.low());
           if (low < threshold) {
-            log.add(id, low, InternalTime.of(type, range.high()));
+            StateTable.changes(session).add(id, low, InternalTime.of(type, range.high()));
           }
         }
       }

@@ -42,6 +42,11 @@ final class StateTable {
     return new Range(row.number(1), row.number(2));
   }
 
+  /** A snapshot of the newest rows of this table alone. */
+  Snapshot newest() {
+    return table.newest();
+  }
+
   /** The rows about a hypertable. */
   List<SystemTable.Row> about(int id, Snapshot snapshot) {
     return table.rows(snapshot, row -> row.number(0) == id);

@@ -1,9 +1,9 @@
 package org.orrery.sql.session;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -47,9 +47,15 @@ public final class SystemTable {
     }
   }
 
+  /** A snapshot of the newest rows of this table alone, with the transaction's own. */
+  public Snapshot newest() {
+    return session.transaction().newest(schema);
+  }
+
   /** The rows that a snapshot sees and that are wanted. */
   public List<Row> rows(Snapshot snapshot, Predicate<Row> wanted) {
-    int[] columns = IntStream.range(0, schema.columns().size()).toArray();
+    var columns = new int[schema.columns().size()];
+    Arrays.setAll(columns, column -> column);
     var request = new ScanRequest(schema, columns, snapshot, List.of(), null);
     var rows = new ArrayList<Row>();
     for (Split split : session.tables().splits(request)) {

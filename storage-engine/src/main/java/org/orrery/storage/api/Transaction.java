@@ -143,6 +143,21 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
+   * Does {@link #replace} and {@link #appendSuccessors} for one row, which may take a single step.
+   *
+   * @param successor one selected row
+   * @return false, with nothing appended, when this transaction has deleted the row before
+   */
+  default boolean replaceRow(
+      TableSchema schema, Snapshot snapshot, long chunkId, long rowId, Batch successor) {
+    if (replace(schema, snapshot, chunkId, new long[] {rowId}, 1) == 0) {
+      return false;
+    }
+    appendSuccessors(schema, successor);
+    return true;
+  }
+
+  /**
    * Locks rows of a chunk that this statement's snapshot sees, until the transaction ends or is
    * rolled back to before.
    *
@@ -177,6 +192,11 @@ public interface Transaction extends AutoCloseable {
 
   /** Snapshot of what is committed now, whatever the isolation, with this transaction's writes. */
   Snapshot newest();
+
+  /** As {@link #newest()}, to read one table. It may lack the latest own rows of other tables. */
+  default Snapshot newest(TableSchema schema) {
+    return newest();
+  }
 
   /**
    * Gives other transactions a snapshot of what is committed, for {@link #join}, until this one

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -19,6 +20,7 @@ import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.UniqueKey;
 
 /**
  * Writes the rows of one table for one statement. Each row takes these steps, in PostgreSQL's
@@ -192,7 +194,7 @@ final class TableWriter implements AutoCloseable {
   private boolean needsFormer() {
     return !keys.isIdle()
         || ranges.needsFormer()
-        || hasBefore(Kind.UPDATE)
+        || (target.tracked() != null && hasBefore(Kind.UPDATE))
         || (triggers != null && triggers.hasAfter(Kind.UPDATE))
         || write.hasTransitions(Kind.UPDATE);
   }
@@ -200,7 +202,8 @@ final class TableWriter implements AutoCloseable {
   /** Puts rows in the places of the rows that they name. */
   void update(Batch given) {
     requirePolicies(Rows.TO_UPDATE, given);
-    Batch rows = beforeUpdate(given);
+    Batch former = formerForTriggers(given);
+    Batch rows = beforeUpdate(former, given);
     if (rows.size() > 0 && write.mayMove()) {
       Batch staying = constraints(Rows.UPDATED).inBounds(rows);
       if (staying.size() < rows.size()) {
@@ -209,32 +212,94 @@ final class TableWriter implements AutoCloseable {
           stays[staying.position(i)] = true;
         }
         BatchViews.split(
-            rows, position -> stays[position] ? 0 : 1, write.keepsOrder(rows), this::replaceOrMove);
+            rows,
+            position -> stays[position] ? 0 : 1,
+            write.keepsOrder(rows),
+            (some, isLeaving) -> {
+              if (isLeaving == 0) {
+                replace(some, null);
+              } else {
+                move(some);
+              }
+            });
         return;
       }
     }
-    replaceOrMove(rows, 0);
+    if (rows.size() > 0) {
+      replace(rows, given.size() == 1 ? former : null);
+    }
   }
 
   /** The rows of an UPDATE as BEFORE triggers leave them. */
   Batch beforeUpdate(Batch rows) {
-    if (triggers == null || !triggers.hasBefore(Kind.UPDATE)) {
-      return rows;
-    }
-    requireUnchanged(rows);
-    return write.before(triggers, Kind.UPDATE, former(rows), rows, null);
+    return beforeUpdate(formerForTriggers(rows), rows);
   }
 
-  private void replaceOrMove(Batch rows, int isLeaving) {
-    if (isLeaving != 0) {
-      move(rows);
-    } else if (rows.size() > 0) {
-      Batch now = computed(Kind.UPDATE).generated(rows);
-      Batch stored = checkedUpdate(now);
+  private Batch beforeUpdate(@Nullable Batch former, Batch rows) {
+    return triggers == null || former == null
+        ? rows
+        : write.before(triggers, Kind.UPDATE, former, rows, null);
+  }
+
+  /** The rows that an UPDATE replaces, for its BEFORE triggers; null when it has none. */
+  private @Nullable Batch formerForTriggers(Batch rows) {
+    if (!hasBefore(Kind.UPDATE)) {
+      return null;
+    }
+    requireUnchanged(rows);
+    return former(rows);
+  }
+
+  /**
+   * Replaces rows that stay in this table.
+   *
+   * @param former what a single row replaces, where that has been read
+   */
+  private void replace(Batch rows, @Nullable Batch former) {
+    Batch now = computed(Kind.UPDATE).generated(rows);
+    Batch stored = checkedUpdate(now);
+    boolean isAlone = now.size() == 1 && !write.hasRetired();
+    if (isAlone && (target.keepsAllKeys() || (former != null && hasKeysOf(former, now)))) {
+      if (!replaceRow(now, stored)) {
+        throw write.changedTwice(now, width, Kind.UPDATE);
+      }
+      write.retired(now, width);
+    } else {
       retire(now, Kind.UPDATE, target.keepsKeys());
       append(stored, target.keepsAllKeys());
-      updated(now, stored);
     }
+    updated(now, stored);
+  }
+
+  /** Whether a single row has the very values of the former one in all unique keys. */
+  private boolean hasKeysOf(Batch former, Batch row) {
+    for (UniqueKey key : schema.uniqueKeys()) {
+      if (!schema.isOfColumns(key)) {
+        return false;
+      }
+      for (int columnId : key.columnIds()) {
+        int column = schema.indexOf(columnId);
+        Object value = row.column(column).get(row.position(0));
+        if (!Objects.deepEquals(former.column(column).get(0), value)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Puts a single row in the place of the row that it names, whose unique keys it has.
+   *
+   * @return false when the transaction had deleted that row before
+   */
+  boolean replaceRow(Batch row, Batch stored) {
+    long chunkId = ((LongVector) row.column(width + Modify.CHUNK_AT)).getLong(row.position(0));
+    long rowId = ((LongVector) row.column(width + Modify.ROW_AT)).getLong(row.position(0));
+    if (schema.partitioning() != null) {
+      new FrozenChunks(context, schema).requireThawed(chunkId);
+    }
+    return context.transaction().replaceRow(schema, context.snapshot(), chunkId, rowId, stored);
   }
 
   /** Rows of an upsert with their generated columns. */

@@ -68,6 +68,9 @@ final class Upsert implements AutoCloseable {
   /** Whether DO UPDATE leaves all unique keys as they are, so that its writes can wait. */
   private final boolean keepsKeys;
 
+  /** Whether there is a single row, which has no order and meets no key of its own statement. */
+  private final boolean isAlone;
+
   /** The columns of blocking rows that DO UPDATE reads. */
   private final int[] formerColumns;
 
@@ -99,8 +102,7 @@ final class Upsert implements AutoCloseable {
     // With one key, a row does not depend on earlier rows that have another value in it.
     boolean isFree =
         !write.showsOrder() && conflict.arbiters().size() == 1 && conflict.exclusions().isEmpty();
-    // A single row has no order, and meets no key of its own statement.
-    boolean isAlone = write.plan().traits().listsOneRow();
+    this.isAlone = write.plan().traits().listsOneRow();
     this.order = isFree && !isAlone ? new StorageOrder(target.schema()) : null;
     this.waiting = new RowStore(target.storedTypes());
     this.successors = new RowStore(target.storedTypes());
@@ -363,6 +365,18 @@ final class Upsert implements AutoCloseable {
     }
     Batch rows = table.generated(passed);
     Batch stored = table.checkedUpdate(rows);
+    replace(rows, stored);
+    keys.forEach(each -> each.setWritten(stored));
+    table.updated(rows, stored);
+  }
+
+  private void replace(Batch rows, Batch stored) {
+    if (isAlone && keepsKeys && target.keepsKeys()) {
+      if (!table.replaceRow(rows, stored)) {
+        throw Write.changedByTrigger(Kind.UPDATE);
+      }
+      return;
+    }
     int pendingCount = table.name(rows, width);
     successors.append(stored);
     if (!keepsKeys
@@ -371,8 +385,6 @@ final class Upsert implements AutoCloseable {
         || table.needsNewRowIds()) {
       writePending();
     }
-    keys.forEach(each -> each.setWritten(stored));
-    table.updated(rows, stored);
   }
 
   /**
@@ -404,6 +416,9 @@ final class Upsert implements AutoCloseable {
 
   /** Writes the rows that DO UPDATE has made. */
   private void writePending() {
+    if (successors.rowCount() == 0) {
+      return;
+    }
     if (!table.deleteNamed(target.keepsKeys())) {
       throw Write.changedByTrigger(Kind.UPDATE);
     }

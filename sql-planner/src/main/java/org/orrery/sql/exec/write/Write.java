@@ -273,7 +273,13 @@ public final class Write implements AutoCloseable {
           tree == null
               ? writer(0).hasBefore(Kind.UPDATE) || writer(0).hasBefore(Kind.DELETE)
               : !tree.triggered().isEmpty();
-      if (!isAsked) {
+      // A single row that keeps its keys is deleted and appended in one step.
+      boolean isOneStep =
+          rows.rowCount() == 1
+              && plan.kind() == Kind.UPDATE
+              && tree == null
+              && target.keepsAllKeys();
+      if (!isAsked && !isOneStep) {
         rows.forEach(this::retire);
         eachWriter(this::deleteAhead);
         hasRetired = true;
