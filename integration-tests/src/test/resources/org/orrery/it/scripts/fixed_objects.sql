@@ -20,3 +20,13 @@ alter table all in tablespace nothing set tablespace pg_default;
 alter procedural language plpgsql owner to postgres;
 alter language nothing owner to postgres;
 --> ERROR | 42704 | language "nothing" does not exist
+
+drop type pg_am;
+--> ERROR | 2BP01 | cannot drop type pg_am because it is required by the database system
+drop type if exists pg_am[];
+--> ERROR | 2BP01 | cannot drop type pg_am[] because it is required by the database system
+drop type pg_roles;
+--> ERROR | 2BP01 | cannot drop type pg_roles because view pg_roles requires it
+--> hint: You can drop view pg_roles instead.
+drop type int4[];
+--> ERROR | 2BP01 | cannot drop type integer[] because it is required by the database system

@@ -1,5 +1,6 @@
 package org.orrery.sql.command;
 
+import org.orrery.sql.catalog.RowTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -157,12 +158,9 @@ final class DropCommands {
       throw OrreryException.of(
           SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not a domain", name.display());
     }
-    if (type != null && (!type.isDefined() || extension != null)) {
-      session.permissions().requireOwner(TypeFinder.secured(session, type));
-      String words = "type " + SqlNames.type(session.catalog(), session.searchPath(), type);
-      throw extension == null
-          ? Cascade.builtIn(words)
-          : Cascade.required(words, "extension " + extension.sqlName());
+    if (type != null) {
+      SqlType named = reference.argumentTypes() == null ? null : type.array();
+      refuseBuiltIn(named == null ? type : named, extension);
     }
     TypeEntry entry = TypeFinder.findDefined(session, name, LockMode.ACCESS_EXCLUSIVE);
     type = TypeFinder.find(session.catalog(), session.searchPath(), name);
@@ -175,6 +173,23 @@ final class DropCommands {
     }
     SqlType array = reference.argumentTypes() == null ? null : type.array();
     return ObjectAddress.type((array == null ? type : array).oid());
+  }
+
+  /** Refuses a type that comes with the system, with one of its relations or with an extension. */
+  private void refuseBuiltIn(SqlType type, @Nullable AvailableExtension extension) {
+    Relation relation = RowTypes.relation(session.catalog(), type);
+    if (type.isDefined() && extension == null && !(relation instanceof SystemRelation)) {
+      return;
+    }
+    session.permissions().requireOwner(TypeFinder.secured(session, type));
+    String words = "type " + SqlNames.type(session.catalog(), session.searchPath(), type);
+    if (extension != null) {
+      throw Cascade.required(words, "extension " + extension.sqlName());
+    }
+    throw relation instanceof SystemRelation system && system.isView()
+        ? Cascade.required(
+            words, "view " + SqlNames.relation(session.catalog(), session.searchPath(), system))
+        : Cascade.builtIn(words);
   }
 
   private @Nullable ObjectAddress findRelation(Drop drop, QualifiedName name) {

@@ -57,7 +57,7 @@ public final class SqlNames {
   }
 
   /** A relation's name, with its schema when the search path does not lead to it. */
-  static String relation(Catalog catalog, SearchPath path, Relation relation) {
+  public static String relation(Catalog catalog, SearchPath path, Relation relation) {
     Relation found = path.relation(catalog, relation.name());
     return found != null && found.oid() == relation.oid()
         ? Deparser.identifier(relation.name())
