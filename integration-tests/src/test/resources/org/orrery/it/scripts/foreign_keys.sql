@@ -208,3 +208,29 @@ DROP TABLE p CASCADE;
 --> NOTICE | 00000 | drop cascades to constraint c_pid_fkey on table c
 INSERT INTO c VALUES (3,2222,'x');
 --> 1 row
+
+-- A key that is too long for char(n) is missing, and is not cut to one that is there.
+create table codes (code char(3) primary key);
+insert into codes values ('a'), ('abc');
+--> 2 rows
+create table coded (t text references codes, c char(5) references codes);
+insert into coded values ('a      ', 'abc');
+--> 1 row
+insert into coded (t) values ('abcdef');
+--> ERROR | 23503 | insert or update on table "coded" violates foreign key constraint "coded_t_fkey"
+--> detail: Key (t)=(abcdef) is not present in table "codes".
+--> schema: foreign_keys
+--> table: coded
+--> constraint: coded_t_fkey
+insert into coded (c) values ('abcde');
+--> ERROR | 23503 | insert or update on table "coded" violates foreign key constraint "coded_c_fkey"
+--> detail: Key (c)=(abcde) is not present in table "codes".
+--> schema: foreign_keys
+--> table: coded
+--> constraint: coded_c_fkey
+delete from codes where code = 'abc';
+--> ERROR | 23503 | update or delete on table "codes" violates foreign key constraint "coded_c_fkey" on table "coded"
+--> detail: Key (code)=(abc) is still referenced from table "coded".
+--> schema: foreign_keys
+--> table: coded
+--> constraint: coded_c_fkey

@@ -77,9 +77,13 @@ final class ReferencedKeys {
             ? lockKeys(locked, keys, conversions)
             : lockTable(locked, keys, conversions);
     for (int i = 0; i < conversions.length; i++) {
-      SqlType type = locked.referencedColumns().get(i).type();
-      if (isNarrowed(keys.types().get(i), type)) {
-        keepExact(keys, i, type, present);
+      ColumnEntry column = locked.referencedColumns().get(i);
+      SqlType own = keys.types().get(i);
+      if (column.type() == BuiltinTypes.BPCHAR) {
+        keepExact(keys, asChar(i, own), fitted(i, own, column.typmod()), present);
+      } else if (isNarrowed(own, column.type())) {
+        Expr narrowed = conversion(session.catalog().functions(), i, own, column.type());
+        keepExact(keys, new Expr.Input(i, own), Objects.requireNonNull(narrowed), present);
       }
     }
     return present;
@@ -160,20 +164,14 @@ final class ReferencedKeys {
   }
 
   /** Counts keys as absent that were found only because a conversion cut off part of a value. */
-  private void keepExact(KeySet keys, int column, SqlType type, boolean[] present) {
-    FunctionRegistry functions = session.catalog().functions();
-    SqlType own = keys.types().get(column);
+  private void keepExact(KeySet keys, Expr whole, Expr cut, boolean[] present) {
     FunctionDef equality =
-        functions.operators("=").stream()
-            .filter(each -> own.equals(each.left()) && type.equals(each.right()))
+        session.catalog().functions().operators("=").stream()
+            .filter(each -> whole.type().equals(each.left()) && cut.type().equals(each.right()))
             .findAny()
             .orElseThrow()
             .function();
-    List<Expr> both =
-        List.of(
-            new Expr.Input(column, own),
-            Objects.requireNonNull(conversion(functions, column, own, type)));
-    Evaluator isExact = compile(new Expr.Call(equality, both, BuiltinTypes.BOOL));
+    Evaluator isExact = compile(new Expr.Call(equality, List.of(whole, cut), BuiltinTypes.BOOL));
     for (int from = 0; from < present.length; from += Batch.ROWS_MAX) {
       int to = Math.min(present.length, from + Batch.ROWS_MAX);
       var exact = (LongVector) isExact.evaluate(keys.batch(from, to), null, to - from);
@@ -198,12 +196,10 @@ final class ReferencedKeys {
     for (int i = 0; i < conversions.length; i++) {
       SqlType type = to.get(i).type();
       if (type == BuiltinTypes.BPCHAR) {
-        // Stored with the blanks of its column's width, which do not count.
-        var input = new Expr.Input(i, from.get(i));
-        conversions[i] = compile(new Expr.TextCast(input, type, to.get(i).typmod()));
+        conversions[i] = compile(fitted(i, from.get(i), to.get(i).typmod()));
       } else if (type == BuiltinTypes.CITEXT) {
         Expr text = new Expr.Relabel(new Expr.Input(i, from.get(i)), BuiltinTypes.TEXT);
-        conversions[i] = compile(new Expr.Call(lower(), List.of(text), BuiltinTypes.TEXT));
+        conversions[i] = compile(call("lower", text));
       } else if (!isStoredAlike(from.get(i), type)) {
         Expr conversion = conversion(session.catalog().functions(), i, from.get(i), type);
         if (conversion == null) {
@@ -219,11 +215,27 @@ final class ReferencedKeys {
     return new OperatorFactory(session.execution()).expressions().compile(conversion);
   }
 
-  private FunctionDef lower() {
-    return session.catalog().functions().functions("lower").stream()
-        .filter(each -> each.argumentTypes().equals(List.of(BuiltinTypes.TEXT)))
-        .findFirst()
-        .orElseThrow();
+  /** A key as a column of {@code char(n)} stores it: filled with blanks, or cut to its width. */
+  private Expr fitted(int column, SqlType from, int typmod) {
+    return call(
+        "bpchar",
+        asChar(column, from),
+        new Expr.Constant((long) typmod, BuiltinTypes.INT4),
+        new Expr.Constant(1L, BuiltinTypes.BOOL));
+  }
+
+  private static Expr asChar(int column, SqlType from) {
+    return new Expr.Relabel(new Expr.Input(column, from), BuiltinTypes.BPCHAR);
+  }
+
+  private Expr call(String name, Expr... arguments) {
+    List<SqlType> types = Arrays.stream(arguments).map(Expr::type).toList();
+    FunctionDef function =
+        session.catalog().functions().functions(name).stream()
+            .filter(each -> each.argumentTypes().equals(types))
+            .findFirst()
+            .orElseThrow();
+    return new Expr.Call(function, List.of(arguments), function.returnType());
   }
 
   /** Whether equal values of two types are the same to storage. */
