@@ -25,3 +25,11 @@ SELECT attname, null_frac, n_distinct FROM pg_stats WHERE tablename = 'unlike' O
 --> n | 0.25 | 2
 --> nothing | 1 | 0
 --> span | 0 | 1
+
+-- NULLs are no distinct values.
+create table halves as select case when g > 50 then g end as n from generate_series(1, 100) g;
+--> 100 rows
+analyze halves;
+select null_frac, n_distinct from pg_stats where tablename = 'halves';
+--> (null_frac float4, n_distinct float4)
+--> 0.5 | -0.5

@@ -258,8 +258,10 @@ final class AnalyzeCommand {
     if (seen == 0) {
       return null;
     }
+    long seenValues = seen - counts.nulls();
+    long values = Math.round((double) rows * seenValues / seen);
     double distinct =
-        isComparable ? distinct(seen - counts.nulls(), counts.different(), counts.once(), rows) : 0;
+        isComparable ? distinct(seenValues, counts.different(), counts.once(), values) : 0;
     return new TableAnalysis.Column(
         column.number(),
         (float) counts.nulls() / seen,
