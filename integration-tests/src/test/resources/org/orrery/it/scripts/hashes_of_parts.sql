@@ -75,3 +75,18 @@ update leases set during = 'empty' where device = '08:00:2b:01:02:05' returning 
 select count(*) from leases_1 where satisfies_hash_partition('leases'::regclass, 3, 1, device, during, opens);
 --> (count int8)
 --> 4
+
+-- Identifiers of objects, transactions and rows.
+create table places (r regclass, x xid, t tid) partition by hash (r, x, t);
+create table places_0 partition of places for values with (modulus 2, remainder 0);
+create table places_1 partition of places for values with (modulus 2, remainder 1);
+insert into places select 'pg_class', g::text::xid, format('(%s,1)', g)::tid from generate_series(1, 8) g;
+--> 8 rows
+select x::text from places_0 order by 1;
+--> (x text)
+--> 2
+--> 3
+--> 4
+--> 5
+--> 6
+--> 8

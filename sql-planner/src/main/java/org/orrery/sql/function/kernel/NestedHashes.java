@@ -50,6 +50,8 @@ public final class NestedHashes {
           BuiltinTypes.CITEXT,
           BuiltinTypes.TIMETZ,
           BuiltinTypes.PG_LSN,
+          BuiltinTypes.TID,
+          BuiltinTypes.OIDVECTOR,
           BuiltinTypes.MACADDR,
           BuiltinTypes.MACADDR8);
 
@@ -68,7 +70,17 @@ public final class NestedHashes {
     if (type.subtype() != null) {
       return isHashable(type.boundType());
     }
-    return OTHERS.contains(type) || PartitionHash.of(type) != null;
+    return OTHERS.contains(type) || plain(type) != null;
+  }
+
+  /** The hash of a type whose values have no parts; null when there is none. */
+  private static @Nullable PartitionHash plain(SqlType type) {
+    boolean isLikeOid =
+        type == BuiltinTypes.XID
+            || type == BuiltinTypes.CID
+            || (!type.isDefined() && type.name().startsWith("reg"));
+    return PartitionHash.of(
+        isLikeOid ? BuiltinTypes.OID : type == BuiltinTypes.XID8 ? BuiltinTypes.INT8 : type);
   }
 
   /** The hash of a value of such a type, with its sign; 0 for NULL. */
@@ -136,7 +148,7 @@ public final class NestedHashes {
       String text = new String(((BytesVector) vector).getBytes(row), StandardCharsets.UTF_8);
       return json(JsonParser.parse(text), seed);
     }
-    PartitionHash plain = PartitionHash.of(type);
+    PartitionHash plain = plain(type);
     if (plain == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_FUNCTION,
