@@ -210,3 +210,18 @@ SELECT * FROM t ORDER BY id;
 --> 103 | NULL | NULL
 DROP TABLE t;
 DROP DOMAIN posint, mail, short;
+
+-- USING keeps a domain that both sides have.
+create domain above_zero as int check (value > 0);
+create table counted (n above_zero);
+insert into counted values (1);
+--> 1 row
+select pg_typeof(n)::text from counted join counted other using (n);
+--> (pg_typeof text)
+--> above_zero
+select pg_typeof(n)::text from counted full join counted other using (n);
+--> (pg_typeof text)
+--> above_zero
+select pg_typeof(n)::text from counted join (select 1 as n) other using (n);
+--> (pg_typeof text)
+--> integer

@@ -379,6 +379,7 @@ final class JoinBinder {
             common.typmod(),
             isSame ? origin.tableOid() : 0,
             isSame ? origin.number() : 0)
+        .withDomain(a.declared() == b.declared() ? a.declared() : null)
         .withCollation(analysis.collations.of(rex));
   }
 
