@@ -160,3 +160,8 @@ DROP TABLE b, cities CASCADE;
 SELECT count(*) FROM pg_class WHERE relnamespace = current_schema::regnamespace;
 --> (count int8)
 --> 1
+
+create table elder (a int);
+create table younger () inherits (elder);
+alter type elder rename attribute a to b;
+--> ERROR | 42P16 | inherited column "a" must be renamed in child tables too

@@ -207,7 +207,8 @@ public final class MemberRenaming {
 
   /** Refuses ONLY for tables that others inherit from. */
   private void refuseAlone(TableEntry table, AlterStatement.RenameMember rename, String noun) {
-    if (rename.only() && !TableTree.children(session.catalog(), table).isEmpty()) {
+    boolean isAlone = rename.only() || rename.kind() == ObjectKind.TYPE;
+    if (isAlone && !TableTree.children(session.catalog(), table).isEmpty()) {
       throw OrreryException.of(
           SqlState.INVALID_TABLE_DEFINITION,
           "inherited %s \"%s\" must be renamed in child tables too",
