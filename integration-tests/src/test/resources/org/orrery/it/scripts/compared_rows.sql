@@ -171,3 +171,15 @@ select a.row_to_json from a;
 select (1).abs, ('a'::text).upper;
 --> (abs int4, upper text)
 --> 1 | A
+
+-- A subquery runs once for all fields.
+create sequence runs;
+select (3, 1) > (select 3, nextval('runs')), (3, 2) = (select 3, nextval('runs'));
+--> (?column? bool, ?column? bool)
+--> f | t
+select (0 * nextval('runs'), 1) <= (select 0, nextval('runs'));
+--> (?column? bool)
+--> t
+select currval('runs');
+--> (currval int8)
+--> 4

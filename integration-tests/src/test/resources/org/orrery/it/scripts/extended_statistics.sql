@@ -126,3 +126,14 @@ SELECT stxname, stxowner::regrole FROM pg_statistic_ext WHERE stxnamespace = 'ex
 DROP ROLE exst_bob;
 DROP SCHEMA exst_own CASCADE;
 --> NOTICE | 00000 | drop cascades to table exst_own.t
+
+-- Expressions need not be immutable, and a row keeps its parentheses.
+create table spans (a int, span interval);
+create statistics of_row on (row(a)) from spans;
+create statistics of_ends on a, (now() + span) from spans;
+create statistics of_table on (tableoid::int + 1) from spans;
+--> ERROR | 0A000 | statistics creation on system columns is not supported
+select pg_get_statisticsobjdef(oid) from pg_statistic_ext where stxrelid = 'spans'::regclass order by 1;
+--> (pg_get_statisticsobjdef text)
+--> CREATE STATISTICS extended_statistics.of_ends ON a, (now() + span) FROM spans
+--> CREATE STATISTICS extended_statistics.of_row ON (ROW(a)) FROM spans

@@ -65,3 +65,25 @@ SELECT a FROM shared WHERE same(a) = 103;
 RESET SESSION AUTHORIZATION;
 DROP OWNED BY calls_ann, calls_bob CASCADE;
 DROP ROLE calls_ann, calls_bob;
+
+-- Functions in the notation of columns.
+create table sides (a int, b int);
+create function girth(sides) returns int immutable return 2 * ($1.a + $1.b);
+alter table sides add constraint small check (sides.girth < 10), add constraint far check ((a).abs > 1);
+create index sides_girth on sides ((sides.girth));
+alter table sides rename to boxes;
+select pg_get_constraintdef(oid) from pg_constraint where conrelid = 'boxes'::regclass order by 1;
+--> (pg_get_constraintdef text)
+--> CHECK ((abs(a) > 1))
+--> CHECK ((girth(boxes.*) < 10))
+insert into boxes values (2, 2);
+--> 1 row
+insert into boxes values (2, 3);
+--> ERROR | 23514 | new row for relation "boxes" violates check constraint "small"
+--> detail: Failing row contains (2, 3).
+--> schema: functions_in_tables
+--> table: boxes
+--> constraint: small
+select a from boxes where boxes.girth = 8;
+--> (a int4)
+--> 2

@@ -202,6 +202,12 @@ public final class SqlPlanner implements StatementPlanner {
   }
 
   @Override
+  public String statisticsExpression(
+      TableEntry table, Expression written, PlanningContext context) {
+    return StoredExpressions.ofStatistics(table, written, Binder.withoutParameters(context));
+  }
+
+  @Override
   public IndexExpression partitionExpression(
       TableEntry table, Expression written, int position, PlanningContext context) {
     return StoredExpressions.ofPartitionKey(

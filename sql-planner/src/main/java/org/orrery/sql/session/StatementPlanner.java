@@ -114,6 +114,9 @@ public interface StatementPlanner {
   IndexExpression indexExpression(
       TableEntry table, Expression written, boolean isPredicate, PlanningContext context);
 
+  /** An expression of CREATE STATISTICS, as the catalog keeps it. */
+  String statisticsExpression(TableEntry table, Expression written, PlanningContext context);
+
   /**
    * An expression that a table is to be partitioned by, as the catalog keeps it.
    *

@@ -81,6 +81,12 @@ final class FakePlanner implements StatementPlanner {
   }
 
   @Override
+  public String statisticsExpression(
+      TableEntry table, Expression written, PlanningContext context) {
+    throw new UnsupportedOperationException("indexes on expressions");
+  }
+
+  @Override
   public IndexExpression partitionExpression(
       TableEntry table, Expression written, int position, PlanningContext context) {
     throw new UnsupportedOperationException("partitions by expressions");

@@ -75,9 +75,6 @@ public final class StoredNames implements NamesInQuery {
   /** Expressions whose conversion by a user's cast is written out. */
   private final Set<Expression> converted = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** Whether the names stand in a query, not in a table's expression. */
-  private boolean isOfQuery;
-
   public final NotedTypes types;
   public final NotedSources sources = new NotedSources();
 
@@ -98,7 +95,6 @@ public final class StoredNames implements NamesInQuery {
   /** Binds a query and notes what its names mean. */
   public static StoredNames of(SelectStatement query, Analysis analysis) {
     var names = new StoredNames(analysis);
-    names.isOfQuery = true;
     analysis.storedNames = names;
     var _ = analysis.binders.query(analysis, query, null);
     return names;
@@ -120,12 +116,13 @@ public final class StoredNames implements NamesInQuery {
 
   /** Notes that what is written like a column is a call. */
   public void noteCall(Expression written, Expression.FunctionCall call) {
-    if (!isOfQuery) {
-      throw OrreryException.notSupported(
-              "functions in column notation are not supported in stored expressions")
-          .at(written.position());
-    }
     columnCalls.put(written, call);
+  }
+
+  /** The call that is written like a column; any other expression as it is. */
+  public Expression asCall(Expression written) {
+    Expression call = columnCalls.get(written);
+    return call == null ? written : call;
   }
 
   /** Notes that what is written like a selection of fields is a star. */

@@ -71,7 +71,7 @@ public final class Volatility {
     return type == BuiltinTypes.TIMESTAMPTZ
         || type == BuiltinTypes.TIMESTAMP
         || type == BuiltinTypes.DATE
-        || type == BuiltinTypes.RECORD
+        || type.isRow()
         || type.isArray()
         || type.name().startsWith("reg");
   }

@@ -474,6 +474,12 @@ final class ComparisonBinder {
 
   /** Comparison of rows, field by field. */
   Bound.Value rows(OperatorName operator, Bound.Row left, Bound.Row right, int position) {
+    return rows(operator, left, right, new HeldValues(analysis), position);
+  }
+
+  /** The same for rows whose fields may read values that are {@code held}. */
+  Bound.Value rows(
+      OperatorName operator, Bound.Row left, Bound.Row right, HeldValues held, int position) {
     checkSameSize(left, right, position);
     var fields = new ArrayList<RexNode>();
     int start = ExpressionBinder.leftmost(position, left);
@@ -483,7 +489,8 @@ final class ComparisonBinder {
       for (int i = 0; i < left.fields().size(); i++) {
         fields.add(compareValues(operator, left.fields().get(i), right.fields().get(i), position));
       }
-      return ExpressionBinder.bool(symbol.equals("=") ? all(fields) : any(fields), start);
+      return ExpressionBinder.bool(
+          held.around(symbol.equals("=") ? all(fields) : any(fields)), start);
     }
     if (!List.of("<", "<=", ">", ">=", "~<~", "~<=~", "~>~", "~>=~").contains(symbol)) {
       throw OrreryException.of(
@@ -493,7 +500,6 @@ final class ComparisonBinder {
           .withHint("Row comparison operators must be associated with btree operator families.")
           .at(position);
     }
-    var held = new HeldValues(analysis);
     RexNode test = ordered(symbol, once(left, held), once(right, held), 0, position);
     return ExpressionBinder.bool(held.around(test), start);
   }

@@ -293,6 +293,14 @@ public final class ExpressionBinder {
     }
   }
 
+  /** {@code 42P10} for a system column that CHECK cannot read. */
+  public static OrreryException systemColumnInCheck(String name) {
+    return OrreryException.of(
+        SqlState.INVALID_COLUMN_REFERENCE,
+        "system column \"%s\" reference in check constraint is invalid",
+        name);
+  }
+
   /** Says why the definition of a table or index cannot read a system column. */
   private void refuseSystemColumn(Expression.ColumnRef reference) {
     String name = reference.names().getLast();
@@ -300,12 +308,7 @@ public final class ExpressionBinder {
       return;
     }
     switch (clause) {
-      case CHECK ->
-          throw OrreryException.of(
-                  SqlState.INVALID_COLUMN_REFERENCE,
-                  "system column \"%s\" reference in check constraint is invalid",
-                  name)
-              .at(reference.position());
+      case CHECK -> throw systemColumnInCheck(name).at(reference.position());
       case GENERATED ->
           throw OrreryException.of(
                   SqlState.INVALID_COLUMN_REFERENCE,
@@ -314,6 +317,9 @@ public final class ExpressionBinder {
               .at(reference.position());
       case INDEX, INDEX_PREDICATE ->
           throw OrreryException.notSupported("index creation on system columns is not supported");
+      case STATISTICS ->
+          throw OrreryException.notSupported(
+              "statistics creation on system columns is not supported");
       default -> { // The first error says enough.
       }
     }
@@ -401,10 +407,10 @@ public final class ExpressionBinder {
         && AvailableExtension.ofType(left.type().oid()) == AvailableExtension.TIMESCALEDB_TOOLKIT) {
       return piped(left, call.right());
     }
-    Bound right =
-        left instanceof Bound.Row row && call.right() instanceof Expression.ScalarSubquery subquery
-            ? subqueries.fields(subquery, row.fields().size(), call.position())
-            : bind(call.right());
+    if (left instanceof Bound.Row row && call.right() instanceof Expression.ScalarSubquery query) {
+      return subqueries.comparedWithRow(name, row, query, call.position());
+    }
+    Bound right = bind(call.right());
     if (left instanceof Bound.Row leftRow && right instanceof Bound.Row rightRow) {
       return comparisons.rows(name, leftRow, rightRow, call.position());
     }

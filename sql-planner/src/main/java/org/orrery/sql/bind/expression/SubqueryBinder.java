@@ -28,6 +28,7 @@ import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
 import org.orrery.sql.bind.analysis.Composites;
 import org.orrery.sql.bind.analysis.DerivedCollation;
+import org.orrery.sql.bind.analysis.HeldValues;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Polymorphism;
@@ -36,6 +37,7 @@ import org.orrery.sql.bind.analysis.Recursion;
 import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.StoredNames;
 import org.orrery.sql.bind.analysis.Target;
+import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.parser.ast.Expression;
@@ -71,6 +73,7 @@ public final class SubqueryBinder {
                 case PARTITION_BOUND -> "partition bound";
                 case TRANSFORM -> "transform expression";
                 case PARTITION_KEY -> "partition key expression";
+                case STATISTICS -> "statistics expression";
                 case INDEX_PREDICATE -> "index predicate";
                 default -> "index expression";
               })
@@ -145,31 +148,38 @@ public final class SubqueryBinder {
         .clone(analysis.relType(BuiltinTypes.RECORD), ImmutableList.of());
   }
 
-  /** The only row of a subquery, to be compared with a row of some width. */
-  Bound.Row fields(Expression.ScalarSubquery subquery, int width, int position) {
-    return fields(subquery, query(subquery.query(), subquery.position()), width, position);
+  /** Compares a row with the only row of a subquery. A volatile one runs once for all fields. */
+  Bound.Value comparedWithRow(
+      OperatorName operator, Bound.Row left, Expression.ScalarSubquery subquery, int position) {
+    var held = new HeldValues(analysis);
+    var shape = new ArrayList<Target>();
+    RexNode record = row(subquery, shape);
+    checkWidth(left.fields().size(), shape.size(), position);
+    Bound.Row right =
+        fields(
+            Volatility.isVolatile(record) ? held.hold(record) : record, shape, subquery.position());
+    return new ComparisonBinder(binder).rows(operator, left, right, held, position);
   }
 
-  private Bound.Row fields(
-      Expression.ScalarSubquery subquery, BoundQuery query, int width, int position) {
-    var shape = new ArrayList<Target>();
-    RexNode record = row(query, shape);
-    checkWidth(width, shape.size(), position);
+  private Bound.Row fields(RexNode record, List<Target> shape, int position) {
     var fields = new ArrayList<Bound>();
     for (Target column : shape) {
       fields.add(
           Composites.field(
               analysis, record, fields.size(), analysis.coercion.value(column.value())));
     }
-    return new Bound.Row(fields, subquery.position());
+    return new Bound.Row(fields, position);
   }
 
   /** A bound of BETWEEN beside a row: the subquery's columns, or its one column that is a row. */
   Bound rowBound(Expression.ScalarSubquery subquery, int width, int position) {
     BoundQuery query = query(subquery.query(), subquery.position());
-    return query.columns().size() == 1 && query.columns().getFirst().value().type().isRow()
-        ? scalar(subquery, query)
-        : fields(subquery, query, width, position);
+    if (query.columns().size() == 1 && query.columns().getFirst().value().type().isRow()) {
+      return scalar(subquery, query);
+    }
+    checkWidth(width, query.columns().size(), position);
+    var shape = new ArrayList<Target>();
+    return fields(row(query, shape), shape, subquery.position());
   }
 
   private static void checkWidth(int wanted, int given, int position) {

@@ -107,11 +107,22 @@ public final class StoredExpressions {
     var checks = new ArrayList<TableEntry.CheckEntry>();
     for (TableEntry.CheckEntry check : table.checks()) {
       boolean isWritten = written.checks().containsKey(check.name());
+      if (isWritten) {
+        refuseSystemColumns(table, check);
+      }
       checks.add(
           conditions.named(
               isWritten, () -> check.withCondition(conditions.ofCheck(check.conditionSql()))));
     }
     return table.with(columns, table.lastColumnNumber(), checks);
+  }
+
+  private static void refuseSystemColumns(TableEntry table, TableEntry.CheckEntry check) {
+    for (String name : systemColumns(table, check.conditionSql())) {
+      if (!name.equals("tableoid")) {
+        throw ExpressionBinder.systemColumnInCheck(name);
+      }
+    }
   }
 
   /**
@@ -149,9 +160,29 @@ public final class StoredExpressions {
           "functions in index %s must be marked IMMUTABLE",
           isPredicate ? "predicate" : "expression");
     }
-    return new IndexExpression(
-        stored.text(written, isPredicate ? BuiltinTypes.BOOL : null),
-        PgRelType.typeOf(value.getType()));
+    String sql = stored.text(written, isPredicate ? BuiltinTypes.BOOL : null);
+    if (!systemColumns(table, sql).isEmpty()) {
+      throw OrreryException.notSupported("index creation on system columns is not supported");
+    }
+    return new IndexExpression(sql, PgRelType.typeOf(value.getType()));
+  }
+
+  /** An expression of CREATE STATISTICS as the catalog keeps it. It need not be immutable. */
+  public static String ofStatistics(TableEntry table, Expression written, Analysis analysis) {
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    String sql = ofRow(ExpressionBinder.plain(scope, Clause.STATISTICS), written);
+    if (!systemColumns(table, sql).isEmpty()) {
+      throw OrreryException.notSupported("statistics creation on system columns is not supported");
+    }
+    return sql;
+  }
+
+  /** The system columns that a stored expression reads. */
+  private static List<String> systemColumns(TableEntry table, String sql) {
+    return ColumnReferences.of(sql).stream()
+        .filter(name -> Scope.SYSTEM_COLUMNS.contains(name) && table.column(name) == null)
+        .sorted()
+        .toList();
   }
 
   /**
@@ -291,7 +322,7 @@ public final class StoredExpressions {
 
       @Override
       public Expression expression(Expression written) {
-        return explicit.of(written);
+        return explicit.of(names.asCall(written));
       }
 
       @Override

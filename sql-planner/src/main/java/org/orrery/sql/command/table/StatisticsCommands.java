@@ -138,8 +138,7 @@ public final class StatisticsCommands {
       if (name != null || written == null) {
         columns.add(column(table, Objects.requireNonNull(name)).number());
       } else {
-        expressions.add(
-            session.planner().indexExpression(table, written, false, session.planning()).sql());
+        expressions.add(session.planner().statisticsExpression(table, written, session.planning()));
       }
     }
     boolean isOneExpression = expressions.size() == 1 && columns.isEmpty();

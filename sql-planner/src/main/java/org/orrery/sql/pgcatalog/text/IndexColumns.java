@@ -17,7 +17,7 @@ import org.orrery.sql.parser.ColumnNames;
 public final class IndexColumns {
 
   private static final Pattern CALL =
-      Pattern.compile("(?:(?:[\\w$]+|\"#\\d+\")\\.)?\"?[A-Za-z_][\\w$]*\"?\\(.*\\)");
+      Pattern.compile("(?!ROW\\()(?:(?:[\\w$]+|\"#\\d+\")\\.)?\"?[A-Za-z_][\\w$]*\"?\\(.*\\)");
 
   private static final String ANONYMOUS = "expr";
 
