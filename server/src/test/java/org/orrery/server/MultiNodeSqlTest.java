@@ -204,6 +204,15 @@ class MultiNodeSqlTest {
   }
 
   @Test
+  void aSilentNodeFailsItsChecks() {
+    assertThat(
+            engine.run(
+                "SELECT *, _timescaledb_functions.ping_data_node(node_name, '1 s')"
+                    + " FROM _timescaledb_functions.health() WHERE node_name > 'c'"))
+        .containsExactly("d|t|f|NULL|t", "e|f|NULL|the node does not answer|f");
+  }
+
+  @Test
   void aStatementForSomeNodesMayOnlyAdd() {
     succeed("CALL distributed_exec('CREATE ROLE r', '{a}')");
     assertFails("CALL distributed_exec('DROP ROLE r', '{a}')", "0A000");

@@ -301,6 +301,14 @@ SELECT count(address), count(version) FROM orrery.cluster;
 --> 0 | 0
 SELECT pg_orrery_move_chunk(own.chunk(), '{b}');
 --> ERROR | 42501 | must be owner of hypertable "measure"
+SELECT bool_and(_timescaledb_functions.ping_data_node(node_name)) FROM _timescaledb_functions.health();
+--> (bool_and bool)
+--> t
+SELECT _timescaledb_functions.remote_txn_heal_data_node(1);
+--> ERROR | 42809 | no foreign server is a data node
+--> detail: The leader commits alone, so no node has transactions to resolve.
+CALL timescaledb_experimental.cleanup_copy_chunk_operation('mine');
+--> NOTICE | 00000 | there is nothing to clean up | Nodes finish or give up the copies of chunks by themselves.
 SELECT add_data_node('b', '127.0.0.1', port => 1);
 --> ERROR | 42501 | must be superuser to call add_data_node()
 SELECT alter_data_node('b', available => false);

@@ -185,6 +185,28 @@ CALL distributed_exec('CREATE TABLE undone (); SELECT 1 / 0');
 SELECT to_regclass('undone'), to_regnamespace('far');
 --> (to_regclass regclass, to_regnamespace regnamespace)
 --> null | null
+CREATE TABLE kinds (a int, b int CONSTRAINT positive CHECK (b > 0));
+CREATE TYPE level AS ENUM ('low');
+CALL distributed_exec('ALTER TABLE kinds ADD b int, ADD c int, DROP z, DROP CONSTRAINT z');
+--> NOTICE | 00000 | column "z" of relation "kinds" does not exist, skipping
+--> NOTICE | 00000 | constraint "z" of relation "kinds" does not exist, skipping
+--> NOTICE | 42701 | column "b" of relation "kinds" already exists, skipping
+CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0)');
+--> NOTICE | 42710 | constraint "positive" for relation "kinds" already exists, skipping
+CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0), ADD d int');
+--> ERROR | 42710 | constraint "positive" for relation "kinds" already exists
+CALL distributed_exec('ALTER TABLE kinds RENAME a TO e; ALTER TABLE kinds RENAME a TO e');
+--> NOTICE | 42703 | column "a" does not exist, skipping
+CALL distributed_exec('ALTER TABLE kinds RENAME b TO e');
+--> ERROR | 42701 | column "e" of relation "kinds" already exists
+CALL distributed_exec('ALTER TABLE kinds RENAME TO sorts; ALTER TABLE kinds RENAME TO sorts');
+--> NOTICE | 42P01 | relation "kinds" does not exist, skipping
+CALL distributed_exec('ALTER TABLE kinds ADD f int');
+--> ERROR | 42P01 | relation "kinds" does not exist
+CALL distributed_exec($$ ALTER TYPE level ADD VALUE 'low' $$);
+--> NOTICE | 42710 | enum label "low" already exists, skipping
+SELECT * FROM sorts;
+--> (e int4, b int4, c int4)
 CALL distributed_exec('DELETE FROM m');
 --> ERROR | 0A000 | distributed_exec() cannot change rows
 --> detail: A data node has no rows of its own: every table is the same on all nodes.
@@ -208,3 +230,27 @@ SELECT count(*) FROM m;
 --> 2
 SELECT create_distributed_restore_point('p');
 --> ERROR | 0A000 | create_distributed_restore_point is not supported
+
+-- What monitors, maintenance jobs and scripts for passwords ask of nodes.
+SELECT *, _timescaledb_functions.ping_data_node(node_name) FROM _timescaledb_internal.health();
+--> WARNING | 01000 | function _timescaledb_internal.health() is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
+--> (node_name name, healthy bool, in_recovery bool, error text, ping_data_node bool)
+--> local | t | f | null | t
+SELECT _timescaledb_functions.ping_data_node('dn1');
+--> ERROR | 42704 | data node "dn1" does not exist
+--> hint: The nodes are: local.
+SELECT _timescaledb_functions.remote_txn_heal_data_node(s.oid) FROM pg_foreign_server s JOIN pg_foreign_data_wrapper w ON w.oid = s.srvfdw WHERE w.fdwname = 'timescaledb_fdw';
+--> (remote_txn_heal_data_node int4)
+SELECT _timescaledb_functions.remote_txn_heal_data_node(1);
+--> ERROR | 42809 | no foreign server is a data node
+--> detail: The leader commits alone, so no node has transactions to resolve.
+CALL timescaledb_experimental.cleanup_copy_chunk_operation('mine');
+--> NOTICE | 00000 | there is nothing to clean up | Nodes finish or give up the copies of chunks by themselves.
+CREATE USER MAPPING FOR CURRENT_USER SERVER local OPTIONS (password 'x');
+--> NOTICE | 00000 | data node "local" needs no user mapping, skipping
+ALTER USER MAPPING FOR PUBLIC SERVER local OPTIONS (SET password 'y');
+--> NOTICE | 00000 | data node "local" needs no user mapping, skipping
+DROP USER MAPPING FOR CURRENT_USER SERVER local;
+--> NOTICE | 00000 | data node "local" needs no user mapping, skipping
+CREATE USER MAPPING FOR nobody SERVER local;
+--> ERROR | 42704 | role "nobody" does not exist

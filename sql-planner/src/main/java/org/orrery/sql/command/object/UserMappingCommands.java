@@ -17,6 +17,7 @@ import org.orrery.sql.privilege.Privilege;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Roles;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.timeseries.hypertable.DataNodes;
 
 /** CREATE, ALTER and DROP USER MAPPING. */
 final class UserMappingCommands {
@@ -30,6 +31,9 @@ final class UserMappingCommands {
   }
 
   void create(ObjectStatement.CreateUserMapping create) {
+    if (skipsForDataNode(create.role(), create.server())) {
+      return;
+    }
     UserMappingEntry wanted = wanted(create.role(), create.server());
     requireRights(wanted);
     if (stored(wanted) == null) {
@@ -46,17 +50,34 @@ final class UserMappingCommands {
   }
 
   void alter(ObjectStatement.AlterUserMapping alter) {
+    if (skipsForDataNode(alter.role(), alter.server())) {
+      return;
+    }
     UserMappingEntry mapping = existing(wanted(alter.role(), alter.server()));
     put(mapping.oid(), mapping, alter.options());
   }
 
   void drop(ObjectStatement.DropUserMapping drop) {
+    if (!drop.ifExists() && skipsForDataNode(drop.role(), drop.server())) {
+      return;
+    }
     String missing = drop.ifExists() ? missing(drop.role(), drop.server()) : null;
     if (missing == null) {
       new Drops(session).dropEntries(List.of(existing(wanted(drop.role(), drop.server()))), true);
     } else {
       session.notice(Notice.notice(missing + ", skipping"));
     }
+  }
+
+  private boolean skipsForDataNode(RoleName role, String server) {
+    if (!DataNodes.isMeant(session, server)) {
+      return false;
+    }
+    if (role.kind() != RoleName.Kind.PUBLIC) {
+      var _ = Roles.find(session, role);
+    }
+    session.notice(Notice.notice("data node \"" + server + "\" needs no user mapping, skipping"));
+    return true;
   }
 
   /** Words for the first of role, server and mapping that does not exist; null when all do. */

@@ -76,7 +76,7 @@ final class GrantTargets {
         addAll(grant.kind(), reference.name(), found);
       } else if (grant.kind() == ObjectKind.SERVER
           && grant.grant()
-          && isDataNode(reference.name().name())) {
+          && DataNodes.isMeant(session, reference.name().name())) {
         session.notice(
             Notice.notice("every role may use data node \"" + reference.name().name() + "\""));
       } else {
@@ -84,12 +84,6 @@ final class GrantTargets {
       }
     }
     return found;
-  }
-
-  /** TimescaleDB up to 2.13 had a foreign server for each node, which roles had to be granted. */
-  private boolean isDataNode(String name) {
-    return session.catalog().find(ServerEntry.class, 0, name) == null
-        && DataNodes.of(session.planning().evaluation()).names().contains(name);
   }
 
   private void addAll(ObjectKind kind, QualifiedName name, List<SecuredObject> found) {

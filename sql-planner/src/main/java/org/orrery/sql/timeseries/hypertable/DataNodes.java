@@ -10,7 +10,9 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.DistributionEntry;
+import org.orrery.sql.catalog.ServerEntry;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.ClusterAccess;
@@ -34,6 +36,15 @@ public final class DataNodes {
   /** The nodes as the running statement finds them. */
   public static DataNodes of(EvaluationContext context) {
     return new DataNodes(context.session(ClusterAccess.class));
+  }
+
+  /**
+   * Whether the name of a foreign server means a node. TimescaleDB up to 2.13 had a foreign server
+   * for each node, on which roles needed a grant and perhaps a user mapping.
+   */
+  public static boolean isMeant(SessionAccess session, String server) {
+    return session.catalog().find(ServerEntry.class, 0, server) == null
+        && of(session.planning().evaluation()).names.contains(server);
   }
 
   /** All nodes. */

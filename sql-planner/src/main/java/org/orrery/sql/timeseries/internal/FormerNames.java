@@ -68,12 +68,16 @@ public final class FormerNames {
           "tsl_loaded",
           "unfreeze_chunk");
 
+  /** These have the OIDs behind those of {@link #ALSO_MOVED}. */
+  private static final Set<String> OF_NODES =
+      Set.of("health", "ping_data_node", "remote_txn_heal_data_node");
+
   private FormerNames() {}
 
   /** The former names of those functions that have any. */
   public static List<FunctionContribution> of(List<FunctionContribution> all) {
     var former = new ArrayList<FunctionContribution>();
-    for (Set<String> names : List.of(MOVED, ALSO_MOVED)) {
+    for (Set<String> names : List.of(MOVED, ALSO_MOVED, OF_NODES)) {
       for (FunctionContribution each : all) {
         if (each instanceof FunctionContribution.Own(FunctionDef function)
             && function.schema().equals(CURRENT)

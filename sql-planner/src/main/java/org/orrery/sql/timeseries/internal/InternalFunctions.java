@@ -14,6 +14,7 @@ import org.orrery.sql.timeseries.bucket.UuidFunctions;
 import org.orrery.sql.timeseries.chunk.ChunkFreezing;
 import org.orrery.sql.timeseries.columnstore.ColumnstoreFunctions;
 import org.orrery.sql.timeseries.multinode.MultiNodeFunctions;
+import org.orrery.sql.timeseries.multinode.NodeChecks;
 import org.orrery.sql.timeseries.toolkit.ToolkitFunctions;
 
 /** All functions of this package, and the extension's functions that need no hypertable. */
@@ -51,6 +52,7 @@ public final class InternalFunctions {
     ColumnstoreFunctions.declareIndexes(internal);
     internal.strict(
         "generate_uuid", List.of(), BuiltinTypes.UUID, Volatility.VOLATILE, UuidOssp.RANDOM);
+    NodeChecks.declare(internal);
     var toolkit = new FunctionList("public", AvailableExtension.TIMESCALEDB_TOOLKIT.oidFirst());
     ToolkitFunctions.declare(toolkit);
     var trials = new FunctionList(SystemSchemas.TOOLKIT_SCHEMA, TOOLKIT_EXPERIMENTAL_OID_FIRST);

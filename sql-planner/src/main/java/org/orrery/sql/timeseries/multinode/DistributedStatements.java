@@ -11,6 +11,8 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.parser.ParsedStatement;
 import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.parser.ast.AlterStatement;
+import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.Definition;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -68,7 +70,7 @@ final class DistributedStatements {
       List<ParsedStatement> statements = PgParser.parse(sql);
       statements.forEach(each -> check(each.statement(), isForAll));
       for (ParsedStatement each : statements) {
-        run(each.statement(), sql, !isTransactional && statements.size() == 1);
+        run(repeatable(each.statement()), sql, !isTransactional && statements.size() == 1);
       }
     } catch (OrreryException e) {
       throw e.position() == OrreryException.NO_POSITION ? e : e.within(sql, e.position());
@@ -111,10 +113,48 @@ final class DistributedStatements {
     return statement instanceof Definition definition && definition.tag().startsWith(verb);
   }
 
+  /** The errors by which a statement says that it has run before. */
+  private static Set<SqlState> errorsIfDone(Statement statement) {
+    return switch (statement) {
+      case AlterStatement.AddEnumValue _ -> EXISTS;
+      case AlterStatement.RenameObject _ -> IS_MISSING;
+      case AlterStatement.RenameMember _ ->
+          EnumSet.of(SqlState.UNDEFINED_COLUMN, SqlState.UNDEFINED_OBJECT);
+      // Skipping a statement of several commands could skip one that is not done.
+      case AlterStatement.AlterTable alter
+          when alter.commands().size() == 1
+              && alter.commands().getFirst() instanceof AlterTableCommand.AddConstraint ->
+          EXISTS;
+      default -> is(statement, "CREATE") ? EXISTS : is(statement, "DROP") ? IS_MISSING : Set.of();
+    };
+  }
+
+  /** Gives IF EXISTS or IF NOT EXISTS to each command of an ALTER TABLE that adds or drops. */
+  private static Statement repeatable(Statement statement) {
+    if (!(statement instanceof AlterStatement.AlterTable alter)) {
+      return statement;
+    }
+    List<AlterTableCommand> commands =
+        alter.commands().stream().map(DistributedStatements::repeatableCommand).toList();
+    return new AlterStatement.AlterTable(
+        alter.kind(), alter.name(), alter.only(), alter.ifExists(), commands, alter.position());
+  }
+
+  private static AlterTableCommand repeatableCommand(AlterTableCommand command) {
+    return switch (command) {
+      case AlterTableCommand.AddColumn(var column, _, boolean cascade, int position) ->
+          new AlterTableCommand.AddColumn(column, true, cascade, position);
+      case AlterTableCommand.DropColumn(String column, _, boolean cascade, int position) ->
+          new AlterTableCommand.DropColumn(column, true, cascade, position);
+      case AlterTableCommand.DropConstraint(String name, _, boolean cascade, int position) ->
+          new AlterTableCommand.DropConstraint(name, true, cascade, position);
+      default -> command;
+    };
+  }
+
   private void run(Statement statement, String sql, boolean isAlone) {
     StatementRunner runner = session.runner();
-    Set<SqlState> done =
-        is(statement, "CREATE") ? EXISTS : is(statement, "DROP") ? IS_MISSING : Set.of();
+    Set<SqlState> done = errorsIfDone(statement);
     try {
       if (isAlone) {
         var _ = runner.runAlone(statement, sql);

@@ -250,6 +250,15 @@ public final class MultiNodeFunctions {
             return null;
           });
     }
+    list.procedure(
+        "cleanup_copy_chunk_operation",
+        List.of(required("operation_id", NAME)),
+        (context, _, _) -> {
+          context.notice(
+              Notice.notice("there is nothing to clean up")
+                  .withDetail("Nodes finish or give up the copies of chunks by themselves."));
+          return null;
+        });
   }
 
   /** Gives the number of hypertables that have changed. */
