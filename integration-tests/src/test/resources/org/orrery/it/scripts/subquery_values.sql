@@ -358,3 +358,14 @@ SELECT count(*) FROM lv FULL JOIN lw ON lv.id = lw.id WHERE coalesce(lv.g, lw.g)
 --> (count int8)
 --> 10
 DROP TABLE lv, lw, lp;
+
+-- A pattern tells values apart that are equal but for their padding.
+CREATE TABLE padded_a (c bpchar);
+CREATE TABLE padded_b (c bpchar, n int);
+INSERT INTO padded_a VALUES ('a');
+--> 1 row
+INSERT INTO padded_b VALUES ('a ', 1);
+--> 1 row
+SELECT c, n FROM padded_a FULL JOIN padded_b USING (c) WHERE c ~ ANY (ARRAY['^a$', '^b$']);
+--> (c bpchar, n int4)
+--> a | 1

@@ -363,7 +363,7 @@ final class PlanLowering {
   }
 
   private Lowered filter(LogicalFilter filter, ImmutableBitSet needed) {
-    RelNode narrowed = LogicalOptimizer.forOneOuterRow(filter);
+    RelNode narrowed = LogicalOptimizer.forOneOuterRow(filter, context);
     if (!narrowed.equals(filter)) {
       return lower(narrowed, needed);
     }

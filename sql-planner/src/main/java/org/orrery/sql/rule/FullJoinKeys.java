@@ -31,9 +31,15 @@ final class FullJoinKeys extends PlanShuttle {
 
   private static final Set<String> WIDENINGS = Set.of("int4", "int8");
 
+  private final PlanContext context;
+
+  private FullJoinKeys(PlanContext context) {
+    this.context = context;
+  }
+
   /** The plan with such conditions below; the same object when there are none. */
-  static RelNode narrowed(RelNode plan) {
-    return plan.accept(new FullJoinKeys());
+  static RelNode narrowed(RelNode plan, PlanContext context) {
+    return plan.accept(new FullJoinKeys(context));
   }
 
   @Override
@@ -69,7 +75,7 @@ final class FullJoinKeys extends PlanShuttle {
     return KnownValues.filtered(join.copy(join.getTraitSet(), inputs), others);
   }
 
-  private static List<Key> keys(LogicalJoin join, int width) {
+  private List<Key> keys(LogicalJoin join, int width) {
     var keys = new ArrayList<Key>();
     for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
       if (conjunct instanceof RexCall call
@@ -87,7 +93,7 @@ final class FullJoinKeys extends PlanShuttle {
     return keys;
   }
 
-  private static boolean isComparison(RexCall call) {
+  private boolean isComparison(RexCall call) {
     return switch (call.getOperator()) {
       case PgOperator operator ->
           call.isA(SqlKind.BINARY_COMPARISON) && isBuiltIn(operator.function());
@@ -95,7 +101,7 @@ final class FullJoinKeys extends PlanShuttle {
           switch (special.form()) {
             case PgForm.In(var equality) -> isBuiltIn(equality);
             case PgForm.Quantified(var operator, var _) ->
-                isBuiltIn(operator) && operator.name().endsWith("eq");
+                isBuiltIn(operator) && context.ordering(operator) != null;
             default -> false;
           };
       default -> false;
@@ -130,7 +136,14 @@ final class FullJoinKeys extends PlanShuttle {
   }
 
   /** What an equality of the join compares, over the join's columns. */
-  private record Key(RexNode left, RexNode right) {
+  private final class Key {
+    private final RexNode left;
+    private final RexNode right;
+
+    Key(RexNode left, RexNode right) {
+      this.left = left;
+      this.right = right;
+    }
 
     /** A condition with one side in the place of the merged key; null if it reads anything else. */
     @Nullable RexNode on(RexNode side, RexNode condition) {

@@ -166,20 +166,20 @@ public final class LogicalOptimizer {
 
   /** Rewrites a plan; the row type stays the same. */
   private static RelNode rewrite(RelNode plan, PlanContext context) {
-    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan, context)));
+    RelNode optimized = pushed(StrictJoins.of(CommonConditions.taken(plan, context)), context);
     RelNode narrowed = BranchConditions.spread(optimized);
     if (!narrowed.equals(optimized)) {
-      optimized = pushed(narrowed);
+      optimized = pushed(narrowed, context);
     }
     for (int round = 0; round < SPREADS_MAX; round++) {
       RelNode known = KnownValues.spread(optimized);
       if (known.equals(optimized)) {
         break;
       }
-      optimized = pushed(known);
+      optimized = pushed(known, context);
     }
     RelNode lifted = LateSubqueries.lifted(LateProjections.lifted(NestedSorts.merged(optimized)));
-    return lifted.equals(optimized) ? optimized : pushed(lifted);
+    return lifted.equals(optimized) ? optimized : pushed(lifted, context);
   }
 
   /**
@@ -187,17 +187,17 @@ public final class LogicalOptimizer {
    * DISTINCT ON and set-returning calls whose keys they read; the same object when it has none.
    * They have stayed above so far, because there they could have become the keys of a join.
    */
-  public static RelNode forOneOuterRow(LogicalFilter filter) {
+  public static RelNode forOneOuterRow(LogicalFilter filter, PlanContext context) {
     RelNode admitted = Barriers.admitForOuterRow(filter);
-    return admitted.equals(filter) ? filter : pushed(admitted);
+    return admitted.equals(filter) ? filter : pushed(admitted, context);
   }
 
-  private static RelNode pushed(RelNode plan) {
+  private static RelNode pushed(RelNode plan, PlanContext context) {
     RelNode admitted = plan;
     RelNode pushed;
     do {
       pushed = rewritten(admitted);
-      admitted = FullJoinKeys.narrowed(Barriers.admit(pushed));
+      admitted = FullJoinKeys.narrowed(Barriers.admit(pushed), context);
     } while (!admitted.equals(pushed));
     return pushed;
   }
