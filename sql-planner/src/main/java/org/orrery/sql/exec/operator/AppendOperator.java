@@ -15,6 +15,7 @@ import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.FailedBounds;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
@@ -212,7 +213,7 @@ final class AppendOperator implements Operator {
       try {
         value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(each.value()));
       } catch (OrreryException e) {
-        if (!ScanBounds.waitsForRow(e, each.value())) {
+        if (!FailedBounds.waitsForRow(e, each.value())) {
           throw e;
         }
         values.add(null);

@@ -14,11 +14,9 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
-import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
@@ -126,31 +124,6 @@ public final class ScanBounds {
     }
     ColumnRange named = named(tids, expressions);
     return named == null ? null : with(ranges, named);
-  }
-
-  /**
-   * Whether the error of a bound's value counts only if a row reaches its condition. An outer row
-   * or a subquery has caused it, and no user's function was cut short.
-   */
-  public static boolean waitsForRow(OrreryException error, Expr value) {
-    return LateError.isOfValue(error)
-        && !Exprs.isFixed(value)
-        && !Exprs.hasEffects(value)
-        && !Exprs.has(
-            value, node -> node instanceof Expr.Subquery query && Plans.hasEffects(query.plan()));
-  }
-
-  /** Whether a bound fails with an error that {@link #waitsForRow}; other errors are thrown. */
-  static boolean failsLate(Bound bound, ExpressionCompiler expressions) {
-    try {
-      var _ = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
-      return false;
-    } catch (OrreryException e) {
-      if (!waitsForRow(e, bound.value())) {
-        throw e;
-      }
-      return true;
-    }
   }
 
   /** A switch that fails gives no bounds. The filter raises its error if a row gets that far. */

@@ -19,10 +19,7 @@ import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.stream.LateError;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -104,7 +101,7 @@ public final class TableScanOperator implements Operator {
     try {
       ranges = ScanBounds.ranges(scan, factory.expressions());
     } catch (OrreryException e) {
-      return withoutFailedBounds(scan, factory, further, e);
+      return FailedBounds.splits(scan, factory, further, e);
     }
     for (ScanRequest.ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
@@ -139,41 +136,6 @@ public final class TableScanOperator implements Operator {
       request = request.with(first);
     }
     return new ScanSplits(request, splits, null, reads);
-  }
-
-  /**
-   * The splits of a scan with a bound that has failed, such as by a subquery with several rows. The
-   * error counts only if a row passes the other conditions.
-   */
-  private static ScanSplits withoutFailedBounds(
-      PhysicalPlan.TableScan scan,
-      Operators factory,
-      List<ScanRequest.ColumnRange> further,
-      OrreryException error) {
-    // A user's function must not run again after it has failed.
-    if (!LateError.isOfValue(error) || Plans.hasEffects(scan)) {
-      throw error;
-    }
-    var bounds = new ArrayList<>(scan.bounds());
-    if (!bounds.removeIf(bound -> ScanBounds.failsLate(bound, factory.expressions()))) {
-      throw error;
-    }
-    PhysicalPlan.TableScan rest = scan.withBounds(bounds);
-    ScanSplits splits = splits(rest, factory, further);
-    var tested =
-        new ArrayList<>(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
-    // The filter raises the error itself, unless it leaves a conjunct to the failed bound.
-    if (!tested.removeIf(
-        each -> LongBounds.saying(each, scan) != null && LongBounds.saying(each, rest) == null)) {
-      return splits;
-    }
-    Expr others = tested.isEmpty() ? null : new Expr.And(tested);
-    try (var rows = new TableScanOperator(rest.withFilter(others), factory, splits)) {
-      if (rows.next() != null) {
-        throw error;
-      }
-    }
-    return new ScanSplits(null, List.of(), null, splits.reads());
   }
 
   private static long rowsEstimate(List<Split> splits) {
