@@ -9,16 +9,22 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PlanShuttle;
 
 /**
  * Takes conditions that stand in every branch of an OR out of it: {@code (a AND b) OR (a AND c)} is
- * {@code a AND (b OR c)}. Joins and scans find keys and ranges only outside of an OR.
+ * {@code a AND (b OR c)}. Joins and scans find keys and ranges only outside of an OR, and not
+ * inside {@code (…) = true}.
  */
 final class CommonConditions extends PlanShuttle {
+
+  private static final Set<SqlKind> LOGIC = Set.of(SqlKind.AND, SqlKind.OR);
 
   private final ListedValues lists;
 
@@ -59,15 +65,34 @@ final class CommonConditions extends PlanShuttle {
   }
 
   private static RexNode taken(RexNode condition, RexBuilder rex) {
-    if (condition.getKind() != SqlKind.OR && condition.getKind() != SqlKind.AND) {
-      return condition;
-    }
     List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
     var result = new ArrayList<RexNode>();
     for (RexNode conjunct : conjuncts) {
-      addParts(conjunct, result, rex);
+      RexNode bare = bare(conjunct);
+      if (bare.equals(conjunct)) {
+        addParts(conjunct, result, rex);
+      } else {
+        result.addAll(RelOptUtil.conjunctions(taken(bare, rex)));
+      }
     }
     return result.equals(conjuncts) ? condition : RexUtil.composeConjunction(rex, result);
+  }
+
+  /** A conjunct without the {@code = true} that query builders put around a comparison. */
+  private static RexNode bare(RexNode conjunct) {
+    if (conjunct instanceof RexCall call
+        && call.getKind() == SqlKind.EQUALS
+        && call.getOperator() instanceof PgOperator equality
+        && Oids.isBuiltIn(equality.function().oid())) {
+      for (List<RexNode> sides : List.of(call.getOperands(), call.getOperands().reversed())) {
+        RexNode tested = sides.getFirst();
+        if (sides.getLast().isAlwaysTrue()
+            && (tested.isA(SqlKind.BINARY_COMPARISON) || tested.isA(LOGIC))) {
+          return tested;
+        }
+      }
+    }
+    return conjunct;
   }
 
   /** Adds a condition, or what is common to its branches and then the rest of it. */

@@ -188,6 +188,8 @@ class PlanTest {
   @CsvSource(
       delimiter = ';',
       value = {
+        "SELECT * FROM t WHERE (a = 1) = true; a = constant",
+        "SELECT * FROM t WHERE true = (a > 1 AND (a < 5) = true); a > constant, a < constant",
         "SELECT * FROM t FULL JOIN t o USING (a) WHERE a = 1; a = constant, a = constant",
         "SELECT * FROM (SELECT a FROM t INTERSECT SELECT id FROM dev) s WHERE a = 1;"
             + " a = constant, id = constant",
