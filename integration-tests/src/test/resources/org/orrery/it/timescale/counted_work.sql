@@ -98,3 +98,31 @@ SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT parent FROM c
   FROM parents p WHERE id < 3 ORDER BY id', 'children');
 --> (answer text, few bool)
 --> {(1),(2)} | t
+
+-- The few rows of a key are sorted, not looked for in the order of another index. Those of a frequent key are.
+CREATE TABLE notes (id int PRIMARY KEY, author int, tags int[]);
+CREATE INDEX ON notes (author);
+CREATE INDEX ON notes USING gin (tags);
+INSERT INTO notes SELECT g, CASE WHEN g % 2 = 0 THEN 0 ELSE g % 1000 END, ARRAY[g % 4, 100 + g % 499] FROM generate_series(1, 6000) g;
+--> 6000 rows
+SELECT answer, scans FROM work_of('SELECT id FROM notes WHERE author = 7 ORDER BY id DESC LIMIT 2 OFFSET 1', 'notes');
+--> (answer text, scans int8)
+--> {(4007),(3007)} | 1
+SELECT answer, rows_read < 100 AS few FROM work_of('SELECT id FROM notes WHERE author = 0 ORDER BY id DESC LIMIT 2', 'notes');
+--> (answer text, few bool)
+--> {(6000),(5998)} | t
+SELECT (SELECT max(id) FROM notes WHERE author = a AND id % 3 = 0) FROM unnest(ARRAY[7, 0, 8, NULL, 9]) a;
+--> (max int4)
+--> 5007
+--> 6000
+--> null
+--> null
+--> 3009
+
+-- A frequent element is looked for only among the rows of a rare one.
+SELECT id FROM notes WHERE tags @> ARRAY[1, 101] ORDER BY id;
+--> (id int4)
+--> 1
+--> 1997
+--> 3993
+--> 5989
