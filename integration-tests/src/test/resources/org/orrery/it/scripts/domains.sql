@@ -225,3 +225,21 @@ select pg_typeof(n)::text from counted full join counted other using (n);
 select pg_typeof(n)::text from counted join (select 1 as n) other using (n);
 --> (pg_typeof text)
 --> integer
+
+-- Rows meet the domains of a view's columns before its INSTEAD OF triggers.
+create view counts as select n from counted;
+create function taken() returns trigger language plpgsql as $$ begin return new; end $$;
+create trigger taken instead of insert or update on counts for each row execute function taken();
+insert into counts values (0);
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains
+--> type: above_zero
+--> constraint: above_zero_check
+update counts set n = n - 1;
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains
+--> type: above_zero
+--> constraint: above_zero_check
+update counts set n = n + 1 returning n;
+--> (n int4)
+--> 2

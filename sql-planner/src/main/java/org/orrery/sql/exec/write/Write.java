@@ -63,6 +63,9 @@ public final class Write implements AutoCloseable {
   private @Nullable PartitionRouter router;
   private @Nullable RowConstraints viewChecks;
 
+  /** The rules of the domains of a view's columns, which rows meet before INSTEAD OF triggers. */
+  private @Nullable RowConstraints viewDomains;
+
   /** Referenced keys that rows take along to another partition. */
   private @Nullable KeyWatch movedKeys;
 
@@ -362,6 +365,12 @@ public final class Write implements AutoCloseable {
 
   /** Lets the INSTEAD OF triggers of a view write. The former row stands behind the new one. */
   private void instead(Kind kind, Batch rows) {
+    if (kind != Kind.DELETE && !target.checks().isEmpty()) {
+      if (viewDomains == null) {
+        viewDomains = constraintsOfNamed(kind == Kind.INSERT ? Rows.INSERTED : Rows.UPDATED);
+      }
+      require(viewDomains, rows);
+    }
     Batch former =
         kind == Kind.UPDATE
             ? BatchViews.withColumns(rows, Arrays.copyOfRange(rows.columns(), width, 2 * width))
@@ -542,10 +551,14 @@ public final class Write implements AutoCloseable {
   private void requireViews(Kind event, Batch rows) {
     if (event != Kind.DELETE && hasChecks(Rows.SHOWN)) {
       viewChecks = viewChecks == null ? constraintsOfNamed(Rows.SHOWN) : viewChecks;
-      Violation violation = viewChecks.firstViolation(rows, false);
-      if (violation != null) {
-        throw refusal(rows, violation);
-      }
+      require(viewChecks, rows);
+    }
+  }
+
+  private void require(RowConstraints constraints, Batch rows) {
+    Violation violation = constraints.firstViolation(rows, false);
+    if (violation != null) {
+      throw refusal(rows, violation);
     }
   }
 
