@@ -1,10 +1,14 @@
 package org.orrery.sql.function.collation;
 
+import static java.util.Objects.requireNonNull;
+
 import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.util.ULocale;
 import com.ibm.icu.util.VersionInfo;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -19,6 +23,11 @@ public record Collation(@Nullable String locale, Letters letters, boolean isDete
 
   /** The database's collation, {@code C.UTF-8}. */
   public static final Collation DEFAULT = new Collation(null, Letters.UNICODE, true);
+
+  private static final int COLLATORS_MAX = 64;
+
+  /** Frozen collators by locale. To copy one costs far less than to read a locale's keywords. */
+  private static final Map<String, Collator> COLLATORS = new ConcurrentHashMap<>();
 
   /** Which characters have a case and a class. */
   public enum Letters {
@@ -42,13 +51,20 @@ public record Collation(@Nullable String locale, Letters letters, boolean isDete
 
   /** A collator for one thread; {@code 22023} for a locale with a wrong keyword. */
   Collator collator() {
+    if (COLLATORS.size() > COLLATORS_MAX) {
+      COLLATORS.clear();
+    }
+    return COLLATORS.computeIfAbsent(requireNonNull(locale), Collation::open).cloneAsThawed();
+  }
+
+  private static Collator open(String locale) {
     try {
-      return Collator.getInstance(new ULocale(locale));
+      return Collator.getInstance(new ULocale(locale)).freeze();
     } catch (IllegalArgumentException | UnsupportedOperationException e) {
       throw OrreryException.of(
               SqlState.INVALID_PARAMETER_VALUE,
               "could not open collator for locale \"%s\": U_ILLEGAL_ARGUMENT_ERROR",
-              String.valueOf(locale))
+              locale)
           .causedBy(e);
     }
   }
