@@ -42,10 +42,10 @@
     <!-- How often the crash tests kill the server. -->
     <it.kills>5</it.kills>
     <it.big.rows>1000000</it.big.rows>
-    <it.mixed.seconds>30</it.mixed.seconds>
+    <it.mixed.seconds>15</it.mixed.seconds>
     <fuzz.seconds>0</fuzz.seconds>
-    <crash.points>1000</crash.points>
-    <fault.points>500</fault.points>
+    <crash.points>400</crash.points>
+    <fault.points>210</fault.points>
     <it.queries>400</it.queries>
     <it.flights.step>6</it.flights.step>
     <!-- Whether PostgreSQL checks again the recorded scripts that it has confirmed. -->
@@ -649,7 +649,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `./mvnw -Psoak verify`: twenty times as many crash points and I/O faults, Jazzer five
+    <!-- `./mvnw -Psoak verify`: fifty times as many crash points and I/O faults, Jazzer five
          minutes for each fuzz test, fifty times as many random queries, all flights, ten times as
          many kills, twenty times as many rows in one transaction, ten minutes of mixed ingest, a
          thousand interleavings for each model check. -->
