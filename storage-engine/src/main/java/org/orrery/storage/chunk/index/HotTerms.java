@@ -42,22 +42,15 @@ public final class HotTerms {
    * The rows below {@code rowCount} with a wanted entry.
    *
    * @param limit give up when more terms are wanted
-   * @param among other rows may be left out; null for none
    * @return null when there are
    */
-  public @Nullable RoaringBitmap find(
-      TermQuery.Entry wanted, int rowCount, int limit, @Nullable RoaringBitmap among) {
+  public @Nullable RoaringBitmap find(TermQuery.Entry wanted, int rowCount, int limit) {
     List<TermRun> sorted = follow(rowCount).sorted;
     if (!kind.isSpan() && sorted.stream().mapToInt(run -> run.countOf(wanted)).sum() > limit) {
       return null;
     }
     var found = new RoaringBitmap();
-    if (among != null && !kind.isSpan() && wanted.firstLow() == wanted.firstHigh()) {
-      int[] rows = among.toArray();
-      sorted.forEach(run -> run.findAmong(wanted.firstLow(), rows, found));
-    } else {
-      sorted.forEach(run -> run.find(wanted, rowCount, found));
-    }
+    sorted.forEach(run -> run.find(wanted, rowCount, found));
     return found;
   }
 

@@ -117,19 +117,6 @@ public record TermRun(long[] firsts, long[] lasts, int[] rows, long[] farthest) 
     }
   }
 
-  /** Adds each of some ascending rows that has a term. */
-  void findAmong(long term, int[] among, RoaringBitmap target) {
-    int from = position(term, false);
-    int end = position(term, true);
-    for (int i = 0; i < among.length && from < end; i++) {
-      int at = Arrays.binarySearch(rows, from, end, among[i]);
-      if (at >= 0) {
-        target.add(among[i]);
-      }
-      from = at < 0 ? -at - 1 : at;
-    }
-  }
-
   /** The first entry that begins at a number or behind it. */
   private int position(long number, boolean isBehind) {
     int low = 0;

@@ -72,7 +72,7 @@ final class TermLookup {
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(HotRows rows, int rowCount) {
     HotTerms terms = HotIndexes.of(rows).byTerms(index);
-    return find((wanted, limit, among) -> terms.find(wanted, rowCount, limit, among), rowCount);
+    return find((wanted, limit, _) -> terms.find(wanted, rowCount, limit), rowCount);
   }
 
   private @Nullable WantedRows find(Entries entries, int rowCount) {
