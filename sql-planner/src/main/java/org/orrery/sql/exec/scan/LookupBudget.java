@@ -36,11 +36,6 @@ public final class LookupBudget implements ScanBound {
     this.rowCount = rowCount;
   }
 
-  /** A budget of as many rows as a scan in order looks up before it can give up. */
-  public static LookupBudget ofFewRows() {
-    return new LookupBudget(0, 0, LOOKUPS_MIN);
-  }
-
   /** Says what to end. */
   public void watch(ScanSplits watched) {
     splits = watched;

@@ -90,10 +90,6 @@ public final class OrderedScanOperator implements Operator {
 
   private Vector @Nullable [] groupRow;
   private boolean mayGroup;
-
-  /** The rows by another index, which the scan's bounds name; null when there is none. */
-  private @Nullable ScanSplits byOther;
-
   private @Nullable Operator instead;
   private boolean hasBegun;
   private boolean isAtEnd;
@@ -202,24 +198,16 @@ public final class OrderedScanOperator implements Operator {
                 factory.context().session(TransactionCounters.class).lookupsBy(oid), true);
     OrderedChunks input =
         OrderedChunks.of(sort, factory, reads, request, index, splits.all(), budget);
-    if (input == null) {
-      return null;
-    }
-    var ordered =
-        new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
-    if (isOther && demand == Demand.NO_MORE && oid != scan.indexes().ofBounds()) {
-      ordered.byOther = splits;
-    }
-    return ordered;
+    return input == null
+        ? null
+        : new OrderedScanOperator(sort, match, rowsNeeded, demand, factory, input, budget, whole);
   }
 
   @Override
   public @Nullable Batch next() {
     if (!hasBegun) {
       hasBegun = true;
-      if (byOther == null || !readFew(byOther)) {
-        begin();
-      }
+      begin();
     }
     while (instead == null) {
       Batch batch = ready == null ? null : ready.get();
@@ -239,30 +227,6 @@ public final class OrderedScanOperator implements Operator {
       }
     }
     return instead.next();
-  }
-
-  /**
-   * Sorts all rows if the other index names few, for which a walk in order would have to go far.
-   * False when it names more; a frequent value shows that before any block is decoded.
-   */
-  private boolean readFew(ScanSplits all) {
-    var few = LookupBudget.ofFewRows();
-    var splits = new ScanSplits(all.request(), all.all(), few, all.reads());
-    few.watch(splits);
-    var found = new RowStore(types);
-    try (Operator named = Pipelines.create(sort.input(), factory, splits)) {
-      for (Batch batch = named.next(); batch != null; batch = named.next()) {
-        found.append(batch);
-        memory.set(found.retainedBytes());
-      }
-    }
-    if (few.isSpent()) {
-      return false;
-    }
-    input.close();
-    ready = SortedRows.sort(found, order)::next;
-    isAtEnd = true;
-    return true;
   }
 
   /** Reads the rows that are needed, or gives up. */
