@@ -21,8 +21,6 @@ create index on plain ((cmin::text));
 --> ERROR | 0A000 | index creation on system columns is not supported
 create index on plain (a) where tableoid > 0;
 --> ERROR | 0A000 | index creation on system columns is not supported
-create index on plain ((plain::text));
---> ERROR | 42P17 | functions in index expression must be marked IMMUTABLE
 alter table plain add check (cmax::text <> '');
 --> ERROR | 42P10 | system column "cmax" reference in check constraint is invalid
 alter table plain add check (tableoid > 0);

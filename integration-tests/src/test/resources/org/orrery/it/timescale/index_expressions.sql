@@ -51,3 +51,14 @@ ALTER TABLE logs ADD COLUMN note text DEFAULT 'none';
 SELECT count(*), (SELECT n FROM logs WHERE lower(name) = 'name7' ORDER BY t DESC LIMIT 1) FROM logs WHERE lower(name) = 'name7';
 --> (count int8, n int4)
 --> 11 | 4999
+
+-- Unlike in PostgreSQL, the text of a named row type counts as immutable: stored tables use it.
+CREATE TYPE spot AS (x int, label text);
+CREATE TABLE spots (n int, place spot, shown text GENERATED ALWAYS AS (place::text) STORED);
+CREATE INDEX ON spots ((place::text));
+INSERT INTO spots VALUES (1, (1, 'a'));
+--> 1 row
+ALTER TABLE spots ALTER n TYPE bigint;
+SELECT n, shown FROM spots WHERE place::text = '(1,a)';
+--> (n int8, shown text)
+--> 1 | (1,a)

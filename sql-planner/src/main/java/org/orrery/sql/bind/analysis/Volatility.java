@@ -66,12 +66,15 @@ public final class Volatility {
     return found[0];
   }
 
-  /** Whether a type's text depends on settings or the catalog. */
+  /**
+   * Whether a type's text depends on settings or the catalog. Named row types do not count, unlike
+   * in PostgreSQL: stored indexes and their dumps may read their text.
+   */
   private static boolean dependsOnSettings(SqlType type) {
     return type == BuiltinTypes.TIMESTAMPTZ
         || type == BuiltinTypes.TIMESTAMP
         || type == BuiltinTypes.DATE
-        || type.isRow()
+        || type == BuiltinTypes.RECORD
         || type.isArray()
         || type.name().startsWith("reg");
   }

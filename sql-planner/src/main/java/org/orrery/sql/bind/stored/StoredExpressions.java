@@ -161,7 +161,8 @@ public final class StoredExpressions {
           isPredicate ? "predicate" : "expression");
     }
     String sql = stored.text(written, isPredicate ? BuiltinTypes.BOOL : null);
-    if (!systemColumns(table, sql).isEmpty()) {
+    // Earlier versions took such indexes, and their tables can still be altered.
+    if (!analysis.searchPath().isOfCatalog() && !systemColumns(table, sql).isEmpty()) {
       throw OrreryException.notSupported("index creation on system columns is not supported");
     }
     return new IndexExpression(sql, PgRelType.typeOf(value.getType()));
