@@ -57,7 +57,7 @@ CREATE TYPE spot AS (x int, label text);
 CREATE TABLE spots (n int, place spot, shown text GENERATED ALWAYS AS (place::text) STORED);
 CREATE INDEX ON spots ((place::text));
 INSERT INTO spots VALUES (1, (1, 'a'));
---> 1 row
+--> 1 rows
 ALTER TABLE spots ALTER n TYPE bigint;
 SELECT n, shown FROM spots WHERE place::text = '(1,a)';
 --> (n int8, shown text)
