@@ -204,12 +204,12 @@ class MultiNodeSqlTest {
   }
 
   @Test
-  void aSilentNodeFailsItsChecks() {
+  void aSilentNodeDoesNotAnswerAPing() {
     assertThat(
             engine.run(
-                "SELECT *, _timescaledb_functions.ping_data_node(node_name, '1 s')"
-                    + " FROM _timescaledb_functions.health() WHERE node_name > 'c'"))
-        .containsExactly("d|t|f|NULL|t", "e|f|NULL|the node does not answer|f");
+                "SELECT node_name, _timescaledb_functions.ping_data_node(node_name, '1 s')"
+                    + " FROM timescaledb_information.data_nodes WHERE node_name > 'c'"))
+        .containsExactly("d|t", "e|f");
   }
 
   @Test

@@ -301,7 +301,7 @@ SELECT count(address), count(version) FROM orrery.cluster;
 --> 0 | 0
 SELECT pg_orrery_move_chunk(own.chunk(), '{b}');
 --> ERROR | 42501 | must be owner of hypertable "measure"
-SELECT bool_and(_timescaledb_functions.ping_data_node(node_name)) FROM _timescaledb_functions.health();
+SELECT bool_and(_timescaledb_functions.ping_data_node(node_name)) FROM timescaledb_information.data_nodes;
 --> (bool_and bool)
 --> t
 SELECT _timescaledb_functions.remote_txn_heal_data_node(1);

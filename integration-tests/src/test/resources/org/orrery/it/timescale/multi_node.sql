@@ -195,18 +195,15 @@ CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0)')
 --> NOTICE | 42710 | constraint "positive" for relation "kinds" already exists, skipping
 CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0), ADD d int');
 --> ERROR | 42710 | constraint "positive" for relation "kinds" already exists
-CALL distributed_exec('ALTER TABLE kinds RENAME a TO e; ALTER TABLE kinds RENAME a TO e');
---> NOTICE | 42703 | column "a" does not exist, skipping
-CALL distributed_exec('ALTER TABLE kinds RENAME b TO e');
---> ERROR | 42701 | column "e" of relation "kinds" already exists
-CALL distributed_exec('ALTER TABLE kinds RENAME TO sorts; ALTER TABLE kinds RENAME TO sorts');
---> NOTICE | 42P01 | relation "kinds" does not exist, skipping
+CALL distributed_exec('ALTER TABLE kinds RENAME z TO e');
+--> ERROR | 42703 | column "z" does not exist
+CALL distributed_exec('ALTER TABLE kinds RENAME TO sorts');
 CALL distributed_exec('ALTER TABLE kinds ADD f int');
 --> ERROR | 42P01 | relation "kinds" does not exist
 CALL distributed_exec($$ ALTER TYPE level ADD VALUE 'low' $$);
 --> NOTICE | 42710 | enum label "low" already exists, skipping
 SELECT * FROM sorts;
---> (e int4, b int4, c int4)
+--> (a int4, b int4, c int4)
 CALL distributed_exec('DELETE FROM m');
 --> ERROR | 0A000 | distributed_exec() cannot change rows
 --> detail: A data node has no rows of its own: every table is the same on all nodes.
@@ -232,10 +229,10 @@ SELECT create_distributed_restore_point('p');
 --> ERROR | 0A000 | create_distributed_restore_point is not supported
 
 -- What monitors, maintenance jobs and scripts for passwords ask of nodes.
-SELECT *, _timescaledb_functions.ping_data_node(node_name) FROM _timescaledb_internal.health();
---> WARNING | 01000 | function _timescaledb_internal.health() is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
---> (node_name name, healthy bool, in_recovery bool, error text, ping_data_node bool)
---> local | t | f | null | t
+SELECT node_name, _timescaledb_internal.ping_data_node(node_name) FROM timescaledb_information.data_nodes;
+--> WARNING | 01000 | function _timescaledb_internal.ping_data_node(name,interval) is deprecated and has been moved to _timescaledb_functions schema. this compatibility function will be removed in a future version.
+--> (node_name name, ping_data_node bool)
+--> local | t
 SELECT _timescaledb_functions.ping_data_node('dn1');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.

@@ -69,8 +69,7 @@ public final class FormerNames {
           "unfreeze_chunk");
 
   /** These have the OIDs behind those of {@link #ALSO_MOVED}. */
-  private static final Set<String> OF_NODES =
-      Set.of("health", "ping_data_node", "remote_txn_heal_data_node");
+  private static final Set<String> OF_NODES = Set.of("ping_data_node", "remote_txn_heal_data_node");
 
   private FormerNames() {}
 

@@ -117,9 +117,6 @@ final class DistributedStatements {
   private static Set<SqlState> errorsIfDone(Statement statement) {
     return switch (statement) {
       case AlterStatement.AddEnumValue _ -> EXISTS;
-      case AlterStatement.RenameObject _ -> IS_MISSING;
-      case AlterStatement.RenameMember _ ->
-          EnumSet.of(SqlState.UNDEFINED_COLUMN, SqlState.UNDEFINED_OBJECT);
       // Skipping a statement of several commands could skip one that is not done.
       case AlterStatement.AlterTable alter
           when alter.commands().size() == 1

@@ -5,21 +5,15 @@ import static org.orrery.data.type.BuiltinTypes.INT4;
 import static org.orrery.data.type.BuiltinTypes.INTERVAL;
 import static org.orrery.data.type.BuiltinTypes.NAME;
 import static org.orrery.data.type.BuiltinTypes.OID;
-import static org.orrery.data.type.BuiltinTypes.TEXT;
 import static org.orrery.sql.function.FunctionList.optional;
 import static org.orrery.sql.function.FunctionList.required;
 
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
-import org.orrery.sql.function.SetFunction;
-import org.orrery.sql.pgcatalog.RowsOf;
 import org.orrery.sql.timeseries.hypertable.DataNodes;
-import org.orrery.storage.api.cluster.NodeStatus;
 import org.orrery.storage.api.cluster.NodeStatus.State;
 
 /**
@@ -38,15 +32,6 @@ public final class NodeChecks {
         Volatility.VOLATILE,
         (context, a, _) ->
             DataNodes.of(context).named(a[0]).state() == State.UNREACHABLE ? 0L : 1L);
-    list.table(
-        "health",
-        List.of(),
-        List.of(
-            new OutputColumn("node_name", NAME),
-            new OutputColumn("healthy", BOOL),
-            new OutputColumn("in_recovery", BOOL),
-            new OutputColumn("error", TEXT)),
-        (context, _, _) -> health(context));
     // The usual job calls this for each foreign server of timescaledb_fdw, and finds none.
     list.scalar(
         "remote_txn_heal_data_node",
@@ -57,19 +42,5 @@ public final class NodeChecks {
           throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "no foreign server is a data node")
               .withDetail("The leader commits alone, so no node has transactions to resolve.");
         });
-  }
-
-  private static SetFunction.Rows health(EvaluationContext context) {
-    var rows = new RowsOf(List.of(NAME, BOOL, BOOL, TEXT));
-    for (NodeStatus node : DataNodes.of(context).statuses()) {
-      var _ =
-          switch (node.state()) {
-            case STREAMING -> rows.add(node.name(), true, false);
-            case CATCHUP, COPYING -> rows.add(node.name(), true, true);
-            case FULL -> rows.add(node.name(), false, false, "the node has no room for changes");
-            case UNREACHABLE -> rows.add(node.name(), false, null, "the node does not answer");
-          };
-    }
-    return rows.rows();
   }
 }
