@@ -37,6 +37,38 @@ public final class DroppedChunks {
   /** The sources of the storages that open transactions fill. */
   private final Map<Long, Source> sources = new ConcurrentHashMap<>();
 
+  /** Storages that open transactions have filled without the rows of their own snapshots. */
+  private final Map<Long, Long> unreadableAt = new ConcurrentHashMap<>();
+
+  /**
+   * Notes that a new storage cannot be read at a time, which is its maker's snapshot.
+   *
+   * @return what takes the note back
+   */
+  public Runnable refuseReads(long storageId, long readTimestamp) {
+    unreadableAt.put(storageId, readTimestamp);
+    return () -> unreadableAt.remove(storageId);
+  }
+
+  private boolean isUnreadable(long storageId, long readTimestamp) {
+    return !unreadableAt.isEmpty() && readTimestamp <= unreadableAt.getOrDefault(storageId, -1L);
+  }
+
+  /** Whether a storage's present chunks may lack rows that the table had at a time. */
+  public boolean hasLostRowsSince(long storageId, long readTimestamp) {
+    return isUnreadable(storageId, readTimestamp)
+        || isHeirSince(storageId, readTimestamp)
+        || drops.stream()
+            .filter(drop -> drop.timestamp > readTimestamp)
+            .flatMap(drop -> drop.places.stream())
+            .anyMatch(place -> place.info().storageId() == storageId);
+  }
+
+  private static OrreryException concurrentUpdate() {
+    return OrreryException.of(
+        SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
+  }
+
   /**
    * Notes that a transaction fills a new storage with the rows of another.
    *
@@ -92,6 +124,9 @@ public final class DroppedChunks {
    * @throws OrreryException {@code 40001} when they cannot be read any more
    */
   public List<ChunkPlace> former(long storageId, long readTimestamp) {
+    if (isUnreadable(storageId, readTimestamp)) {
+      throw concurrentUpdate();
+    }
     if (moves.isEmpty()) {
       return List.of();
     }
@@ -99,9 +134,7 @@ public final class DroppedChunks {
     for (Move move : moves) {
       if (move.to == storageId && move.timestamp > readTimestamp) {
         if (!move.from.isReadable) {
-          throw OrreryException.of(
-              SqlState.SERIALIZATION_FAILURE,
-              "could not serialize access due to concurrent update");
+          throw concurrentUpdate();
         }
         former.addAll(
             seen(

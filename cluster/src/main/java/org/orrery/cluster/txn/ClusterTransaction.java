@@ -83,6 +83,7 @@ public final class ClusterTransaction implements Transaction {
   private boolean isLasting;
 
   private boolean isDone;
+  private boolean skipsKeys;
   private final HeldSnapshots snapshots;
 
   /** Starts a transaction, which costs nothing. */
@@ -139,12 +140,12 @@ public final class ClusterTransaction implements Transaction {
   public Snapshot snapshotToAppend() {
     requireOpen();
     unseen.beforeSnapshot();
-    return watched(snapshots.next());
+    return watched(snapshots.next(), isolation.isRepeatable());
   }
 
   /** A snapshot of this transaction, whose reads are noted if need be. */
-  private Snapshot watched(long readTimestamp) {
-    return new Snapshot(readTimestamp, transactionId, Integer.MAX_VALUE, serial);
+  private Snapshot watched(long readTimestamp, boolean isKept) {
+    return new Snapshot(readTimestamp, transactionId, Integer.MAX_VALUE, serial, isKept, null);
   }
 
   @Override
@@ -206,7 +207,7 @@ public final class ClusterTransaction implements Transaction {
 
   @Override
   public void append(TableSchema schema, Batch rows) {
-    append(schema, rows, false);
+    append(schema, rows, skipsKeys);
   }
 
   @Override
@@ -412,7 +413,7 @@ public final class ClusterTransaction implements Transaction {
   }
 
   private Snapshot newestOf(Snapshot own) {
-    return !isolation.isRepeatable() ? own : watched(context.oracle().visibleTimestamp());
+    return !isolation.isRepeatable() ? own : watched(context.oracle().visibleTimestamp(), false);
   }
 
   @Override
@@ -454,11 +455,36 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
+  public void copyRows(long storageId, TableSchema heir, Consumer<Snapshot> copy) {
+    if (isolation.isRepeatable()) {
+      new TableCopy(context, this, buffers, savepoints, copy).run(storageId, heir);
+    } else {
+      copy.accept(newest());
+    }
+  }
+
+  /** Appends rows without a look at their unique keys; they must be deleted before any other. */
+  void stageUnchecked(Runnable appends) {
+    skipsKeys = true;
+    try {
+      appends.run();
+    } finally {
+      skipsKeys = false;
+    }
+  }
+
+  @Override
   public Snapshot withMovedRows(long storageId, Snapshot snapshot) {
     Integer after = afterMoves.isEmpty() ? null : afterMoves.get(storageId);
     return after == null || (snapshot.transactionId() != 0 && snapshot.firstUnseen() >= after)
         ? snapshot
-        : new Snapshot(snapshot.readTimestamp(), transactionId, after, snapshot.watch());
+        : new Snapshot(
+            snapshot.readTimestamp(),
+            transactionId,
+            after,
+            snapshot.watch(),
+            snapshot.isKept(),
+            null);
   }
 
   @Override
@@ -473,7 +499,7 @@ public final class ClusterTransaction implements Transaction {
 
   private void add(CatalogEdit edit) {
     requireOpen();
-    edits.add(savepoints.sub(), edit);
+    edits.add(savepoints.undoing(), edit);
     if (serial != null) {
       serial.changed(edit, context.meta()::place);
     }

@@ -135,12 +135,17 @@ final class OwnerRequests {
   /** Throws {@code 40001} when a row found is newer than what the transaction may know. */
   private void requireVisible(ChunkPlace place, long[] ids) {
     Chunk chunk = chunk(place.info().chunkId());
-    var snapshot = new Snapshot(snapshots.oldest(), transactionId.getAsLong());
+    var snapshot = oldest();
     for (long rowId : ids) {
       if (rowId >= 0 && !chunk.isVisible(rowId, snapshot)) {
         throw OwnerErrors.concurrentUpdate();
       }
     }
+  }
+
+  private Snapshot oldest() {
+    return new Snapshot(
+        snapshots.oldest(), transactionId.getAsLong(), Integer.MAX_VALUE, null, true, null);
   }
 
   /** Locks rows by their ids; for each, whether it was locked. */
@@ -189,7 +194,7 @@ final class OwnerRequests {
     long[] ids =
         waits.await(() -> owners.lockKeys(schema, place, key, part, transaction, savepoints.sub()));
     Chunk chunk = chunk(place.info().chunkId());
-    var oldest = new Snapshot(snapshots.oldest(), transaction);
+    var oldest = oldest();
     unseen.lookedUp(chunk, ids, transaction);
     for (int i = 0; i < ids.length; i++) {
       isThere[wanted.get(i)] =

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.orrery.base.error.Invariant;
+import org.orrery.storage.mvcc.StagedRows;
 
 /**
  * The savepoints of a transaction, and what to do when its work is undone. Each savepoint begins a
@@ -23,12 +24,23 @@ final class Savepoints {
   private final Deque<Integer> open = new ArrayDeque<>();
 
   private int sub;
+  private boolean isLate;
 
   /** How many were released since storage last joined what came after them. */
   private int releasedCount;
 
   /** The sub-transaction that writes now. */
   int sub() {
+    return isLate ? StagedRows.LATE : sub;
+  }
+
+  /** Has rows staged in {@link StagedRows#LATE} from now on, or no longer. */
+  void setLate(boolean isLate) {
+    this.isLate = isLate;
+  }
+
+  /** The sub-transaction whose rollback undoes what is done now, late or not. */
+  int undoing() {
     return sub;
   }
 

@@ -112,10 +112,16 @@ public final class TableRewrite {
     TableEntry moved = after.withStorage(storage).nextVersion();
     session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
     chunks.restore(session, moved);
-    TableRows.insert(
-        session.executionOnNewest(),
+    // PostgreSQL too rewrites for a computed column, as create_hypertable moves rows.
+    boolean keepsRows =
+        after.columns().stream().allMatch(column -> isThere(before, column))
+            && (before.hypertable() == null) == (after.hypertable() == null);
+    TableRows.refill(
+        session,
+        before,
         TableRows.target(session, moved, column -> !isThere(before, column)),
-        withDefaults(before, moved, rows, changed));
+        withDefaults(before, moved, rows, changed),
+        keepsRows);
     return moved;
   }
 

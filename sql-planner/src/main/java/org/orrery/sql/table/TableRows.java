@@ -3,6 +3,7 @@ package org.orrery.sql.table;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,6 +115,26 @@ public final class TableRows {
   public static long insert(ExecutionContext context, TableTarget target, PhysicalPlan rows) {
     return run(
         context, new PhysicalPlan.Modify(PhysicalPlan.Modify.Kind.INSERT, target, rows, null));
+  }
+
+  /**
+   * Fills a table's new storage with the rows that a plan reads from the former one.
+   *
+   * @param keepsRows whether the rows stay what they are to the transaction's snapshot, as where
+   *     PostgreSQL rewrites nothing; else the newest rows become the transaction's own
+   */
+  public static void refill(
+      SessionAccess session,
+      TableEntry before,
+      TableTarget target,
+      PhysicalPlan rows,
+      boolean keepsRows) {
+    Consumer<Snapshot> copy = seen -> insert(session.execution(List.of(), seen), target, rows);
+    if (keepsRows) {
+      session.transaction().copyRows(before.storageId(), target.schema(), copy);
+    } else {
+      copy.accept(session.transaction().newest());
+    }
   }
 
   /**

@@ -235,6 +235,17 @@ public interface Transaction extends AutoCloseable {
    */
   default void bequeath(long storageId, long heirId, boolean isReadable) {}
 
+  /**
+   * Fills a new storage with the newest rows of another. If the transaction keeps its snapshot, it
+   * goes on seeing the rows of that snapshot, and cannot change those that others have changed.
+   *
+   * @param heir the table in the new storage
+   * @param copy appends the rows that a snapshot sees of the other storage; called up to 3 times
+   */
+  default void copyRows(long storageId, TableSchema heir, Consumer<Snapshot> copy) {
+    copy.accept(newest());
+  }
+
   /** Whether a storage was {@linkplain #bequeath put in another's place} after a snapshot. */
   default boolean isYoungerThan(long storageId, Snapshot snapshot) {
     return false;

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -9,6 +10,7 @@ import org.orrery.data.Batch;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.OrderedScan;
+import org.orrery.storage.api.RowSieve;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
@@ -24,6 +26,7 @@ import org.orrery.storage.chunk.scan.ChunkScan;
 import org.orrery.storage.chunk.scan.OrderedCursor;
 import org.orrery.storage.chunk.scan.RowFetch;
 import org.orrery.storage.chunk.scan.RowLookup;
+import org.orrery.storage.chunk.scan.SiftedCursor;
 import org.orrery.storage.chunk.seal.Sealing;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.mvcc.GcHorizon;
@@ -293,12 +296,17 @@ public final class Chunk implements AutoCloseable {
     } else if (lookup != null && lookup.hasMissed()) {
       indexes.miss(request.schema());
     }
-    return cursor;
+    RowSieve sieve = request.snapshot().sieve();
+    LongPredicate isWanted = sieve == null ? null : sieve.of(info.chunkId());
+    return isWanted == null ? cursor : new SiftedCursor(cursor, isWanted);
   }
 
   /** See {@link org.orrery.storage.api.TableAccess#openInOrder}. */
   public static @Nullable OrderedScan inOrder(
       List<Chunk> chunks, ScanRequest request, IndexOrder order) {
+    if (request.snapshot().sieve() != null) {
+      return null;
+    }
     var cursor = new OrderedCursor(request, order);
     boolean isOpen = false;
     try {

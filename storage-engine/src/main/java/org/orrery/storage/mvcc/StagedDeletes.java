@@ -179,6 +179,29 @@ public final class StagedDeletes {
     return left.size() == layers.length ? this : of(left);
   }
 
+  /** Whether {@link StagedRows#LATE} has deleted rows. Its layers come first. */
+  boolean hasLate() {
+    return layers.length > 0 && layers[0].sub == StagedRows.LATE;
+  }
+
+  /** Whether {@link StagedRows#LATE} has deleted a row. */
+  public boolean isLate(long rowId) {
+    for (int i = 0; i < layers.length && layers[i].sub == StagedRows.LATE; i++) {
+      for (Part part : layers[i].parts) {
+        if (part.key == rowId >>> 32 && part.rows.contains((int) rowId)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  StagedDeletes withoutLate() {
+    return hasLate()
+        ? of(Arrays.stream(layers).filter(layer -> layer.sub != StagedRows.LATE).toList())
+        : this;
+  }
+
   /** Gives {@code sub} the deletes that later sub-transactions staged before {@code index}. */
   StagedDeletes join(int sub, long index) {
     var next = new ArrayList<Layer>(layers.length);

@@ -19,6 +19,12 @@ import org.orrery.storage.hot.VersionRuns;
  */
 public final class StagedRows {
 
+  /**
+   * The sub-transaction in which a copy of a table repeats what others have committed since the
+   * copier's snapshot. It is neither joined nor undone: a rollback drops the whole copy.
+   */
+  public static final int LATE = -2;
+
   private static final int HIDDEN = -1;
 
   /**
@@ -49,7 +55,7 @@ public final class StagedRows {
    * Rows that were staged one after the other by one sub-transaction.
    *
    * @param end number of the row behind the last
-   * @param sub the sub-transaction; negative when it was rolled back
+   * @param sub the sub-transaction; -1 when it was rolled back
    * @param firstIndex log index of the entry that brought the first
    */
   public record Run(int end, int sub, long firstIndex) {}
@@ -171,6 +177,29 @@ public final class StagedRows {
         parts,
         newRuns,
         deletes.hide(firstSub, index));
+  }
+
+  /** Whether {@link #LATE} has staged anything. */
+  public boolean hasLate() {
+    for (Run run : runs) {
+      if (run.sub == LATE) {
+        return true;
+      }
+    }
+    return deletes.hasLate();
+  }
+
+  /** Without what {@link #LATE} has staged. */
+  public StagedRows withoutLate() {
+    if (!hasLate()) {
+      return this;
+    }
+    Run[] newRuns = new Run[runs.length];
+    Arrays.setAll(
+        newRuns,
+        i -> runs[i].sub == LATE ? new Run(runs[i].end, HIDDEN, runs[i].firstIndex) : runs[i]);
+    return new StagedRows(
+        transactionId, numbers, sealedRows, sealedIndex, parts, newRuns, deletes.withoutLate());
   }
 
   /**
@@ -371,6 +400,15 @@ public final class StagedRows {
 
   /** Whether a row was undone by a rollback to a savepoint. */
   public boolean isHidden(int row) {
+    return subOf(row) == HIDDEN;
+  }
+
+  /** Whether {@link #LATE} has staged a row. */
+  public boolean isLate(int row) {
+    return subOf(row) == LATE;
+  }
+
+  private int subOf(int row) {
     int low = 0;
     int high = runs.length - 1;
     while (low < high) {
@@ -381,7 +419,7 @@ public final class StagedRows {
         low = middle + 1;
       }
     }
-    return runs[low].sub == HIDDEN;
+    return runs[low].sub;
   }
 
   /**

@@ -32,6 +32,7 @@ import org.orrery.sql.catalog.StoredTexts;
 import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.PgParser;
@@ -204,7 +205,8 @@ final class ColumnTypeChange {
         changes.stream()
             .allMatch(
                 each ->
-                    keepsValues(table, each)
+                    keepsValues(each)
+                        && keepsDerived(table, each)
                         && each.before().collationOid() == each.after().collationOid());
     var change = new CatalogChange(session.catalog());
     TableEntry changed = table.nextVersion();
@@ -320,8 +322,8 @@ final class ColumnTypeChange {
     var checks = new RowChecks(session);
     try {
       // Generated columns keep their values, which are converted like all others.
-      TableRows.insert(
-          session.executionOnNewest(), TableRows.target(session, after, _ -> false), rows);
+      TableTarget target = TableRows.target(session, after, _ -> false);
+      TableRows.refill(session, before, target, rows, changes.stream().allMatch(this::keepsValues));
     } catch (OrreryException e) {
       if (e.getCause() instanceof DuplicateKey duplicate) {
         throw notUnique(e, duplicate);
@@ -454,7 +456,7 @@ final class ColumnTypeChange {
   }
 
   /** Whether all stored values are values of the new type as they are. */
-  private boolean keepsValues(TableEntry table, Change change) {
+  private boolean keepsValues(Change change) {
     ColumnEntry before = change.before();
     ColumnEntry after = change.after();
     if (!isOwnValue(change.using(), after)
@@ -465,10 +467,20 @@ final class ColumnTypeChange {
     boolean isAlike =
         before.type().equals(after.type())
             || (texts.contains(before.type()) && texts.contains(after.type()))
-            || isSameTimeInUtc(table, before, after);
-    return isAlike
-        && isWider(after.type(), after.typmod(), before.typmod())
-        && !isKeyLosingWidth(table, before, after);
+            || isSameTimeInUtc(before, after);
+    return isAlike && isWider(after.type(), after.typmod(), before.typmod());
+  }
+
+  /** Whether what the table has computed or checked by the former type holds for the new one. */
+  private boolean keepsDerived(TableEntry table, Change change) {
+    ColumnEntry before = change.before();
+    if (before.type() == change.after().type() || !isSameTimeInUtc(before, change.after())) {
+      return !isKeyLosingWidth(table, before, change.after());
+    }
+    return before.missingText() == null
+        && table.hypertable() == null
+        && table.checks().isEmpty()
+        && session.catalog().allIndexes(table.oid()).stream().allMatch(IndexEntry::isPlain);
   }
 
   /** Padded texts of one width are equal by their bytes; without it, a unique index needs keys. */
@@ -481,19 +493,15 @@ final class ColumnTypeChange {
 
   /**
    * Whether a column only gains or loses its time zone, in a session where both types mean the same
-   * instants. What the table has computed or checked by the former type must be made anew.
+   * instants.
    */
-  private boolean isSameTimeInUtc(TableEntry table, ColumnEntry before, ColumnEntry after) {
+  private boolean isSameTimeInUtc(ColumnEntry before, ColumnEntry after) {
     Set<SqlType> times = Set.of(BuiltinTypes.TIMESTAMP, BuiltinTypes.TIMESTAMPTZ);
     ZoneOffsets zone = session.planning().evaluation().format().timeZone();
     return times.contains(before.type())
         && times.contains(after.type())
         && zone.isFixed()
-        && zone.offsetSeconds(0) == 0
-        && before.missingText() == null
-        && table.hypertable() == null
-        && table.checks().isEmpty()
-        && session.catalog().allIndexes(table.oid()).stream().allMatch(IndexEntry::isPlain);
+        && zone.offsetSeconds(0) == 0;
   }
 
   /** Whether a modifier leaves all values of a type as they are that a former one allowed. */

@@ -102,6 +102,9 @@ public record ChunkVersion(
   /** What a snapshot sees of its transaction's intents; null when it has none. */
   public @Nullable StagedRows stagedOf(Snapshot snapshot) {
     StagedRows own = stagedOf(snapshot.transactionId());
+    if (own != null && snapshot.isKept()) {
+      own = own.withoutLate();
+    }
     return own == null || snapshot.firstUnseen() == Integer.MAX_VALUE
         ? own
         : own.hide(snapshot.firstUnseen(), Long.MAX_VALUE);
@@ -175,6 +178,9 @@ public record ChunkVersion(
   public DeleteConflict checkDelete(long rowId, Snapshot snapshot) {
     StagedRows own = stagedOf(snapshot.transactionId());
     if (RowIds.isStaged(rowId)) {
+      if (own != null && own.deletes().isLate(rowId)) {
+        return new DeleteConflict.Deleted(Long.MIN_VALUE);
+      }
       int row = RowIds.ordinal(rowId);
       boolean isThere =
           own != null
@@ -334,6 +340,16 @@ public record ChunkVersion(
       bytes += segment.rows().indexBytes(columnIds);
     }
     return bytes;
+  }
+
+  /** Whether a commit that a snapshot does not see may have added a row. */
+  public boolean hasRowsAfter(long readTimestamp) {
+    for (HotView table : hot) {
+      if (table.rowCount() > 0 && !table.runs().allVisible(readTimestamp, 0, table.rowCount())) {
+        return true;
+      }
+    }
+    return Arrays.stream(segments).anyMatch(each -> each.file().maxCsn() > readTimestamp);
   }
 
   /** Whether a commit that a snapshot does not see has deleted a row. */

@@ -41,7 +41,7 @@ public final class HeldSegments implements HeldScan {
   /** All rows of a chunk; null when they cannot be held. */
   public static @Nullable HeldScan of(ChunkVersion version, ScanRequest request) {
     // A transaction's own rows may move to other files before the rest is opened.
-    if (version.stagedOf(request.snapshot()) != null) {
+    if (version.stagedOf(request.snapshot()) != null || request.snapshot().sieve() != null) {
       return null;
     }
     boolean hasHotRows = Arrays.stream(version.hot()).anyMatch(table -> table.rowCount() > 0);

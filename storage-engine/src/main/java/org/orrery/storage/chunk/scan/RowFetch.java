@@ -130,7 +130,8 @@ public final class RowFetch implements AutoCloseable {
   public static boolean isVisible(ChunkVersion version, long rowId, Snapshot snapshot) {
     long id = version.translate(rowId);
     if (RowIds.isStaged(id)) {
-      return true;
+      StagedRows own = snapshot.isKept() ? version.stagedOf(snapshot.transactionId()) : null;
+      return own == null || !own.isLate(RowIds.ordinal(id));
     }
     if (RowIds.isHot(id)) {
       HotView table = hot(version, RowIds.arrival(id));
