@@ -243,3 +243,53 @@ update counts set n = n - 1;
 update counts set n = n + 1 returning n;
 --> (n int4)
 --> 2
+
+-- So do the values of NEW that a rule reads, unless an UPDATE leaves them alone.
+create domain needed as text not null;
+create domain small as int;
+create table plain (a int, b text, c int);
+insert into plain values (1, 'one', 500);
+--> 1 row
+create view ruled as select a::above_zero, b::needed, c::small from plain;
+create table shown (a above_zero, b needed, c small);
+insert into shown values (1, 'one', 500);
+--> 1 row
+alter domain small add check (value < 10) not valid;
+create rule put as on insert to shown do instead insert into plain (a) values (new.a);
+create rule changed as on update to shown do instead update plain set a = new.a, c = new.c;
+create rule put as on insert to ruled do instead insert into plain select new.*;
+insert into shown (a) values (0);
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains
+--> type: above_zero
+--> constraint: above_zero_check
+insert into shown (a) values (2), (0);
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains
+--> type: above_zero
+--> constraint: above_zero_check
+insert into shown (a) values (2);
+--> 1 row
+update shown set a = a - 1;
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: domains
+--> type: above_zero
+--> constraint: above_zero_check
+update shown set c = c + 1;
+--> ERROR | 23514 | value for domain small violates check constraint "small_check"
+--> schema: domains
+--> type: small
+--> constraint: small_check
+update shown set a = a + 2;
+--> 2 rows
+insert into ruled (a) values (4);
+--> ERROR | 23502 | domain needed does not allow null values
+--> schema: domains
+--> type: needed
+insert into ruled values (4, 'four', 4);
+--> 1 row
+select * from plain order by b;
+--> (a int4, b text, c int4)
+--> 4 | four | 4
+--> 3 | one | 500
+--> 3 | NULL | 500

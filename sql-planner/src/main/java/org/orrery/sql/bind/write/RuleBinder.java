@@ -510,9 +510,11 @@ public final class RuleBinder {
     if (firing.rows() != null) {
       int ruledView = analysis.viewWrittenByRules;
       Expression condition = firing.rule().parsedCondition(analysis.catalog);
+      Set<String> read = RuleActions.readFromNew(statement, condition);
       RuleRows all =
           Objects.requireNonNull(rows(firing.cause(), firing.relation()).rows)
-              .narrowed(analysis, RuleActions.readFromNew(statement, condition))
+              .narrowed(analysis, read)
+              .withDomains(analysis, read)
               .withGenerated(analysis);
       analysis.viewWrittenByRules = ruledView;
       RuleRows rows =

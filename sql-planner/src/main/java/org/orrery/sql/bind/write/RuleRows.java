@@ -6,13 +6,17 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.bind.analysis.Analysis;
+import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.DomainRules;
 import org.orrery.sql.bind.analysis.Namespace;
 import org.orrery.sql.bind.analysis.Namespace.Item;
 import org.orrery.sql.bind.analysis.Namespace.Source;
@@ -111,6 +115,39 @@ public record RuleRows(Relation relation, RelNode rel, int oldAt, int newAt, Lis
             values,
             rel.getRowType().getFieldNames(),
             project.getVariablesSet()));
+  }
+
+  /**
+   * These rows, with the values of NEW that a rule reads held to their columns' domains. A value
+   * that an UPDATE leaves alone is not checked.
+   */
+  RuleRows withDomains(Analysis analysis, Set<String> read) {
+    var values = new ArrayList<RexNode>(analysis.rex.identityProjects(rel.getRowType()));
+    boolean hasDomains = false;
+    for (int i = 0; newAt >= 0 && i < relation.columns().size(); i++) {
+      ColumnEntry column = relation.columns().get(i);
+      SqlType declared = analysis.catalog.type(column.declaredOid());
+      boolean isRead = read.contains(column.name()) || read.contains(NEW);
+      if (declared != null && declared.isDefined() && isRead && isAssigned(i)) {
+        var value =
+            new Bound.Value(
+                values.get(newAt + i), column.type(), column.typmod(), OrreryException.NO_POSITION);
+        values.set(newAt + i, DomainRules.constrained(analysis, value, declared).rex());
+        hasDomains = true;
+      }
+    }
+    return hasDomains
+        ? over(Relations.project(rel, values, rel.getRowType().getFieldNames()))
+        : this;
+  }
+
+  private boolean isAssigned(int column) {
+    boolean isFormer =
+        oldAt >= 0
+            && rel instanceof Project project
+            && project.getProjects().get(newAt + column) instanceof RexInputRef value
+            && value.getIndex() == oldAt + column;
+    return !isFormer && !relation.columns().get(column).isGenerated();
   }
 
   /** These rows, with the generated columns of NEW computed. */
