@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.CursorPositions;
@@ -19,6 +20,7 @@ import org.orrery.sql.exec.plan.TableTarget.Check.Rows;
 import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.RowLock;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 
@@ -203,7 +205,18 @@ final class TableWriter implements AutoCloseable {
   void update(Batch given) {
     requirePolicies(Rows.TO_UPDATE, given);
     Batch former = formerForTriggers(given);
+    try {
+      update(given, former);
+    } catch (OrreryException e) {
+      throw former == null ? e : ofNewest(given, e);
+    }
+  }
+
+  private void update(Batch given, @Nullable Batch former) {
     Batch rows = beforeUpdate(former, given);
+    if (rows.size() < given.size()) {
+      requireNewest(given);
+    }
     if (rows.size() > 0 && write.mayMove()) {
       Batch staying = constraints(Rows.UPDATED).inBounds(rows);
       if (staying.size() < rows.size()) {
@@ -381,7 +394,7 @@ final class TableWriter implements AutoCloseable {
     Batch rows = given;
     if (triggers != null && triggers.hasBefore(Kind.DELETE)) {
       // Former rows stand at the indexes of the rows that name them.
-      Batch passed = write.before(triggers, Kind.DELETE, null, former(given), null);
+      Batch passed = beforeDelete(triggers, former(given), given);
       int[] positions = new int[passed.size()];
       Arrays.setAll(positions, i -> given.position(passed.position(i)));
       rows = given.at(positions, positions.length);
@@ -407,7 +420,7 @@ final class TableWriter implements AutoCloseable {
     Batch rows = given;
     if (triggers != null && triggers.hasBefore(Kind.DELETE)) {
       requireUnchanged(given);
-      rows = write.before(triggers, Kind.DELETE, null, given, null);
+      rows = beforeDelete(triggers, given, given);
     }
     if (rows.size() == 0) {
       return;
@@ -420,6 +433,20 @@ final class TableWriter implements AutoCloseable {
       triggers.after(Kind.DELETE, rows, null);
     }
     write.written(this, Kind.DELETE, rows, rows, null);
+  }
+
+  /** The stored rows that BEFORE triggers let go, of those that {@code names} names. */
+  private Batch beforeDelete(StatementTriggers.OfRelation own, Batch stored, Batch names) {
+    Batch passed;
+    try {
+      passed = write.before(own, Kind.DELETE, null, stored, null);
+    } catch (OrreryException e) {
+      throw ofNewest(names, e);
+    }
+    if (passed.size() < names.size()) {
+      requireNewest(names);
+    }
+    return passed;
   }
 
   // ---- the rows that are there
@@ -446,6 +473,38 @@ final class TableWriter implements AutoCloseable {
     if (write.isRowByRow() && unchanged(rows, width).size() < rows.size()) {
       throw write.changedTwice(rows, width, Kind.UPDATE);
     }
+  }
+
+  /**
+   * Waits for other writers of rows, and fails as a write does if they have changed one. Triggers
+   * in batches see rows that are not locked, so only this shows that they were right to leave one
+   * out or to refuse it. No lock stays: a statement may leave out millions of rows.
+   */
+  private void requireNewest(Batch rows) {
+    if (!write.isRowByRow()) {
+      Transaction transaction = context.transaction();
+      int savepoint = transaction.savepoint();
+      // A rollback forgets the writes under way, with their errors.
+      transaction.flush();
+      Batch _ = RowIdsByChunk.lock(context, schema, rows, width, RowLock.NO_KEY_UPDATE);
+      transaction.rollbackTo(savepoint);
+      transaction.release(savepoint);
+    }
+  }
+
+  /**
+   * Returns an error that may come of the values of rows, once these are known to be the newest.
+   */
+  private OrreryException ofNewest(Batch rows, OrreryException error) {
+    boolean isInterruption =
+        switch (error.state()) {
+          case SERIALIZATION_FAILURE, DEADLOCK_DETECTED, LOCK_NOT_AVAILABLE, QUERY_CANCELED -> true;
+          default -> error.state().endsSession();
+        };
+    if (!isInterruption) {
+      requireNewest(rows);
+    }
+    return error;
   }
 
   /**
