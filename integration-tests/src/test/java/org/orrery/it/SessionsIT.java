@@ -370,6 +370,41 @@ class SessionsIT {
     }
   }
 
+  @Test
+  void aDefinitionThatIsOvertakenHalfwayIsUndoneAndRunsAgain() throws Exception {
+    subject()
+        .execute(
+            "CREATE TABLE early (id int)",
+            "CREATE TABLE late (id int)",
+            "CREATE FUNCTION going() RETURNS int RETURN 1");
+    try (Connection first = subject().connect();
+        Connection watcher = subject().connect();
+        Connection second = named("overtaken")) {
+      execute(first, "BEGIN", "GRANT SELECT ON late TO guest");
+      var grant =
+          CompletableFuture.supplyAsync(
+              () -> outcome(second, "GRANT INSERT ON early, late TO guest"));
+      awaitLock(watcher, "overtaken");
+      execute(first, "COMMIT");
+
+      assertThat(grant.get().error()).isNull();
+      String rights =
+          "SELECT has_table_privilege('guest', 'early', 'INSERT'),"
+              + " has_table_privilege('guest', 'late', 'INSERT'),"
+              + " has_table_privilege('guest', 'late', 'SELECT')";
+      assertThat(RowSet.of(watcher, rights).rows()).containsExactly(List.of("t", "t", "t"));
+
+      execute(first, "BEGIN", "DROP FUNCTION going");
+      var view =
+          CompletableFuture.supplyAsync(
+              () -> outcome(second, "CREATE VIEW needy AS SELECT going()"));
+      awaitLock(watcher, "overtaken");
+      execute(first, "COMMIT");
+
+      assertThat(view.get().error()).containsEntry("state", "42883");
+    }
+  }
+
   private String asGuest() {
     return subject().url().replaceFirst("user=[^&]*", "user=guest");
   }

@@ -52,6 +52,7 @@ final class LockSession implements SessionLocks {
   private long awaitedId;
 
   private long awaitedUndoCount;
+  private long turn;
 
   /** A group, with the {@link #mark} before it was taken. */
   private record Grouped(LockGroup group, int mark) {}
@@ -76,6 +77,7 @@ final class LockSession implements SessionLocks {
     if (!isHeld && !table.acquire(this, tag, mode, wait)) {
       return false;
     }
+    turn++;
     if (hold == null) {
       hold = new Hold();
       holds.put(tag, hold);
@@ -98,6 +100,7 @@ final class LockSession implements SessionLocks {
     }
     if (groups.size() < GROUPS_MAX && table.acquire(this, group)) {
       groups.add(new Grouped(group, mark()));
+      turn++;
     } else {
       acquireEach(group);
     }
@@ -106,6 +109,7 @@ final class LockSession implements SessionLocks {
   @Override
   public void awaitHolders(LockTag.Relation tag, LockMode mode) {
     table.awaitHolders(this, tag, mode);
+    turn++;
   }
 
   private void acquireEach(LockGroup group) {
@@ -171,6 +175,12 @@ final class LockSession implements SessionLocks {
     awaitedUndoCount =
         table.await(this, new LockTag.Transaction(transactionId), LockMode.SHARE, known);
     awaitedId = transactionId;
+    turn++;
+  }
+
+  @Override
+  public long turn() {
+    return turn;
   }
 
   @Override
@@ -247,6 +257,7 @@ final class LockSession implements SessionLocks {
 
   @Override
   public void releaseTransaction() {
+    turn++;
     releaseTo(0);
     LockTag.Transaction own = transaction;
     if (own != null) {

@@ -168,6 +168,20 @@ public final class CatalogChange {
                     && read.getValue() != own.versionOf(read.getKey()));
   }
 
+  /** Whether an object that is removed has got dependents between two catalogs. */
+  public boolean removesWhatIsNeededAnew(CatalogValue before, CatalogValue after) {
+    for (CatalogObject.Key key : removals) {
+      CatalogEntry entry = before.entry(key);
+      ObjectAddress object = entry == null ? null : ObjectAddress.ofEntry(entry);
+      if (object != null
+          && !Set.copyOf(before.dependencies().dependents(object))
+              .containsAll(after.dependencies().dependents(object))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The keys of the entries that it creates or replaces. */
   public Set<CatalogObject.Key> writtenKeys() {
     return Set.copyOf(upserts.keySet());

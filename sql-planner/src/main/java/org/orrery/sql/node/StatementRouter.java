@@ -257,12 +257,14 @@ final class StatementRouter {
         () ->
             EventTriggers.of(session.access())
                 .around(statement, () -> commands.run(statement, isBlock));
+    if (!(statement instanceof Definition)) {
+      return transaction.races().run(command);
+    }
     // Triggers must not fire twice.
     boolean isRepeatable =
-        statement instanceof Definition
-            && !(statement instanceof DdlStatement.Truncate)
+        !(statement instanceof DdlStatement.Truncate)
             && transaction.catalog().all(EventTriggerEntry.class).isEmpty();
-    return transaction.races().run(command, isRepeatable);
+    return transaction.races().define(command, isRepeatable);
   }
 
   /** Starts a planned statement. */

@@ -69,6 +69,11 @@ public final class NoLocks implements LockSpace, SessionLocks {
   public void undone() {}
 
   @Override
+  public long turn() {
+    return 0;
+  }
+
+  @Override
   public int mark() {
     return 0;
   }

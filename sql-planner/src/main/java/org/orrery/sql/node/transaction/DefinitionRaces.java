@@ -12,7 +12,9 @@ import org.orrery.sql.catalog.CatalogEntry;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.UniqueName;
+import org.orrery.sql.session.RerunPoint;
 import org.orrery.storage.api.CatalogObject;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.HeldLock;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
@@ -33,39 +35,41 @@ public final class DefinitionRaces {
     }
   }
 
+  private final SessionTransaction transaction;
   private final SessionLocks locks;
-  private final Supplier<CatalogValue> committed;
-  private final Supplier<CatalogValue> own;
-  private long admittedCount;
+  private final CommittedCatalog committed;
 
   /** The entries that the running command has written; null outside commands. */
   private @Nullable Set<CatalogObject.Key> written;
 
-  /**
-   * The races of one session.
-   *
-   * @param committed the newest committed catalog
-   * @param own the same with the transaction's changes
-   */
-  DefinitionRaces(
-      SessionLocks locks, Supplier<CatalogValue> committed, Supplier<CatalogValue> own) {
+  DefinitionRaces(SessionTransaction transaction, SessionLocks locks, CommittedCatalog committed) {
+    this.transaction = transaction;
     this.locks = locks;
     this.committed = committed;
-    this.own = own;
   }
 
   /**
-   * Runs a command, and then keeps what its objects need from being dropped.
+   * Runs a definition on a catalog that moves only at its locks, as {@link #run} does.
    *
-   * @param mayRepeat whether it runs again if another transaction has outdated its first change of
-   *     the catalog; it has that change's locks then
+   * @param mayRepeat whether it is undone and runs again if another transaction has outdated one of
+   *     its changes; it keeps its locks, and so gets further each time
    */
-  public String run(Supplier<String> command, boolean mayRepeat) {
+  public String define(Supplier<String> command, boolean mayRepeat) {
+    boolean wasHeld = committed.hold(true);
+    try {
+      return mayRepeat ? repeatIfOvertaken(command) : run(command);
+    } finally {
+      committed.hold(wasHeld);
+    }
+  }
+
+  /** Runs a command, and then keeps what its objects need from being dropped. */
+  public String run(Supplier<String> command) {
     Set<CatalogObject.Key> outer = written;
     Set<CatalogObject.Key> keys = new LinkedHashSet<>();
     written = keys;
     try {
-      String tag = mayRepeat ? repeatIfOvertaken(command) : command.get();
+      String tag = command.get();
       // A command inside another one may see a catalog that is halfway through a change.
       if (outer == null || outer.isEmpty()) {
         lockNeeded(keys);
@@ -79,17 +83,27 @@ public final class DefinitionRaces {
   }
 
   private String repeatIfOvertaken(Supplier<String> command) {
-    while (true) {
-      long admitted = admittedCount;
-      CatalogValue seen = committed.get();
-      try {
-        return command.get();
-      } catch (OrreryException e) {
-        boolean isOvertaken = e.getCause() instanceof Overtaken && committed.get() != seen;
-        if (!isOvertaken || admittedCount != admitted) {
-          throw e;
+    Transaction storage = transaction.storage();
+    RerunPoint point = transaction.rerunPoint();
+    int savepoint = storage.savepoint();
+    try {
+      while (true) {
+        CatalogValue seen = committed.get();
+        try {
+          return run(command);
+        } catch (OrreryException e) {
+          // A command that has committed on its way is in another transaction.
+          if (!(e.getCause() instanceof Overtaken)
+              || committed.newest() == seen
+              || transaction.storage() != storage) {
+            throw e;
+          }
         }
+        storage.rollbackTo(savepoint);
+        point.forget(true);
       }
+    } finally {
+      storage.release(savepoint);
     }
   }
 
@@ -97,7 +111,7 @@ public final class DefinitionRaces {
     if (keys.isEmpty()) {
       return;
     }
-    CatalogValue catalog = own.get();
+    CatalogValue catalog = transaction.catalog();
     Set<CatalogObject.Key> needed = new LinkedHashSet<>();
     for (CatalogObject.Key key : keys) {
       CatalogEntry entry = catalog.entry(key);
@@ -108,7 +122,7 @@ public final class DefinitionRaces {
     for (CatalogObject.Key key : needed) {
       LockTag tag = DefinitionLocks.tag(catalog, key);
       locks.acquire(tag, LockMode.ACCESS_SHARE, Scope.TRANSACTION, true);
-      if (own.get().entry(key) == null) {
+      if (transaction.catalog().entry(key) == null) {
         throw concurrentUpdate();
       }
     }
@@ -116,34 +130,36 @@ public final class DefinitionRaces {
 
   private static OrreryException concurrentUpdate() {
     return OrreryException.of(
-        SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
+            SqlState.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+        .causedBy(new Overtaken());
   }
 
   /** Takes the locks of a change; refuses it if another transaction was faster. */
   void admit(CatalogChange change) {
     CatalogValue seen = committed.get();
-    boolean hasWaited = false;
+    CatalogValue before = transaction.catalog();
     boolean hasWaitedToRemove = false;
     for (HeldLock lock : change.locks()) {
       if (!locks.acquire(lock.tag(), lock.mode(), Scope.TRANSACTION, false)) {
         locks.acquire(lock.tag(), lock.mode(), Scope.TRANSACTION, true);
-        hasWaited = true;
         hasWaitedToRemove |= lock.mode() == LockMode.ACCESS_EXCLUSIVE;
       }
     }
-    // The transaction that was waited for may have made something that needs what is removed.
-    if (change.isOutdatedIn(committed.get(), own.get())
-        || (hasWaitedToRemove && committed.get() != seen)) {
-      throw concurrentUpdate().causedBy(new Overtaken());
+    CatalogValue newest = committed.newest();
+    CatalogValue own = transaction.catalog();
+    // Another transaction may have made something that needs what is removed; for a role, in any
+    // database.
+    if (change.isOutdatedIn(newest, own)
+        || (newest != seen && (hasWaitedToRemove || change.removesWhatIsNeededAnew(before, own)))) {
+      throw concurrentUpdate();
     }
-    for (UniqueName name : hasWaited ? change.newNames() : List.<UniqueName>of()) {
-      if (name.isTaken(own.get()) && !name.isTaken(change.base())) {
+    for (UniqueName name : own != change.base() ? change.newNames() : List.<UniqueName>of()) {
+      if (name.isTaken(own) && !name.isTaken(change.base())) {
         throw OrreryException.of(
                 SqlState.DUPLICATE_OBJECT, "object \"%s\" already exists", name.name())
             .causedBy(new Overtaken());
       }
     }
-    admittedCount++;
     if (written != null) {
       written.addAll(change.writtenKeys());
     }

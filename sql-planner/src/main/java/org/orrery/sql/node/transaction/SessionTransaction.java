@@ -63,9 +63,6 @@ public final class SessionTransaction {
       boolean wasReadOnly,
       @Nullable SavedCatalog catalog) {}
 
-  /** The database's catalog at a {@link SharedCatalog#version} or later. */
-  private record Committed(Object version, CatalogValue catalog) {}
-
   /** Name of the savepoints of routines' sub-transactions; no user can write it. */
   private static final String INNER = "";
 
@@ -81,6 +78,7 @@ public final class SessionTransaction {
   private final DatabaseEntry database;
   private final SessionSettings settings;
   private final SessionLocks locks;
+  private final CommittedCatalog committed;
   private final DefinitionRaces races;
   private final SessionChannels channels;
   private final DatabaseCounters counters;
@@ -101,7 +99,6 @@ public final class SessionTransaction {
 
   private @Nullable CatalogValue ownCatalog;
   private @Nullable CatalogValue ownBase;
-  private @Nullable Committed committed;
 
   private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
   private boolean isReadOnly;
@@ -123,7 +120,8 @@ public final class SessionTransaction {
     this.counters = counters;
     this.ownCounters = new TransactionCounters(counters);
     this.locks = locks;
-    this.races = new DefinitionRaces(locks, this::committed, this::catalog);
+    this.committed = new CommittedCatalog(shared, database, locks);
+    this.races = new DefinitionRaces(this, locks, committed);
     this.channels = channels;
     this.access = access;
     this.shared = shared;
@@ -334,9 +332,9 @@ public final class SessionTransaction {
     hasRun = true;
   }
 
-  /** The newest committed catalog with this transaction's changes. */
+  /** The {@link CommittedCatalog} with this transaction's changes. */
   public CatalogValue catalog() {
-    CatalogValue current = committed();
+    CatalogValue current = committed.get();
     if (changes.isEmpty()) {
       return current;
     }
@@ -358,18 +356,6 @@ public final class SessionTransaction {
   /** Whether the transaction has changed the catalog. */
   public boolean hasCatalogChanges() {
     return !changes.isEmpty();
-  }
-
-  /** The newest committed catalog, which a statement asks for a dozen times. */
-  @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  private CatalogValue committed() {
-    Object version = shared.version();
-    Committed known = committed;
-    if (known == null || known.version != version) {
-      known = new Committed(version, shared.current(database));
-      committed = known;
-    }
-    return known.catalog;
   }
 
   /** The catalog at the innermost savepoint; null unless the transaction had changed it by then. */

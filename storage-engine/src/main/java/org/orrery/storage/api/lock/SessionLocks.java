@@ -57,6 +57,12 @@ public interface SessionLocks extends AutoCloseable {
   /** Wakes the sessions that wait for this session's transaction. */
   void undone();
 
+  /**
+   * Another number whenever the session has got a lock, has waited for another session or has ended
+   * its transaction. What it knew of others' work may be outdated then.
+   */
+  long turn();
+
   /** A point for {@link #releaseTo}. */
   int mark();
 
