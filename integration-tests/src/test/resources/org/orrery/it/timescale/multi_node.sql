@@ -195,6 +195,8 @@ CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0)')
 --> NOTICE | 42710 | constraint "positive" for relation "kinds" already exists, skipping
 CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT positive CHECK (b > 0), ADD d int');
 --> ERROR | 42710 | constraint "positive" for relation "kinds" already exists
+CALL distributed_exec('ALTER TABLE kinds ADD CONSTRAINT m UNIQUE (a)');
+--> ERROR | 42P07 | relation "m" already exists
 CALL distributed_exec('ALTER TABLE kinds RENAME z TO e');
 --> ERROR | 42703 | column "z" does not exist
 CALL distributed_exec('ALTER TABLE kinds RENAME TO sorts');

@@ -121,7 +121,8 @@ final class DistributedStatements {
       case AlterStatement.AlterTable alter
           when alter.commands().size() == 1
               && alter.commands().getFirst() instanceof AlterTableCommand.AddConstraint ->
-          EXISTS;
+          // The name of a key's index may belong to any relation, so that error says nothing.
+          EnumSet.of(SqlState.DUPLICATE_OBJECT);
       default -> is(statement, "CREATE") ? EXISTS : is(statement, "DROP") ? IS_MISSING : Set.of();
     };
   }
