@@ -369,3 +369,14 @@ INSERT INTO padded_b VALUES ('a ', 1);
 SELECT c, n FROM padded_a FULL JOIN padded_b USING (c) WHERE c ~ ANY (ARRAY['^a$', '^b$']);
 --> (c bpchar, n int4)
 --> a | 1
+
+-- The failing bound of a system relation waits for a row too.
+CREATE TABLE zeros (n int);
+INSERT INTO zeros VALUES (0), (0);
+--> 2 rows
+SELECT (SELECT relname FROM pg_class WHERE relkind = 'x' AND relpages = 1 / n) FROM zeros;
+--> (relname name)
+--> NULL
+--> NULL
+SELECT (SELECT relname FROM pg_class WHERE relkind = 'r' AND relpages = 1 / n) FROM zeros;
+--> ERROR | 22012 | division by zero

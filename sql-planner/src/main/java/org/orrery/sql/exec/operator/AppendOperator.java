@@ -6,16 +6,13 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.KeyRange;
 import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.sql.exec.scan.FailedBounds;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanBounds;
@@ -209,17 +206,10 @@ final class AppendOperator implements Operator {
   private List<@Nullable List<Object>> values(PartitionChoice choice) {
     var values = new ArrayList<@Nullable List<Object>>();
     for (PartitionChoice.Wanted each : choice.wanted()) {
-      Object value;
-      try {
-        value = ExpressionCompiler.evaluateOnce(factory.expressions().compile(each.value()));
-      } catch (OrreryException e) {
-        if (!FailedBounds.waitsForRow(e, each.value())) {
-          throw e;
-        }
+      Object value = ScanBounds.valueOf(each.value(), factory.expressions());
+      if (value instanceof ScanBounds.Failure) {
         values.add(null);
-        continue;
-      }
-      if (value == null) {
+      } else if (value == null) {
         values.add(List.of());
       } else if (each.comparison() == Comparison.ANY) {
         values.add(ScanBounds.elements(each.value().type(), (byte[]) value));

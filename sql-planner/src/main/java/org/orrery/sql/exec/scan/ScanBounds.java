@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -14,9 +15,11 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.TupleId;
@@ -32,6 +35,33 @@ public final class ScanBounds {
   private static final int EXCLUDED_MAX = 16;
 
   private ScanBounds() {}
+
+  /**
+   * Stands for a value that could not be computed. Bounds are computed before any row is read, so
+   * one may fail although no row would reach its condition, such as by a subquery with several
+   * rows. It then bounds nothing, and its error counts only if a row passes the other conditions.
+   */
+  public record Failure(Expr value, OrreryException error) {}
+
+  /**
+   * The value of a bound, or a {@link Failure} that an outer row or a subquery has caused. Other
+   * errors are thrown, also those that may have cut a user's function short.
+   */
+  public static @Nullable Object valueOf(Expr value, ExpressionCompiler expressions) {
+    try {
+      return ExpressionCompiler.evaluateOnce(expressions.compile(value));
+    } catch (OrreryException e) {
+      if (!LateError.isOfValue(e)
+          || Exprs.isFixed(value)
+          || Exprs.hasEffects(value)
+          || Exprs.has(
+              value,
+              node -> node instanceof Expr.Subquery query && Plans.hasEffects(query.plan()))) {
+        throw e;
+      }
+      return new Failure(value, e);
+    }
+  }
 
   /**
    * The branches, one of which each row satisfies; none when nothing is known, null for no rows.
@@ -58,9 +88,13 @@ public final class ScanBounds {
   private static @Nullable List<Branch> branches(
       List<ScanIndexes.Branch> oneOf, ExpressionCompiler expressions) {
     var branches = new ArrayList<Branch>();
+    Consumer<Failure> raise =
+        failure -> {
+          throw failure.error();
+        };
     for (ScanIndexes.Branch each : oneOf) {
       boolean isOn = each.switches().stream().allMatch(test -> isTrue(test, expressions));
-      List<ColumnRange> ranges = isOn ? ranges(each.bounds(), expressions) : null;
+      List<ColumnRange> ranges = isOn ? ranges(each.bounds(), expressions, raise) : null;
       if (ranges != null && ranges.isEmpty() && each.nullColumns().isEmpty()) {
         return List.of();
       }
@@ -109,7 +143,7 @@ public final class ScanBounds {
 
   /** The ranges of a scan's bounds, with the optional bounds that hold in this execution. */
   static @Nullable List<ColumnRange> ranges(
-      PhysicalPlan.TableScan scan, ExpressionCompiler expressions) {
+      PhysicalPlan.TableScan scan, ExpressionCompiler expressions, Consumer<Failure> failures) {
     List<Bound> bounds = scan.bounds();
     for (ScanIndexes.OptionalBounds each : scan.indexes().optional()) {
       if (holds(each, expressions)) {
@@ -117,7 +151,7 @@ public final class ScanBounds {
         bounds.addAll(each.bounds());
       }
     }
-    List<ColumnRange> ranges = ranges(bounds, expressions);
+    List<ColumnRange> ranges = ranges(bounds, expressions, failures);
     Expr tids = scan.indexes().asked().tids();
     if (tids == null || ranges == null) {
       return ranges;
@@ -149,14 +183,23 @@ public final class ScanBounds {
     return anyOf(ScanRequest.ROW_ID, TupleId.rowIds(values));
   }
 
-  /** The ranges; null when a bound is NULL or two exclude each other, so that no row can match. */
-  static @Nullable List<ColumnRange> ranges(List<Bound> bounds, ExpressionCompiler expressions) {
+  /**
+   * The ranges; null when a bound is NULL or two exclude each other, so that no row can match.
+   *
+   * @param failures takes the bounds that are left out
+   */
+  static @Nullable List<ColumnRange> ranges(
+      List<Bound> bounds, ExpressionCompiler expressions, Consumer<Failure> failures) {
     List<ColumnRange> ranges = new ArrayList<>(bounds.size());
     for (int i = 0; i < bounds.size(); i++) {
       Bound bound = bounds.get(i);
-      Object value = ExpressionCompiler.evaluateOnce(expressions.compile(bound.value()));
+      Object value = valueOf(bound.value(), expressions);
       if (value == null) {
         return null;
+      }
+      if (value instanceof Failure failure) {
+        failures.accept(failure);
+        continue;
       }
       ColumnRange range =
           bound.comparison() == Comparison.ANY

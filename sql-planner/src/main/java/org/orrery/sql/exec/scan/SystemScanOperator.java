@@ -26,7 +26,8 @@ public final class SystemScanOperator implements Operator {
       PhysicalPlan.SystemScan scan, Operators factory, List<ColumnRange> further) {
     this.scan = scan;
     this.context = factory.context();
-    List<ColumnRange> ranges = ScanBounds.ranges(scan.bounds(), factory.expressions());
+    // The filter above raises the error of a bound if a row gets that far.
+    List<ColumnRange> ranges = ScanBounds.ranges(scan.bounds(), factory.expressions(), _ -> {});
     for (ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.PlanMeasures;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ScanCursor;
@@ -97,12 +98,9 @@ public final class TableScanOperator implements Operator {
   /** Splits for rows that are in further ranges too. */
   public static ScanSplits splits(
       PhysicalPlan.TableScan scan, Operators factory, List<ScanRequest.ColumnRange> further) {
-    List<ScanRequest.ColumnRange> ranges;
-    try {
-      ranges = ScanBounds.ranges(scan, factory.expressions());
-    } catch (OrreryException e) {
-      return FailedBounds.splits(scan, factory, further, e);
-    }
+    var failures = new ArrayList<ScanBounds.Failure>(0);
+    List<ScanRequest.ColumnRange> ranges =
+        ScanBounds.ranges(scan, factory.expressions(), failures::add);
     for (ScanRequest.ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }
@@ -135,7 +133,41 @@ public final class TableScanOperator implements Operator {
     if (first != null && rowsEstimate(splits) >= FIRST_ROWS_MIN) {
       request = request.with(first);
     }
-    return new ScanSplits(request, splits, null, reads);
+    var found = new ScanSplits(request, splits, null, reads);
+    return failures.isEmpty() ? found : despite(failures, scan, factory, found);
+  }
+
+  /**
+   * The splits of a scan whose bounds have failed. The filter raises their errors, except where it
+   * leaves a conjunct to a bound. Then any row that passes the other conjuncts is an error.
+   */
+  private static ScanSplits despite(
+      List<ScanBounds.Failure> failures,
+      PhysicalPlan.TableScan scan,
+      Operators factory,
+      ScanSplits splits) {
+    var others =
+        new ArrayList<>(scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter()));
+    OrreryException error = null;
+    for (ScanBounds.Failure failure : failures) {
+      boolean isLeftToBound =
+          others.removeIf(
+              each -> {
+                PhysicalPlan.TableScan.Bound bound = LongBounds.saying(each, scan);
+                return bound != null && bound.value().equals(failure.value());
+              });
+      error = error == null && isLeftToBound ? failure.error() : error;
+    }
+    if (error == null) {
+      return splits;
+    }
+    PhysicalPlan.TableScan rest = scan.withFilter(others.isEmpty() ? null : new Expr.And(others));
+    try (var rows = new TableScanOperator(rest, factory, splits)) {
+      if (rows.next() != null) {
+        throw error;
+      }
+    }
+    return new ScanSplits(null, List.of(), null, splits.reads());
   }
 
   private static long rowsEstimate(List<Split> splits) {
