@@ -80,7 +80,7 @@ final class ExprText {
       case Expr.TextCast(Expr operand, SqlType type, int _) -> cast(operand, type, names);
       case Expr.ArrayCast(Expr operand, Expr _, SqlType type) -> cast(operand, type, names);
       case Expr.In in -> in(in, names);
-      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll) ->
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll, var _) ->
           "("
               + of(operand, names)
               + " "

@@ -110,11 +110,9 @@ final class LookupLoops {
           List<Expr> seen = seen(elements);
           yield seen == null ? null : new Expr.ArrayOf(seen, isNested, type);
         }
-        case Expr.Quantified(Expr operand, Expr array, var operator, boolean isAll) -> {
-          List<Expr> seen = seen(List.of(operand, array));
-          yield seen == null
-              ? null
-              : new Expr.Quantified(seen.get(0), seen.get(1), operator, isAll);
+        case Expr.Quantified any -> {
+          List<Expr> seen = seen(List.of(any.operand(), any.array()));
+          yield seen == null ? null : any.of(seen.get(0), seen.get(1));
         }
         default -> null;
       };
@@ -256,8 +254,7 @@ final class LookupLoops {
     }
     return switch (condition) {
       case Expr.Call call -> new Expr.Call(call.function(), below, call.type());
-      case Expr.Quantified any ->
-          new Expr.Quantified(below.get(0), below.get(1), any.operator(), any.isAll());
+      case Expr.Quantified any -> any.of(below.get(0), below.get(1));
       default -> null;
     };
   }

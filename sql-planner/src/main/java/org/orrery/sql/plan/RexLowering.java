@@ -20,7 +20,6 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgForm;
@@ -109,8 +108,7 @@ final class RexLowering {
     return call.getOperator() instanceof PgForm form
         && form.form() instanceof PgForm.Quantified(FunctionDef function, boolean isAll)
         && !isAll
-        && Oids.isBuiltIn(function.oid())
-        && context.ordering(function) == Comparison.EQUAL;
+        && context.isEquality(function);
   }
 
   /** The branches of an OR, or the comparisons that {@code x = ANY (ARRAY[a, b])} stands for. */
@@ -207,7 +205,7 @@ final class RexLowering {
           new Expr.IsDistinct(operands.get(0), operands.get(1), equality, isNegated);
       case PgForm.In _ -> in(operands);
       case PgForm.Quantified(FunctionDef operator, boolean isAll) ->
-          new Expr.Quantified(operands.get(0), operands.get(1), operator, isAll);
+          context.quantified(operands.get(0), operands.get(1), operator, isAll);
       case PgForm.ArrayOf(boolean isNested) -> new Expr.ArrayOf(operands, isNested, type);
       case PgForm.Subscript _ ->
           new Expr.Subscript(operands.getFirst(), operands.subList(1, operands.size()), type);

@@ -245,7 +245,12 @@ final class ScanLowering {
                     && context.ordering(function) == Comparison.EQUAL ->
                 isCtid.test(sides.getFirst()) ? sides.getLast() : sides.getFirst();
             case Expr.In in when isCtid.test(in.operand()) -> ConditionBounds.listed(in);
-            case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+            case Expr.Quantified(
+                    Expr operand,
+                    Expr array,
+                    FunctionDef operator,
+                    boolean isAll,
+                    var _)
                 when !isAll
                     && isCtid.test(operand)
                     && context.ordering(operator) == Comparison.EQUAL ->
@@ -315,7 +320,7 @@ final class ScanLowering {
         SqlType element = Objects.requireNonNull(list.value().type().element());
         if (!type.isDefined() && ScanOrder.isKept(type) && ScanOrder.isSame(type, element)) {
           conjuncts.add(
-              new Expr.Quantified(
+              context.quantified(
                   new Expr.Input(column, type),
                   list.value(),
                   context.comparison("=", type, element),

@@ -2,6 +2,7 @@ package org.orrery.sql.rule;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.sql.SqlKind;
@@ -11,10 +12,12 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.HashKeys;
 import org.orrery.sql.algebra.PgTypeFactory;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.OperatorDef;
 import org.orrery.sql.plan.estimate.RowEstimates;
@@ -127,9 +130,26 @@ public final class PlanContext {
     return symbol == null ? null : SYMBOLS.get(symbol);
   }
 
+  /** Whether a function stands behind a built-in {@code =}. */
+  public boolean isEquality(FunctionDef function) {
+    return Oids.isBuiltIn(function.oid()) && ordering(function) == Comparison.EQUAL;
+  }
+
   /** Whether a function stands behind a built-in {@code <>}. */
   public boolean isInequality(FunctionDef function) {
     return Oids.isBuiltIn(function.oid()) && "<>".equals(catalog.functions().symbol(function));
+  }
+
+  /** {@code operand op ANY (array)} or {@code op ALL (array)}. */
+  public Expr quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll) {
+    SqlType element = Objects.requireNonNull(array.type().element());
+    boolean isMembership =
+        (isAll ? isInequality(operator) : isEquality(operator))
+            // A hash table would not see the error of anonymous records with fields of other types.
+            && element != BuiltinTypes.RECORD
+            && !HashKeys.isGeometric(element)
+            && ScanOrder.isSame(operand.type(), element);
+    return new Expr.Quantified(operand, array, operator, isAll, isMembership);
   }
 
   private @Nullable FunctionDef find(String symbol, SqlType left, SqlType right) {

@@ -108,8 +108,8 @@ class EvaluatorTest {
     Expr plain = new Expr.In(x, values, false);
     Expr withNull = new Expr.In(x, values, true);
     Expr array = lit(BuiltinTypes.TEXT_ARRAY, "{a,NULL}");
-    Expr any = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), false);
-    Expr all = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), true);
+    Expr any = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), false, true);
+    Expr all = new Expr.Quantified(x, array, operator("=", TEXT, TEXT), true, false);
 
     PhysicalPlan input = literals(List.of(TEXT), "a", "z", "\\N");
 

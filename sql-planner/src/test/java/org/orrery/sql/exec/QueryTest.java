@@ -106,7 +106,7 @@ class QueryTest {
     var list = new Bound(0, Comparison.ANY, array);
     var below = new Bound(0, Comparison.LESS, lit(3));
     var empty = new Bound(0, Comparison.ANY, new Expr.ArrayOf(List.of(), false, INT_ARRAY));
-    Expr filter = new Expr.Quantified(in(0, INT), array, operator("=", INT, INT), false);
+    Expr filter = new Expr.Quantified(in(0, INT), array, operator("=", INT, INT), false, true);
 
     assertThat(lab.run(scan(table, List.of(list), filter))).containsExactly("3", "700");
     lab.tables.opened.set(0);

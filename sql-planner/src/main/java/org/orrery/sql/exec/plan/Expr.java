@@ -3,11 +3,9 @@ package org.orrery.sql.exec.plan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Numeric;
 import org.orrery.data.type.BuiltinTypes;
-import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
@@ -189,27 +187,23 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code operand op ANY (array)} or {@code op ALL (array)}. */
-  record Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll) implements Expr {
-    /** In the names of built-in comparisons that only end like equalities, such as {@code <<=}. */
-    private static final Pattern NO_EQUALITY = Pattern.compile("regex|_subeq|_supeq|_image_");
-
+  /**
+   * {@code operand op ANY (array)} or {@code op ALL (array)}.
+   *
+   * @param isMembership whether it is {@code = ANY} or {@code <> ALL}, and a hash table of the
+   *     elements answers it
+   */
+  record Quantified(
+      Expr operand, Expr array, FunctionDef operator, boolean isAll, boolean isMembership)
+      implements Expr {
     @Override
     public SqlType type() {
       return BuiltinTypes.BOOL;
     }
 
-    /** Whether this is {@code = ANY} or {@code <> ALL}, which a hash table of one type answers. */
-    public boolean isMembership() {
-      SqlType element = Objects.requireNonNull(array.type().element());
-      // Anonymous records with fields of other types are an error, which a hash table would not
-      // see.
-      return element != BuiltinTypes.RECORD
-          && operand.type().category() != 'G'
-          && Oids.isBuiltIn(operator.oid())
-          && operator.name().endsWith(isAll ? "ne" : "eq")
-          && !NO_EQUALITY.matcher(operator.name()).find()
-          && ScanOrder.isSame(operand.type(), element);
+    /** The same comparison of other values of the same types. */
+    public Quantified of(Expr otherOperand, Expr otherArray) {
+      return new Quantified(otherOperand, otherArray, operator, isAll, isMembership);
     }
   }
 

@@ -165,7 +165,7 @@ public final class ConditionBounds {
           addListed(in.operand(), all, bounds);
         }
       }
-      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll, var _)
           when !isAll && context.ordering(operator) == Comparison.EQUAL ->
           addListed(operand, array, bounds);
       case Expr.Or(List<Expr> operands) -> {

@@ -32,7 +32,12 @@ public final class ExcludedValues {
             case Expr.Call(FunctionDef function, List<Expr> sides, var _)
                 when context.isInequality(function) ->
                 bound(scan, sides.getFirst(), Comparison.EQUAL, sides.getLast());
-            case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+            case Expr.Quantified(
+                    Expr operand,
+                    Expr array,
+                    FunctionDef operator,
+                    boolean isAll,
+                    var _)
                 when isAll && context.isInequality(operator) ->
                 bound(scan, operand, Comparison.ANY, array);
             case Expr.Not(Expr.In in) ->

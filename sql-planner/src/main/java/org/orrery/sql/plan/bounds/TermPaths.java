@@ -36,7 +36,7 @@ public record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegis
               Objects.requireNonNull(ConditionBounds.listed(in)),
               true,
               condition);
-      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll)
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll, var _)
           when !isAll && "=".equals(functions.symbol(operator)) && !isFolded(operand) -> {
         SqlType type = BuiltinTypes.arrayOf(operand.type());
         yield type == null || type != array.type()
@@ -44,7 +44,7 @@ public record TermPaths(TableScan scan, List<KeptExpression> kept, FunctionRegis
             : bounds(
                 array, "@>", new Expr.ArrayOf(List.of(operand), false, type), false, condition);
       }
-      case Expr.Quantified(Expr operand, Expr array, FunctionDef function, boolean isAll)
+      case Expr.Quantified(Expr operand, Expr array, FunctionDef function, boolean isAll, var _)
           when !isAll -> {
         OperatorDef operator = builtIn(function);
         yield operator == null
