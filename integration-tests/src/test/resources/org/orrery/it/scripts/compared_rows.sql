@@ -183,3 +183,10 @@ select (0 * nextval('runs'), 1) <= (select 0, nextval('runs'));
 select currval('runs');
 --> (currval int8)
 --> 4
+select (g, 1) between (select 0 * nextval('runs') + g, 1) and (9, 9) from generate_series(1, 2) g;
+--> (?column? bool)
+--> t
+--> t
+select currval('runs');
+--> (currval int8)
+--> 6

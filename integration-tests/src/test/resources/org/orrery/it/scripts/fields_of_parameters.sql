@@ -27,3 +27,15 @@ TRUNCATE points;
 SELECT reltuples, relpages FROM pg_class WHERE oid = 'points'::regclass;
 --> (reltuples float4, relpages int4)
 --> -1 | 0
+-- An argument's field is shown so that no table can be meant. Before a field, a column hides a table.
+CREATE TYPE titled AS (title text);
+CREATE TABLE shelves (title text, p titled);
+INSERT INTO shelves VALUES ('shelf', ROW('book'));
+--> 1 row
+CREATE FUNCTION title_of(z titled) RETURNS text BEGIN ATOMIC SELECT z.title FROM shelves; SELECT title_of.z.title; END;
+SELECT pg_get_functiondef('title_of'::regproc);
+--> (pg_get_functiondef text)
+--> «CREATE OR REPLACE FUNCTION fields_of_parameters.title_of(z titled)¶ RETURNS text¶ LANGUAGE sql¶BEGIN ATOMIC¶ SELECT (title_of.z).title AS title¶    FROM shelves;¶ SELECT (z).title AS title;¶END¶»
+SELECT (p).title, p.title, (p.*).title FROM shelves p;
+--> (title text, title text, title text)
+--> book | shelf | shelf

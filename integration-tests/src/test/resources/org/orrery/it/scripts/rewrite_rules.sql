@@ -296,3 +296,26 @@ CREATE RULE x AS ON INSERT TO firm_id_seq DO NOTHING;
 --> detail: This operation is not supported for sequences.
 CREATE RULE x AS ON INSERT TO pg_class DO NOTHING;
 --> ERROR | 42501 | permission denied: "pg_class" is a system catalog
+-- A value that breaks its domain is refused before a condition can take its row away.
+CREATE DOMAIN above_zero AS int CHECK (VALUE > 0);
+CREATE TABLE amounts (a above_zero);
+CREATE RULE skip AS ON INSERT TO amounts WHERE new.a < 0 DO INSTEAD NOTHING;
+CREATE RULE keep AS ON UPDATE TO amounts WHERE new.a < 0 DO INSTEAD NOTHING;
+INSERT INTO amounts VALUES (-1);
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: rewrite_rules
+--> type: above_zero
+--> constraint: above_zero_check
+INSERT INTO amounts VALUES (1);
+--> 1 row
+UPDATE amounts SET a = -a;
+--> ERROR | 23514 | value for domain above_zero violates check constraint "above_zero_check"
+--> schema: rewrite_rules
+--> type: above_zero
+--> constraint: above_zero_check
+CREATE RULE x AS ON DELETE TO amounts DO ALSO INSERT INTO amounts VALUES (max(old.a));
+--> ERROR | 42803 | aggregate functions are not allowed in VALUES
+--> position: 75
+CREATE RULE x AS ON DELETE TO amounts DO ALSO INSERT INTO amounts VALUES (1), (rank() OVER ());
+--> ERROR | 42P20 | window functions are not allowed in VALUES
+--> position: 80

@@ -94,3 +94,10 @@ insert into t values (1, 'kept');
 select * from t;
 --> (a int4, b text)
 --> 1 | kept
+-- Dumps read the parameters of TOAST from the table's TOAST relation.
+create table long_texts (a text) with (toast.autovacuum_enabled = false, fillfactor = 70);
+alter table long_texts set (toast.vacuum_truncate = off, toast.autovacuum_vacuum_threshold = 5);
+alter table long_texts reset (toast.vacuum_truncate);
+select c.reloptions, t.reloptions, t.relkind from pg_class c left join pg_class t on t.oid = c.reltoastrelid where c.oid = 'long_texts'::regclass;
+--> (reloptions _text, reloptions _text, relkind char)
+--> {fillfactor=70} | {autovacuum_enabled=false,autovacuum_vacuum_threshold=5} | t

@@ -31,3 +31,7 @@ SELECT viewname, definition FROM pg_views WHERE schemaname = current_schema ORDE
 --> merged | « SELECT j.x,¶    j.w AS y,¶    j.z,¶    j.v¶   FROM (a a(x, w, z, v)¶     JOIN b USING (x)) j(x, w, z, v_1, v);»
 --> nameless | « SELECT s."?column?"¶   FROM ( SELECT 'x'::text AS "?column?") s;»
 --> whole | « SELECT a.w AS y¶   FROM a¶  WHERE (EXISTS ( SELECT¶           FROM a a_1¶          WHERE (ROW(a_1.first, a_1.w, a_1.z) IS NULL)));»
+CREATE DOMAIN counted AS int;
+CREATE VIEW of_domain AS SELECT 1::counted AS a;
+CREATE OR REPLACE VIEW of_domain AS SELECT 1 AS a;
+--> ERROR | 42P16 | cannot change data type of view column "a" from counted to integer

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * @param identityIndex OID of the index that does, also when it is gone; 0 for none
  * @param clusterIndex OID of the index that rows are to be ordered by; 0 for none
  * @param statistics what CREATE STATISTICS has asked for
+ * @param toastParameters {@code name=value} of the parameters that begin with {@code toast.}
  */
 public record StorageSettingsEntry(
     int oid,
@@ -22,7 +23,8 @@ public record StorageSettingsEntry(
     int identityIndex,
     int clusterIndex,
     List<ExtendedStatistics> statistics,
-    TableAnalysis analysis)
+    TableAnalysis analysis,
+    List<String> toastParameters)
     implements CatalogEntry {
 
   /** Rows are told apart by the primary key. */
@@ -34,42 +36,84 @@ public record StorageSettingsEntry(
   public StorageSettingsEntry {
     parameters = List.copyOf(parameters);
     statistics = List.copyOf(statistics);
+    toastParameters = List.copyOf(toastParameters);
   }
 
   /** The default settings of a table. */
   public static StorageSettingsEntry none(int tableOid) {
     return new StorageSettingsEntry(
-        tableOid, List.of(), BY_PRIMARY_KEY, 0, 0, List.of(), TableAnalysis.NONE);
+        tableOid, List.of(), BY_PRIMARY_KEY, 0, 0, List.of(), TableAnalysis.NONE, List.of());
   }
 
   /** A copy with other parameters. */
   public StorageSettingsEntry withParameters(List<String> newParameters) {
     return new StorageSettingsEntry(
-        oid, newParameters, replicaIdentity, identityIndex, clusterIndex, statistics, analysis);
+        oid,
+        newParameters,
+        replicaIdentity,
+        identityIndex,
+        clusterIndex,
+        statistics,
+        analysis,
+        toastParameters);
+  }
+
+  /** A copy with other parameters of TOAST. */
+  public StorageSettingsEntry withToast(List<String> newParameters) {
+    return new StorageSettingsEntry(
+        oid,
+        parameters,
+        replicaIdentity,
+        identityIndex,
+        clusterIndex,
+        statistics,
+        analysis,
+        newParameters);
   }
 
   /** A copy with rows told apart otherwise. */
   public StorageSettingsEntry withIdentity(char identity, int indexOid) {
     return new StorageSettingsEntry(
-        oid, parameters, identity, indexOid, clusterIndex, statistics, analysis);
+        oid, parameters, identity, indexOid, clusterIndex, statistics, analysis, toastParameters);
   }
 
   /** A copy ordered by another index. */
   public StorageSettingsEntry withCluster(int indexOid) {
     return new StorageSettingsEntry(
-        oid, parameters, replicaIdentity, identityIndex, indexOid, statistics, analysis);
+        oid,
+        parameters,
+        replicaIdentity,
+        identityIndex,
+        indexOid,
+        statistics,
+        analysis,
+        toastParameters);
   }
 
   /** A copy with other statistics. */
   public StorageSettingsEntry withStatistics(List<ExtendedStatistics> newStatistics) {
     return new StorageSettingsEntry(
-        oid, parameters, replicaIdentity, identityIndex, clusterIndex, newStatistics, analysis);
+        oid,
+        parameters,
+        replicaIdentity,
+        identityIndex,
+        clusterIndex,
+        newStatistics,
+        analysis,
+        toastParameters);
   }
 
   /** A copy with the results of VACUUM or ANALYZE. */
   public StorageSettingsEntry withAnalysis(TableAnalysis newAnalysis) {
     return new StorageSettingsEntry(
-        oid, parameters, replicaIdentity, identityIndex, clusterIndex, statistics, newAnalysis);
+        oid,
+        parameters,
+        replicaIdentity,
+        identityIndex,
+        clusterIndex,
+        statistics,
+        newAnalysis,
+        toastParameters);
   }
 
   /** These settings without the statistics on columns that a table has lost. */

@@ -135,6 +135,9 @@ public final class Analysis {
   /** OLD and NEW of the rules that fire, by the references that actions read them with. */
   public final IdentityHashMap<TableRef, Namespace.Source> ruleRows = new IdentityHashMap<>();
 
+  /** The query that stands for a row of VALUES in the action of a new rule; null for none. */
+  public @Nullable QueryBody ruleValues;
+
   /** The OID of a view at which a write ends because a rule takes its rows; else 0. */
   public int viewWrittenByRules;
 

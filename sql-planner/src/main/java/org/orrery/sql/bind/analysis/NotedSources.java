@@ -102,7 +102,7 @@ public final class NotedSources {
             instanceof Expression.FieldSelection(Expression.ColumnRef row, String field, _, int at)
         && field != null
         && !row.names().isEmpty()
-        && scope.itemOrNull(row.names()) instanceof Scope.Found(Scope _, Item item)
+        && scope.rowBeforeField(row) instanceof Scope.Found(Scope _, Item item)
         && item.columns().stream().anyMatch(each -> each.name().equals(field))) {
       spelled.put(written, column(scope, row, field, at));
     } else if (written instanceof Expression.Row(var fields, boolean isExplicit, int at)) {

@@ -428,6 +428,23 @@ public final class Scope {
     throw (hint == null ? missing : missing.withHint(hint)).at(position);
   }
 
+  /** The item whose row a name before a field means; null if a column of rows has that name. */
+  public @Nullable Found rowBeforeField(Expression.ColumnRef reference) {
+    List<String> names = reference.names();
+    Found row = itemOrNull(names);
+    boolean isBare = row != null && names.size() == 1 && !reference.star();
+    for (Scope scope = this; isBare && scope != null; scope = scope.parent) {
+      if (scope.isReachable
+          && scope.items.stream()
+              .filter(Item::areColumnsVisible)
+              .flatMap(item -> item.columns().stream())
+              .anyMatch(each -> each.name().equals(names.getFirst()) && each.type().isRow())) {
+        return null;
+      }
+    }
+    return row;
+  }
+
   private static @Nullable Column only(Item item, String name, int position) {
     Column found = null;
     for (Column column : item.columns()) {

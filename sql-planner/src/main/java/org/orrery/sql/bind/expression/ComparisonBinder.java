@@ -3,6 +3,7 @@ package org.orrery.sql.bind.expression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -167,25 +168,30 @@ final class ComparisonBinder {
 
   Bound between(Expression.Between between) {
     Bound operand = binder.bind(between.operand());
-    Bound low = bound(operand, between.low(), between.position());
-    Bound high = bound(operand, between.high(), between.position());
-    RexNode rex = range(operand, low, high, between.negated(), between.position());
+    Function<String, RexNode> low = limit(operand, between.low(), between.position());
+    Function<String, RexNode> high = limit(operand, between.high(), between.position());
+    RexNode rex = range(low, high, between.negated());
     if (between.symmetric()) {
-      RexNode swapped = range(operand, high, low, between.negated(), between.position());
+      RexNode swapped = range(high, low, between.negated());
       rex = between.negated() ? all(List.of(rex, swapped)) : any(List.of(rex, swapped));
     }
     return ExpressionBinder.bool(rex, ExpressionBinder.leftmost(between.position(), operand));
   }
 
-  private Bound bound(Bound operand, Expression limit, int position) {
-    return operand instanceof Bound.Row row && limit instanceof Expression.ScalarSubquery subquery
-        ? binder.subqueries().rowBound(subquery, row.fields().size(), position)
-        : binder.bind(limit);
+  /** Compares the operand of BETWEEN with one of its limits, by an operator's symbol. */
+  private Function<String, RexNode> limit(Bound operand, Expression limit, int position) {
+    if (operand instanceof Bound.Row row && limit instanceof Expression.ScalarSubquery subquery) {
+      return symbol ->
+          binder.subqueries().comparedWithLimit(OperatorName.of(symbol), row, subquery, position);
+    }
+    Bound value = binder.bind(limit);
+    return symbol -> compare(symbol, operand, value, position);
   }
 
-  private RexNode range(Bound operand, Bound low, Bound high, boolean negated, int position) {
-    RexNode first = compare(negated ? "<" : ">=", operand, low, position);
-    RexNode second = compare(negated ? ">" : "<=", operand, high, position);
+  private RexNode range(
+      Function<String, RexNode> low, Function<String, RexNode> high, boolean negated) {
+    RexNode first = low.apply(negated ? "<" : ">=");
+    RexNode second = high.apply(negated ? ">" : "<=");
     return negated ? any(List.of(first, second)) : all(List.of(first, second));
   }
 
@@ -197,7 +203,7 @@ final class ComparisonBinder {
   }
 
   /** Compares two values; rows among them as records, in which NULLs are equal. */
-  private RexNode compareValues(OperatorName operator, Bound left, Bound right, int position) {
+  RexNode compareValues(OperatorName operator, Bound left, Bound right, int position) {
     Bound operand = analysis.parameters.again(left);
     return analysis.coercion.condition(
         binder.operators.call(operator, operand, right, position), operator.symbol());

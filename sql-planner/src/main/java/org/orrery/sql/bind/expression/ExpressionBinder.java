@@ -463,7 +463,7 @@ public final class ExpressionBinder {
     String field = selection.field();
     if (field != null && selection.operand() instanceof Expression.ColumnRef reference) {
       var names = new ArrayList<>(reference.names());
-      Scope.Found row = reference.star() ? null : scope.itemOrNull(names);
+      Scope.Found row = reference.star() ? null : scope.rowBeforeField(reference);
       if (row != null) {
         // One column is read, but the right to read the whole row is needed.
         Bound _ = scope.wholeRow(row, reference.position());

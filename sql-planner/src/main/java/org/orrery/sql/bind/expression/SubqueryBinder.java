@@ -151,13 +151,22 @@ public final class SubqueryBinder {
   /** Compares a row with the only row of a subquery. A volatile one runs once for all fields. */
   Bound.Value comparedWithRow(
       OperatorName operator, Bound.Row left, Expression.ScalarSubquery subquery, int position) {
+    return compared(
+        operator,
+        left,
+        query(subquery.query(), subquery.position()),
+        subquery.position(),
+        position);
+  }
+
+  private Bound.Value compared(
+      OperatorName operator, Bound.Row left, BoundQuery query, int start, int position) {
     var held = new HeldValues(analysis);
     var shape = new ArrayList<Target>();
-    RexNode record = row(subquery, shape);
+    RexNode record = row(query, shape);
     checkWidth(left.fields().size(), shape.size(), position);
     Bound.Row right =
-        fields(
-            Volatility.isVolatile(record) ? held.hold(record) : record, shape, subquery.position());
+        fields(Volatility.isVolatile(record) ? held.hold(record) : record, shape, start);
     return new ComparisonBinder(binder).rows(operator, left, right, held, position);
   }
 
@@ -171,15 +180,15 @@ public final class SubqueryBinder {
     return new Bound.Row(fields, position);
   }
 
-  /** A bound of BETWEEN beside a row: the subquery's columns, or its one column that is a row. */
-  Bound rowBound(Expression.ScalarSubquery subquery, int width, int position) {
+  /** Compares a row with a limit of BETWEEN: a subquery's columns, or its one that is a row. */
+  RexNode comparedWithLimit(
+      OperatorName operator, Bound.Row left, Expression.ScalarSubquery subquery, int position) {
     BoundQuery query = query(subquery.query(), subquery.position());
     if (query.columns().size() == 1 && query.columns().getFirst().value().type().isRow()) {
-      return scalar(subquery, query);
+      return new ComparisonBinder(binder)
+          .compareValues(operator, left, scalar(subquery, query), position);
     }
-    checkWidth(width, query.columns().size(), position);
-    var shape = new ArrayList<Target>();
-    return fields(row(query, shape), shape, subquery.position());
+    return compared(operator, left, query, subquery.position(), position).rex();
   }
 
   private static void checkWidth(int wanted, int given, int position) {

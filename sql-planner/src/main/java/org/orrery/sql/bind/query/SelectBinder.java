@@ -77,6 +77,12 @@ final class SelectBinder {
     return new ExpressionBinder(scope, clause, aggregates, sets, windowBinder);
   }
 
+  private ExpressionBinder ofTargets() {
+    return select.equals(analysis.ruleValues)
+        ? new ExpressionBinder(scope, Clause.VALUES, null, sets)
+        : output(Clause.SELECT);
+  }
+
   private record Sorted(int column, SortDirections.Direction direction) {}
 
   QueryDraft bind() {
@@ -92,7 +98,7 @@ final class SelectBinder {
     RelNode rel = new FromBinder(scope).bind(select.from());
     RelNode fromRows = rel;
     windowBinder.define(select.windows());
-    targets = new ArrayList<>(TargetList.bind(output(Clause.SELECT), select.targets()));
+    targets = new ArrayList<>(TargetList.bind(ofTargets(), select.targets()));
     visible = targets.size();
     Set<CorrelationId> correlations = new HashSet<>(scope.takeCorrelations());
     RexNode where = null;

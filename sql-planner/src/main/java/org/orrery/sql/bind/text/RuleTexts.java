@@ -21,7 +21,9 @@ import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.TriggerEntry.Event;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.PreparableStatement;
+import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
@@ -53,8 +55,12 @@ final class RuleTexts implements RuleWording {
     RuleRows _ = RuleRows.none(analysis, relation, event).where(analysis, condition, true);
   }
 
-  /** Binds an action, and returns the columns of its result. */
-  private List<Target> bind(Statement action) {
+  /**
+   * Binds an action, and returns the columns of its result.
+   *
+   * @param isNew false for a stored action, in whose VALUES former versions took aggregates
+   */
+  private List<Target> bind(Statement action, boolean isNew) {
     TableRef.Relation rows = RuleActions.newRowsReference();
     analysis.ruleRows.put(
         rows,
@@ -72,9 +78,17 @@ final class RuleTexts implements RuleWording {
                 Objects.requireNonNull(target).columns().stream()
                     .map(ColumnEntry::name)
                     .toList())) {
+      if (isNew && isOfValues(action)) {
+        analysis.ruleValues = Objects.requireNonNull(((InsertStatement) each).source()).body();
+      }
       columns = RuleBinder.plain(analysis, each, null, null).columns();
     }
     return columns;
+  }
+
+  private static boolean isOfValues(Statement action) {
+    SelectStatement source = action instanceof InsertStatement insert ? insert.source() : null;
+    return source != null && source.isBare() && source.body() instanceof QueryBody.Values;
   }
 
   /**
@@ -115,7 +129,7 @@ final class RuleTexts implements RuleWording {
       }
     }
     var columns = new ArrayList<Target>();
-    withSchemas(() -> columns.addAll(bind(action)));
+    withSchemas(() -> columns.addAll(bind(action, true)));
     String missing =
         event == Event.INSERT ? RuleRows.OLD : event == Event.DELETE ? RuleRows.NEW : "";
     if (RuleActions.rowsNamed(action).contains(missing)) {
@@ -172,7 +186,7 @@ final class RuleTexts implements RuleWording {
 
   @Override
   public String shown(Statement action, NamesInQuery present, Layout layout) {
-    List<Target> _ = bind(action);
+    List<Target> _ = bind(action, false);
     var names = new ShownQuery(analysis, noted, present);
     Statement shown =
         action instanceof SelectStatement query ? names.named(query) : names.write(action);

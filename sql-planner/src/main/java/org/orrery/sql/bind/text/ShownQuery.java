@@ -50,6 +50,7 @@ import org.orrery.sql.parser.deparse.NamesInQuery;
 import org.orrery.sql.pgcatalog.RuleWording;
 import org.orrery.sql.pgcatalog.ShownQueries;
 import org.orrery.sql.session.PlanningContext;
+import org.orrery.sql.session.Variables;
 
 /**
  * A stored query as {@code pg_get_viewdef} shows it. The query is bound, so that its conversions
@@ -152,7 +153,28 @@ public final class ShownQuery implements NamesInQuery {
       return explicit.wholeRow(
           column(row), Objects.requireNonNullElse(noted.types.of(row), BuiltinTypes.RECORD));
     }
-    return present.expression(explicit.of(noted.sources.spelled(written)));
+    return present.expression(explicit.of(spelled(written)));
+  }
+
+  /** Also writes the field of a routine's argument as {@code (argument).field}. */
+  private Expression spelled(Expression written) {
+    Variables arguments = analysis.variables();
+    if (written instanceof Expression.ColumnRef(var names, boolean isStar, int at)
+        && !isStar
+        && names.size() > 1
+        && noted.sources.use((Expression.ColumnRef) written) == null
+        && arguments != null
+        && arguments.find(names) == null
+        && arguments.find(names.subList(0, names.size() - 1)) != null) {
+      return new Expression.FieldSelection(
+          argument(names.get(names.size() - 2), at), names.getLast(), at);
+    }
+    return noted.sources.spelled(written);
+  }
+
+  private Expression.ColumnRef argument(String name, int position) {
+    return new Expression.ColumnRef(
+        routine == null ? List.of(name) : List.of(routine, name), false, position);
   }
 
   @Override
@@ -180,11 +202,7 @@ public final class ShownQuery implements NamesInQuery {
     if (!written.star()
         && noted.types.value(written) instanceof Bound.Value value
         && value.rex() instanceof RexDynamicParam) {
-      String argument = written.names().getLast();
-      return new Expression.ColumnRef(
-          routine == null ? List.of(argument) : List.of(routine, argument),
-          false,
-          written.position());
+      return argument(written.names().getLast(), written.position());
     }
     NotedSources.Use use = noted.sources.use(written);
     if (use == null) {
@@ -491,7 +509,7 @@ public final class ShownQuery implements NamesInQuery {
 
   /** A result with AS, unless it has that name by itself or nobody reads its name. */
   private TargetItem target(Expression written, String name, boolean isRead) {
-    Expression value = explicit.of(noted.sources.spelled(written));
+    Expression value = explicit.of(spelled(written));
     int at = written.position();
     if (value instanceof Expression.FieldSelection all && all.isStar()) {
       return new TargetItem(value, null, at);

@@ -121,12 +121,19 @@ public final class RuleActions {
   static Set<String> readFromNew(Statement action, @Nullable Expression condition) {
     var references = new ArrayList<>(columnsNamed(action));
     references.removeIf(names -> !names.getFirst().equals(RuleRows.NEW));
+    Set<String> read = ofNew(references);
     if (condition != null) {
-      // A condition need not qualify the columns of NEW.
-      List<TargetItem> test = List.of(new TargetItem(condition, null, NOWHERE));
-      references.addAll(
-          columnsNamed(SelectStatement.of(QueryBody.Select.of(test, List.of(), null, NOWHERE))));
+      read.addAll(readFromNew(condition));
     }
+    return read;
+  }
+
+  /** The same for a condition alone, which need not qualify the columns of NEW. */
+  static Set<String> readFromNew(Expression condition) {
+    return ofNew(columnsNamed(SelectStatement.of(condition)));
+  }
+
+  private static Set<String> ofNew(List<List<String>> references) {
     var read = new HashSet<String>();
     for (List<String> names : references) {
       if (names.size() == 1) {

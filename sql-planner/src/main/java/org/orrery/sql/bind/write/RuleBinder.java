@@ -582,7 +582,11 @@ public final class RuleBinder {
       for (RuleEntry rule : rules) {
         RuleRows before = rest;
         Expression condition = Objects.requireNonNull(rule.parsedCondition(analysis.catalog));
-        rest = ofRule(relation, () -> before.where(analysis, condition, false));
+        Set<String> read = RuleActions.readFromNew(condition);
+        rest =
+            ofRule(
+                relation,
+                () -> before.withDomains(analysis, read).where(analysis, condition, false));
       }
       return rest.rel();
     }

@@ -3,6 +3,7 @@ package org.orrery.sql.command.object;
 import static java.util.Map.entry;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -132,19 +133,19 @@ public final class StorageParameters {
     return others;
   }
 
-  /** Checks the parameters of TOAST, which are not kept: there are no such tables. */
-  public static void checkToast(List<Option> options) {
-    for (Option option : options) {
-      if ("toast".equals(option.namespace())) {
-        String name = option.name();
-        Kind kind =
-            name.contains("vacuum") && !name.contains("analyze") ? OF_TABLES.get(name) : null;
-        if (kind == null) {
-          throw Errors.invalidParameter("unrecognized parameter \"" + name + "\"");
-        }
-        check(name, kind, Objects.requireNonNullElse(option.text(), "true"));
-      }
-    }
+  /** The parameters of TOAST after SET or WITH. */
+  public static List<String> setOfToast(List<String> before, List<Option> options) {
+    var known = new HashMap<>(OF_TABLES);
+    known.keySet().removeIf(name -> !name.contains("vacuum") || name.contains("analyze"));
+    return set(before, ofToast(options), known);
+  }
+
+  /** The options that concern TOAST, without their namespace. */
+  public static List<Option> ofToast(List<Option> options) {
+    return options.stream()
+        .filter(each -> "toast".equals(each.namespace()))
+        .map(each -> new Option(null, each.name(), each.value(), each.position()))
+        .toList();
   }
 
   /** Refuses parameters of a namespace that is not TOAST's. */

@@ -163,18 +163,18 @@ public final class StorageCommands {
   /** Keeps the storage parameters of a new table or materialized view. */
   void setParameters(int tableOid, List<Option> options) {
     if (!options.isEmpty() && session.catalog().relation(tableOid) instanceof TableEntry table) {
-      StorageParameters.checkToast(options);
+      List<String> _ = StorageParameters.setOfToast(List.of(), options);
       setParameters(table, StorageParameters.withoutOids(options));
     }
   }
 
   private void setParameters(TableEntry table, List<Option> options) {
     StorageParameters.checkNamespaces(options);
-    if (table.columns().stream().anyMatch(each -> each.type().length() < 0)) {
-      StorageParameters.checkToast(options);
-    }
     StorageSettingsEntry before = settings(table);
     boolean isPartitioned = TableTree.isPartitioned(session.catalog(), table);
+    if (!isPartitioned && table.columns().stream().anyMatch(each -> each.type().length() < 0)) {
+      before = before.withToast(StorageParameters.setOfToast(before.toastParameters(), options));
+    }
     keep(
         table,
         before.withParameters(
@@ -190,7 +190,13 @@ public final class StorageCommands {
     if (command.reset()) {
       StorageParameters.checkNamespaces(options);
       StorageSettingsEntry before = settings(table);
-      keep(table, before.withParameters(StorageParameters.reset(before.parameters(), options)));
+      keep(
+          table,
+          before
+              .withParameters(StorageParameters.reset(before.parameters(), options))
+              .withToast(
+                  StorageParameters.reset(
+                      before.toastParameters(), StorageParameters.ofToast(options))));
     } else {
       setParameters(table, options);
     }

@@ -120,6 +120,12 @@ public final class ViewCommands {
     return isTemporary ? Persistence.TEMPORARY : create.persistence();
   }
 
+  private String typeName(ColumnEntry column) {
+    return TypeNames.format(
+        TableDefinition.declared(session.catalog(), column),
+        column.domainOid() == 0 ? column.typmod() : -1);
+  }
+
   private void checkReplaces(ViewEntry old, ViewEntry view) {
     if (view.columns().size() < old.columns().size()) {
       throw OrreryException.of(SqlState.INVALID_TABLE_DEFINITION, "cannot drop columns from view");
@@ -142,13 +148,14 @@ public final class ViewCommands {
           before.typmod() < 0 && before.domainOid() == 0 && after.domainOid() != 0;
       boolean isOtherModifier =
           before.typmod() != after.typmod() && after.typmod() >= 0 && !gainsDomain;
-      if (before.type() != after.type() || isOtherModifier) {
+      boolean losesDomain = before.domainOid() != 0 && before.domainOid() != after.domainOid();
+      if (before.type() != after.type() || isOtherModifier || losesDomain) {
         throw OrreryException.of(
             SqlState.INVALID_TABLE_DEFINITION,
             "cannot change data type of view column \"%s\" from %s to %s",
             before.name(),
-            TypeNames.format(before.type(), before.typmod()),
-            TypeNames.format(after.type(), after.typmod()));
+            typeName(before),
+            typeName(after));
       }
       if (before.collationOid() != after.collationOid()) {
         throw OrreryException.of(

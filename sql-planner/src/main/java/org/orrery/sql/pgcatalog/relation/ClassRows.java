@@ -99,6 +99,7 @@ final class ClassRows {
           .set("relrowsecurity", hasRowSecurity(catalog, relation))
           .set("relforcerowsecurity", security != null && security.isForced())
           .set("reloptions", options(catalog, relation))
+          .set("reltoastrelid", toastOid(catalog, relation))
           .set("relchecks", relation instanceof TableEntry table ? table.checks().size() : 0);
     }
     for (TypeEntry type : catalog.definedTypes()) {
@@ -111,6 +112,39 @@ final class ClassRows {
       }
     }
     indexes(catalog, rows);
+    toastTables(catalog, rows);
+  }
+
+  /**
+   * Dumps read a table's {@code toast.*} parameters from its TOAST relation, so a table with such
+   * parameters has an empty one. Its OID is the number of the table's first storage.
+   */
+  private static int toastOid(Catalog catalog, Relation relation) {
+    StorageSettingsEntry settings = catalog.storageSettings(relation.oid());
+    return settings == null
+            || settings.toastParameters().isEmpty()
+            || catalog.isChunk(relation.oid())
+        ? 0
+        : relation.oid() + 1;
+  }
+
+  private static void toastTables(Catalog catalog, RowWriter rows) {
+    for (StorageSettingsEntry settings : catalog.all(StorageSettingsEntry.class)) {
+      Relation table =
+          settings.toastParameters().isEmpty() ? null : catalog.relation(settings.oid());
+      if (table != null && toastOid(catalog, table) != 0) {
+        common(
+                catalog,
+                rows,
+                toastOid(catalog, table),
+                SystemSchemas.PG_TOAST,
+                "pg_toast_" + settings.name(),
+                't')
+            .set("relowner", SecuredObject.owner(table))
+            .set("reloptions", settings.toastParameters())
+            .set("relreplident", 'n');
+      }
+    }
   }
 
   private static boolean isWanted(RowWriter rows, int oid, String name) {
