@@ -224,3 +224,20 @@ select * from k2 order by a;
 --> 2 | 0 | NULL
 --> 11 | 1 | NULL
 --> 29 | 2 | x
+
+-- A function must be immutable when a column or an index is defined, and not later.
+create function twice(int) returns int language plpgsql immutable as 'begin return $1 * 2; end';
+create table once (a int, b int generated always as (twice(a)) stored, c int);
+create index on once (twice(a));
+alter function twice stable;
+insert into once values (1) returning b;
+--> (b int4)
+--> 2
+alter table once alter c type bigint;
+alter table once alter b type bigint;
+update once set a = 2 returning b;
+--> (b int8)
+--> 4
+alter table once add d int generated always as (twice(a)) stored;
+--> ERROR | 42P17 | generation expression is not immutable
+alter table once add d int generated always as (a + 1) stored;

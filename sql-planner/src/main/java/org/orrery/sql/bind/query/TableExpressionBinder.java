@@ -101,6 +101,12 @@ public final class TableExpressionBinder {
     for (ColumnEntry column : table.columns()) {
       Expression value = defaults.get(column.name());
       if (value != null && column.isGenerated()) {
+        // Only here: a function may be declared otherwise later, and the column stays.
+        Bound bound = bindGenerated(analysis, table, value);
+        if (Volatility.isMutable(analysis.coercion.value(bound).rex())) {
+          throw OrreryException.of(
+              SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
+        }
         generated(analysis, table, column, value);
       } else if (value != null) {
         convertDefault(analysis, column, CatalogExpressions.bindDefault(analysis, value));
@@ -218,15 +224,14 @@ public final class TableExpressionBinder {
         .anyMatch(key -> key.storedAs() == storedAs);
   }
 
+  private static Bound bindGenerated(Analysis analysis, TableEntry table, Expression expression) {
+    Scope scope = RelationBinder.scopeOf(analysis, table);
+    return ExpressionBinder.plain(scope, Clause.GENERATED).bind(expression);
+  }
+
   private static RexNode generated(
       Analysis analysis, TableEntry table, ColumnEntry column, Expression expression) {
-    Scope scope = RelationBinder.scopeOf(analysis, table);
-    Bound bound = ExpressionBinder.plain(scope, Clause.GENERATED).bind(expression);
-    if (Volatility.isMutable(analysis.coercion.value(bound).rex())) {
-      throw OrreryException.of(
-          SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
-    }
-    RexNode value = convertDefault(analysis, column, bound);
+    RexNode value = convertDefault(analysis, column, bindGenerated(analysis, table, expression));
     value.accept(
         new RexVisitorImpl<Void>(true) {
           @Override

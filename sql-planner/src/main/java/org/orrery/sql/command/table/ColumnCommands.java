@@ -211,9 +211,12 @@ final class ColumnCommands {
   private static ColumnEntry typed(
       SessionAccess session, TableEntry table, ColumnEntry column, WrittenExpressions written) {
     if (column.isGenerated()) {
-      TableEntry typed = session.planner().typed(table, written, session.planning());
-      session.planner().tableExpressions(typed, session.planning());
-      return typed.column(column.number());
+      return OrreryException.withoutPosition(
+          () -> {
+            var own = new WrittenExpressions(written.defaults(), Map.of());
+            session.planner().checkWritten(table, own, session.planning());
+            return session.planner().typed(table, own, session.planning()).column(column.number());
+          });
     }
     // A default reads no column, so the rest of the table need not be bound again.
     TableEntry alone =

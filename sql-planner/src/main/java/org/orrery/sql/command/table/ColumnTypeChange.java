@@ -3,8 +3,10 @@ package org.orrery.sql.command.table;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
 import org.orrery.base.error.Invariant;
@@ -43,6 +45,7 @@ import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.SequenceOptions;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.parser.deparse.NamesInQuery;
+import org.orrery.sql.pgcatalog.text.ColumnReferences;
 import org.orrery.sql.pgcatalog.text.ObjectDescriptions;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.routine.event.EventTriggers;
@@ -225,7 +228,8 @@ final class ColumnTypeChange {
     changed = (TableEntry) texts.edited(changed);
     List<IndexEntry> indexes = new ArrayList<>();
     for (IndexEntry index : session.catalog().allIndexes(table.oid())) {
-      indexes.add(retyped(changed, (IndexEntry) texts.edited(index)));
+      boolean isConcerned = changes.stream().anyMatch(each -> reads(table, index, each.before()));
+      indexes.add(isConcerned ? retyped(changed, (IndexEntry) texts.edited(index)) : index);
     }
     TableEntry after =
         session.planner().typed(changed, WrittenExpressions.NONE, session.planning());
@@ -359,6 +363,18 @@ final class ColumnTypeChange {
   private static boolean isTimeOf(TableEntry table, ColumnEntry column) {
     TableEntry.Hypertable hypertable = table.hypertable();
     return hypertable != null && hypertable.timeColumn() == column.number();
+  }
+
+  /** Whether an index is defined anew, and so checked again, when a column changes its type. */
+  private static boolean reads(TableEntry table, IndexEntry index, ColumnEntry column) {
+    return index.columns().contains(column.number())
+        || Stream.concat(
+                index.keys().stream().map(IndexEntry.Key::expressionSql),
+                Stream.ofNullable(index.predicateSql()))
+            .filter(Objects::nonNull)
+            .flatMap(sql -> ColumnReferences.of(sql).stream())
+            // Any other name is the whole row.
+            .anyMatch(name -> name.equals(column.name()) || table.column(name) == null);
   }
 
   /** An index as it is over the changed table, whose types it must be able to order. */
