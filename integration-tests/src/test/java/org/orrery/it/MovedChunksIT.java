@@ -115,6 +115,28 @@ class MovedChunksIT extends HypertableSession {
   }
 
   @Test
+  void chunksThatAreNewerThanTheSnapshotAreDroppedToo() throws SQLException {
+    snapshotBefore("INSERT INTO moved VALUES (21, 5), (31, 6)");
+
+    assertThat(rows("SELECT drop_chunks('moved', 30)")).hasSize(3);
+    execute("COMMIT");
+    assertThat(rows("SELECT t FROM moved")).containsExactly(List.of("31"));
+  }
+
+  @Test
+  void anOwnRewriteKeepsTheSnapshotAndCommitsTheNewestRows() throws SQLException {
+    snapshotBefore(
+        "INSERT INTO moved VALUES (2, 5), (21, 6); DELETE FROM moved WHERE t = 11;"
+            + " UPDATE moved SET v = 7 WHERE t = 8");
+    String all = "SELECT string_agg(t || ':' || v, ' ' ORDER BY t) FROM moved";
+    execute("CREATE UNIQUE INDEX ON moved (t, abs(v))", "INSERT INTO moved VALUES (22, 8)");
+
+    assertThat(rows(all)).containsExactly(List.of("1:1 8:2 11:3 22:8"));
+    execute("COMMIT");
+    assertThat(rows(all)).containsExactly(List.of("1:1 2:5 8:7 21:6 22:8"));
+  }
+
+  @Test
   void othersSeeAMergeOrASplitOnlyWhenItIsCommitted() throws SQLException {
     String first = chunk(1);
     String range = "SELECT slices FROM _timescaledb_functions.show_chunk('" + first + "')";

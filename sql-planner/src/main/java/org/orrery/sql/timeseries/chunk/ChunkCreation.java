@@ -22,13 +22,11 @@ import org.orrery.sql.catalog.ObjectNumbers;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.kernel.Kernels;
-import org.orrery.sql.pgcatalog.VisibleChunks;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.sql.timeseries.hypertable.InternalTime;
 import org.orrery.sql.timeseries.hypertable.WindowBound;
 import org.orrery.storage.api.ChunkInfo;
-import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.Slice;
 
@@ -93,9 +91,7 @@ public final class ChunkCreation {
    */
   public ChunkRelation create() {
     TableEntry current = Hypertables.hypertable(session, Integer.toUnsignedLong(table.oid()));
-    Snapshot newest = session.transaction().newest();
-    requireRoom(
-        VisibleChunks.of(session.catalog(), session.tables(), newest, current), time, others);
+    requireRoom(Hypertables.chunks(session, current), time, others);
     int number =
         ObjectNumbers.next(session.catalog(), session.tables().sequences(), ObjectNumbers.CHUNK);
     ChunkInfo made = session.transaction().place(current.storageId(), 0, number, time, others);

@@ -14,11 +14,11 @@ import org.orrery.sql.catalog.SystemIndexes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.QualifiedName;
-import org.orrery.sql.pgcatalog.VisibleChunks;
 import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.RowChecks;
+import org.orrery.sql.timeseries.hypertable.Hypertables;
 import org.orrery.storage.api.lock.LockMode;
 
 /**
@@ -103,11 +103,7 @@ public final class ChunkEdits {
     if (table.hypertable() != null && !index.isUnique()) {
       var change = new CatalogChange(session.catalog());
       for (ChunkRelation chunk :
-          VisibleChunks.of(
-              session.catalog(),
-              session.tables(),
-              session.transaction().newest(),
-              TableTree.table(session.catalog(), table.oid()))) {
+          Hypertables.chunks(session, TableTree.table(session.catalog(), table.oid()))) {
         change.put(ChunkEntry.of(session.catalog(), chunk).withStandIn(index.oid(), 0));
       }
       session.apply(change);

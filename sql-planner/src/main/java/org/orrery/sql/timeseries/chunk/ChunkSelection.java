@@ -57,7 +57,7 @@ final class ChunkSelection {
     return createdBefore.isGiven() || createdAfter.isGiven();
   }
 
-  /** The chunks, by range; {@code isForDropping} decides the wording of an error. */
+  /** The chunks, by range: for dropping all that there are now, else those of the snapshot. */
   List<ChunkRelation> chunks(boolean isForDropping) {
     if (hasRange() && hasCreation()) {
       throw OrreryException.of(
@@ -87,7 +87,10 @@ final class ChunkSelection {
       throw emptyRange(isForDropping, "created_before", "created_after");
     }
     var chunks = new ArrayList<ChunkRelation>();
-    for (ChunkRelation chunk : Hypertables.chunks(session, table)) {
+    for (ChunkRelation chunk :
+        isForDropping
+            ? Hypertables.chunks(session, table)
+            : Hypertables.seenChunks(session, table)) {
       ChunkInfo info = chunk.info();
       if (info.rangeEnd() <= end
           && info.rangeStart() >= start

@@ -299,10 +299,9 @@ public final class ChunkMerging {
   }
 
   private @Nullable ChunkRelation previous(ChunkRelation chunk, long widest) {
-    for (ChunkInfo each : session.tables().chunks(chunk.table().storageId(), session.snapshot())) {
-      ChunkRelation found =
-          each.rangeEnd() == chunk.info().rangeStart() ? session.catalog().chunk(each) : null;
-      if (found != null) {
+    for (ChunkRelation found : Hypertables.chunks(session, chunk.table())) {
+      ChunkInfo each = found.info();
+      if (each.rangeEnd() == chunk.info().rangeStart()) {
         boolean fits = chunk.info().rangeEnd() - each.rangeStart() <= widest;
         boolean isFrozen = chunk.hypertable().frozen().contains(each.chunkId());
         return fits && !isFrozen && session.catalog().compressedChunk(found.oid()) != null

@@ -20,7 +20,7 @@ public record ChunkCopies(@Nullable String node, List<ChunkRelation> chunks) {
   /** The chunks of a hypertable, for each of its nodes in the order of their names. */
   public static List<ChunkCopies> of(EvaluationContext context, TableEntry table) {
     SessionAccess session = SessionAccess.of(context);
-    List<ChunkRelation> chunks = Hypertables.chunks(session, table);
+    List<ChunkRelation> chunks = Hypertables.seenChunks(session, table);
     DistributionEntry entry = DistributionEntry.of(session.catalog(), table);
     if (!entry.isDeclared()) {
       return List.of(new ChunkCopies(null, chunks));

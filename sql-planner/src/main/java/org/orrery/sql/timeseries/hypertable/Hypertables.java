@@ -146,8 +146,17 @@ public final class Hypertables {
         : null;
   }
 
-  /** The chunks of a hypertable that the running statement sees, by range. */
+  /**
+   * The chunks that a hypertable has now, by range. A command must know those too that are newer
+   * than its transaction's snapshot.
+   */
   public static List<ChunkRelation> chunks(SessionAccess session, TableEntry table) {
+    return VisibleChunks.of(
+        session.catalog(), session.tables(), session.transaction().newest(), table);
+  }
+
+  /** The chunks of a hypertable that a query sees, by range. */
+  public static List<ChunkRelation> seenChunks(SessionAccess session, TableEntry table) {
     return VisibleChunks.of(session.catalog(), session.tables(), session.snapshot(), table);
   }
 

@@ -149,7 +149,7 @@ final class RelationSizes {
     TableEntry table = named(context, a);
     if (table != null) {
       SessionAccess session = SessionAccess.of(context);
-      for (ChunkRelation chunk : Hypertables.chunks(session, table)) {
+      for (ChunkRelation chunk : Hypertables.seenChunks(session, table)) {
         RelationSize size = RelationSize.of(context, table, chunk.info());
         rows.add(
             chunk.info().number(),
