@@ -307,7 +307,7 @@ final class ExcludingRows {
         sql,
         new ArrayList<>(row.types()),
         KeySet.values(row, 0),
-        session.transaction().newest(),
+        session.transaction()::newest,
         batch -> {
           for (int i = 0; i < batch.size(); i++) {
             ids.add(((LongVector) batch.column(0)).getLong(batch.position(i)));
@@ -363,7 +363,7 @@ final class ExcludingRows {
         overlapSql,
         new ArrayList<>(written.types()),
         KeySet.values(written, row),
-        session.transaction().newest(),
+        session.transaction()::newest,
         batch -> found[0] += batch.size());
     // A row that overlaps another one overlaps itself, so a conflict shows as two rows.
     return found[0] < 2;
@@ -429,7 +429,7 @@ final class ExcludingRows {
         sql,
         new ArrayList<>(types),
         new ArrayList<>(values),
-        session.transaction().newest(),
+        session.transaction()::newest,
         batch -> {
           if (batch.size() > 0) {
             int row = batch.position(0);
@@ -464,7 +464,7 @@ final class ExcludingRows {
         "SELECT 1 FROM " + constraint.ownRows() + " WHERE ctid = $1 FOR KEY SHARE",
         new ArrayList<>(List.of(BuiltinTypes.TID)),
         new ArrayList<>(List.of(id)),
-        session.transaction().newest(),
+        session.transaction()::newest,
         batch -> isThere[0] |= batch.size() > 0);
     return isThere[0];
   }
@@ -484,7 +484,7 @@ final class ExcludingRows {
           "SELECT tableoid FROM " + constraint.ownRows() + " WHERE ctid = $1",
           new ArrayList<>(List.of(BuiltinTypes.TID)),
           new ArrayList<>(List.of(id)),
-          session.transaction().newest(),
+          session.transaction()::newest,
           batch -> {
             if (batch.size() > 0 && batch.column(0).get(batch.position(0)) instanceof Long oid) {
               holder[0] = constraint.catalog.chunkOf(oid.intValue());

@@ -29,8 +29,10 @@ import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.lock.LockMode;
 
 /** Looks keys up in referenced tables, many together, and locks what is found. */
@@ -52,14 +54,49 @@ final class ReferencedKeys {
   }
 
   /**
-   * Which keys are there now. Rows found stay until the transaction ends.
+   * Which keys are there now, in rows that the transaction may see. Rows found stay until it ends.
    *
    * @param keys of the types of the referencing columns, or of the referenced ones
    */
   boolean[] present(ForeignKey key, KeySet keys) {
+    return find(
+        key,
+        keys,
+        (part, conversions) ->
+            CommittedSchemas.isAsCommitted(session, part.referenced())
+                ? lockKeys(part, keys, conversions)
+                : lockTable(part, keys, conversions));
+  }
+
+  /** A foreign key none of whose tables can be altered any more; a snapshot may be taken then. */
+  ForeignKey locked(ForeignKeyEntry entry) {
+    ForeignKey key = ForeignKey.of(entry, session.catalog());
+    for (TableEntry table : List.of(key.table(), key.referenced())) {
+      session.lock(table, LockMode.ROW_SHARE);
+      TableTree.withRows(session.catalog(), table)
+          .forEach(each -> session.lock(each, LockMode.ROW_SHARE));
+    }
+    return ForeignKey.of(entry, session.catalog());
+  }
+
+  /** Which keys a snapshot sees. No row is locked. */
+  boolean[] seenBy(Snapshot snapshot, ForeignKey key, KeySet keys) {
+    return find(
+        key,
+        keys,
+        (part, conversions) ->
+            referencing.areThere(part, converted(part, keys, conversions), snapshot));
+  }
+
+  /** Finds keys in one table, which is not partitioned. */
+  private interface Lookup {
+    boolean[] find(ForeignKey part, @Nullable Evaluator[] conversions);
+  }
+
+  private boolean[] find(ForeignKey key, KeySet keys, Lookup lookup) {
     boolean[] present = new boolean[keys.size()];
     for (ForeignKeyEntry part : ReferencedParts.withRows(session.catalog(), key.entry())) {
-      boolean[] found = presentIn(ForeignKey.of(part, session.catalog()), keys);
+      boolean[] found = findIn(ForeignKey.of(part, session.catalog()), keys, lookup);
       for (int i = 0; i < found.length; i++) {
         present[i] |= found[i];
       }
@@ -67,15 +104,11 @@ final class ReferencedKeys {
     return present;
   }
 
-  /** Which keys are present in one table, which is not partitioned. */
-  boolean[] presentIn(ForeignKey key, KeySet keys) {
+  private boolean[] findIn(ForeignKey key, KeySet keys, Lookup lookup) {
     session.lock(key.referenced(), LockMode.ROW_SHARE);
     ForeignKey locked = ForeignKey.of(key.entry(), session.catalog());
     var conversions = conversions(keys.types(), locked.referencedColumns());
-    boolean[] present =
-        CommittedSchemas.isAsCommitted(session, locked.referenced())
-            ? lockKeys(locked, keys, conversions)
-            : lockTable(locked, keys, conversions);
+    boolean[] present = lookup.find(locked, conversions);
     for (int i = 0; i < conversions.length; i++) {
       ColumnEntry column = locked.referencedColumns().get(i);
       SqlType own = keys.types().get(i);
@@ -95,6 +128,20 @@ final class ReferencedKeys {
    */
   private boolean[] lockTable(ForeignKey key, KeySet keys, @Nullable Evaluator[] conversions) {
     session.lock(key.referenced(), LockMode.SHARE);
+    KeySet converted = converted(key, keys, conversions);
+    Snapshot newest = session.transaction().newest();
+    Snapshot own = session.snapshot();
+    boolean[] present = referencing.areThere(key, converted, newest);
+    if (own.readTimestamp() < newest.readTimestamp()) {
+      boolean[] seen = referencing.areThere(key, converted, own);
+      for (int i = 0; i < present.length; i++) {
+        present[i] &= seen[i];
+      }
+    }
+    return present;
+  }
+
+  private static KeySet converted(ForeignKey key, KeySet keys, @Nullable Evaluator[] conversions) {
     var types = new ArrayList<>(keys.types());
     for (int i = 0; i < conversions.length; i++) {
       if (conversions[i] != null) {
@@ -108,7 +155,7 @@ final class ReferencedKeys {
       Arrays.setAll(columns, i -> converted(part, i, conversions[i]));
       converted.append(new Batch(columns, part.size()));
     }
-    return referencing.areThere(key, KeySet.complete(converted), session.transaction().newest());
+    return KeySet.complete(converted);
   }
 
   private static Vector converted(Batch keys, int column, @Nullable Evaluator conversion) {

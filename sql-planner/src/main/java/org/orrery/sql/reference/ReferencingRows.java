@@ -34,16 +34,16 @@ final class ReferencingRows {
 
   /** For each key whether a row references it now. */
   boolean[] areReferenced(ForeignKey key, KeySet keys) {
-    return found(key, size -> new ReferenceSql(key, size), keys, session.transaction().newest());
+    return found(key, size -> new ReferenceSql(key, size), keys, session.transaction()::newest);
   }
 
   /** For each key whether a snapshot sees a referenced row with it. */
   boolean[] areThere(ForeignKey key, KeySet keys, Snapshot snapshot) {
-    return found(key, size -> ReferenceSql.ofReferenced(key, size), keys, snapshot);
+    return found(key, size -> ReferenceSql.ofReferenced(key, size), keys, () -> snapshot);
   }
 
   private boolean[] found(
-      ForeignKey key, IntFunction<ReferenceSql> sql, KeySet keys, Snapshot snapshot) {
+      ForeignKey key, IntFunction<ReferenceSql> sql, KeySet keys, Supplier<Snapshot> snapshot) {
     var compared = new ComparedKeys(key, keys.types());
     var referenced = new KeyTable(compared.types());
     int[] numbers = new int[Batch.ROWS_MAX];
@@ -66,14 +66,14 @@ final class ReferencingRows {
   }
 
   /** All distinct keys that rows reference or would, were they not NULL in part. */
-  RowStore allKeys(ForeignKey key) {
+  RowStore allKeys(ForeignKey key, Snapshot snapshot) {
     var keys = new KeyTable(key.columns().stream().map(ColumnEntry::type).toList());
     int[] numbers = new int[Batch.ROWS_MAX];
     run(
         new ReferenceSql(key, 0).allKeys(),
         List.of(),
         List.of(),
-        session.transaction().newest(),
+        () -> snapshot,
         batch -> keys.assign(batch.columns(), batch.selection(), batch.size(), numbers));
     return keys.keys();
   }
@@ -88,7 +88,7 @@ final class ReferencingRows {
         size -> new ReferenceSql(key, size).tableOfRow(),
         keys,
         null,
-        session.transaction().newest(),
+        session.transaction()::newest,
         batch -> {
           if (batch.size() > 0) {
             long oid = ((LongVector) batch.column(0)).getLong(batch.position(0));
@@ -102,12 +102,11 @@ final class ReferencingRows {
   boolean lockOne(ForeignKey key, KeySet keys) {
     boolean[] isLocked = {false};
     settle(key);
-    Snapshot newest = session.transaction().newest();
     run(
         size -> new ReferenceSql(key, size).lockRow(),
         keys,
         null,
-        newest,
+        session.transaction()::newest,
         batch -> isLocked[0] |= batch.size() > 0);
     return isLocked[0];
   }
@@ -162,7 +161,7 @@ final class ReferencingRows {
       session.actingAs(
           key.table().ownerOid(),
           Acting.Reason.ROUTINE,
-          () -> run(sql, keys, after, session.snapshot(), _ -> {}));
+          () -> run(sql, keys, after, session::snapshot, _ -> {}));
     } catch (OrreryException e) {
       String inner = e.context();
       throw e.at(OrreryException.NO_POSITION)
@@ -183,7 +182,7 @@ final class ReferencingRows {
       IntFunction<String> sql,
       KeySet keys,
       @Nullable RowStore after,
-      Snapshot snapshot,
+      Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
     keys.parts().forEach(part -> runOnce(sql.apply(part.size()), part, after, snapshot, output));
   }
@@ -192,7 +191,7 @@ final class ReferencingRows {
       String sql,
       KeySet keys,
       @Nullable RowStore after,
-      Snapshot snapshot,
+      Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
     boolean isOne = keys.size() == 1;
     List<SqlType> types = new ArrayList<>(keys.types());
@@ -208,15 +207,19 @@ final class ReferencingRows {
     run(sql, types, values, snapshot, output);
   }
 
-  /** Runs a statement, again when it meets rows newer than its snapshot. */
+  /**
+   * Runs a statement, again when it meets rows newer than its snapshot.
+   *
+   * @param snapshot asked when the statement has its locks
+   */
   void run(
       String sql,
       List<SqlType> types,
       List<Object> values,
-      Snapshot snapshot,
+      Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
     PlannedStatement plan = session.planOwn(sql, types);
-    ExecutionContext context = session.execution(new ArrayList<>(values), snapshot);
+    ExecutionContext context = session.execution(new ArrayList<>(values), snapshot.get());
     var _ =
         session
             .rerunPoint()

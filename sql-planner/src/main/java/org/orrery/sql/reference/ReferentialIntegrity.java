@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
@@ -29,6 +30,7 @@ import org.orrery.sql.pgcatalog.KeyTrigger;
 import org.orrery.sql.role.Acting;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.lock.LockMode;
 
 /**
  * Keeps the constraints over several rows true that storage does not enforce, foreign keys above
@@ -192,7 +194,7 @@ public final class ReferentialIntegrity implements KeyListener {
       for (List<KeyChanges> next = changes; next != null; next = queue.poll()) {
         boolean hasAction = next.stream().anyMatch(this::isAction);
         for (KeyChanges each : hasAction ? withCascadesJoined(next) : next) {
-          ForeignKeyEntry entry = session.catalog().foreignKey(each.watched().constraintOid());
+          ForeignKeyEntry entry = withOtherTableLocked(each);
           IndexEntry index = session.catalog().index(each.watched().constraintOid());
           RowStore after = each.after();
           if (entry != null && hasAction && each.before() == null) {
@@ -210,6 +212,21 @@ public final class ReferentialIntegrity implements KeyListener {
       isRunning = false;
       queue.clear();
     }
+  }
+
+  /**
+   * The foreign key of some changes, once nobody can alter the table at its other end: names,
+   * partitions and snapshots from before a wait for that table would be outdated.
+   */
+  private @Nullable ForeignKeyEntry withOtherTableLocked(KeyChanges changes) {
+    int oid = changes.watched().constraintOid();
+    ForeignKeyEntry entry = session.catalog().foreignKey(oid);
+    if (entry == null) {
+      return null;
+    }
+    ForeignKey key = ForeignKey.of(entry, session.catalog());
+    session.lock(changes.before() == null ? key.referenced() : key.table(), LockMode.ROW_SHARE);
+    return session.catalog().foreignKey(oid);
   }
 
   /**
@@ -292,7 +309,6 @@ public final class ReferentialIntegrity implements KeyListener {
 
   /** Throws {@code 23503} unless all keys that rows reference are there. */
   private void requirePresent(ForeignKey key, RowStore wanted, boolean mayBeGone) {
-    int mixed = key.entry().isFull() ? firstMixed(wanted) : -1;
     KeySet keys = KeySet.complete(wanted);
     KeySet missing = keys.isEmpty() ? keys : keys.where(not(referenced.present(key, keys)));
     if (!missing.isEmpty()) {
@@ -301,6 +317,12 @@ public final class ReferentialIntegrity implements KeyListener {
     if (mayBeGone && !missing.isEmpty()) {
       missing = missing.where(referencing.areReferenced(key, missing));
     }
+    refuse(key, wanted, missing);
+  }
+
+  /** Throws {@code 23503} for the first of some keys that is missing, or NULL only in part. */
+  private void refuse(ForeignKey key, RowStore wanted, KeySet missing) {
+    int mixed = key.entry().isFull() ? firstMixed(wanted) : -1;
     if (mixed >= 0 && (missing.isEmpty() || mixed < missing.row(0))) {
       throw key.mixed();
     }
@@ -425,14 +447,16 @@ public final class ReferentialIntegrity implements KeyListener {
 
   // ---- existing rows
 
-  /** Checks all rows of a table against a foreign key that is new. */
+  /**
+   * Checks all rows of a table against a foreign key that is new. Both tables are read as they are
+   * at one moment: VALIDATE CONSTRAINT lets others delete rows together with their keys.
+   */
   public void validate(ForeignKeyEntry entry) {
-    CatalogValue catalog = session.catalog();
-    ForeignKey key = ForeignKey.of(entry, catalog);
-    RowStore keys = referencing.allKeys(key);
-    if (keys.rowCount() > 0) {
-      requirePresent(key, keys, false);
-    }
+    ForeignKey key = referenced.locked(entry);
+    Snapshot now = session.transaction().newest();
+    RowStore wanted = referencing.allKeys(key, now);
+    KeySet keys = KeySet.complete(wanted);
+    refuse(key, wanted, keys.isEmpty() ? keys : keys.where(not(referenced.seenBy(now, key, keys))));
   }
 
   /**
@@ -441,18 +465,14 @@ public final class ReferentialIntegrity implements KeyListener {
    * @param part the part of a foreign key that is about the partition
    */
   public void requireUnreferenced(ForeignKeyEntry part) {
-    ForeignKey key = ForeignKey.of(part, session.catalog());
-    RowStore wanted = referencing.allKeys(key);
+    ForeignKey key = referenced.locked(part);
+    Snapshot now = session.transaction().newest();
+    RowStore wanted = referencing.allKeys(key, now);
     KeySet keys = KeySet.complete(wanted);
-    for (ForeignKeyEntry each :
-        keys.isEmpty()
-            ? List.<ForeignKeyEntry>of()
-            : ReferencedParts.withRows(session.catalog(), part)) {
-      KeySet found = keys.where(referenced.presentIn(ForeignKey.of(each, session.catalog()), keys));
-      if (!found.isEmpty()) {
-        var context = session.execution();
-        throw key.stillNeeded(KeySet.text(wanted, found.row(0), context), context);
-      }
+    KeySet found = keys.isEmpty() ? keys : keys.where(referenced.seenBy(now, key, keys));
+    if (!found.isEmpty()) {
+      var context = session.execution();
+      throw key.stillNeeded(KeySet.text(wanted, found.row(0), context), context);
     }
   }
 

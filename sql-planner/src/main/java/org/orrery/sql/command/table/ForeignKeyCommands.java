@@ -214,13 +214,18 @@ public final class ForeignKeyCommands {
    * on the partition only through its parent, so they must end first, or be planned anew.
    */
   void free(ForeignKeyEntry entry) {
-    TableEntry referenced = TableTree.table(session.catalog(), entry.referencedOid());
-    session.lock(referenced, LockMode.SHARE_ROW_EXCLUSIVE);
-    lockPartitions(referenced);
+    lockReferenced(entry);
     var change = new CatalogChange(session.catalog());
     change.remove(Objects.requireNonNull(session.catalog().inheritance(entry.oid())));
     touch(change, entry);
     session.apply(change);
+  }
+
+  /** Waits for the writers of a foreign key's referenced table, and keeps others out. */
+  void lockReferenced(ForeignKeyEntry entry) {
+    TableEntry referenced = TableTree.table(session.catalog(), entry.referencedOid());
+    session.lock(referenced, LockMode.SHARE_ROW_EXCLUSIVE);
+    lockPartitions(referenced);
   }
 
   /** Statements over the tables of a foreign key have to be planned anew. */
@@ -534,6 +539,9 @@ public final class ForeignKeyCommands {
             key.columns().stream().map(number -> column(referencing, number)).toList(),
             key.referencedColumns().stream().map(number -> column(referenced, number)).toList());
         if (key.isValidated()) {
+          lockReferenced(key);
+          session.lock(referencing, LockMode.SHARE_ROW_EXCLUSIVE);
+          lockPartitions(referencing);
           ReferentialIntegrity.of(session).validate(key);
         }
       }

@@ -334,6 +334,8 @@ final class InheritedKeys {
   }
 
   private void addForeignKey(TableEntry parent, ForeignKeyEntry key, TableEntry partition) {
+    // Its writers do not know the partition yet, and would leave its rows without their keys.
+    new ForeignKeyCommands(session).lockReferenced(key);
     CatalogValue catalog = session.catalog();
     List<Integer> columns = columns(key.columns(), parent, partition);
     for (ForeignKeyEntry each : catalog.foreignKeys(partition.oid())) {
