@@ -63,6 +63,7 @@ final class AlterParser {
       cursor.expect(PRIVILEGES);
       return parser.roles.defaultPrivileges(position);
     }
+    int start = cursor.mark();
     ObjectKind kind = parser.objects.kind();
     return switch (kind) {
       case TABLE, INDEX, SEQUENCE, VIEW, MATERIALIZED_VIEW, FOREIGN_TABLE ->
@@ -73,9 +74,10 @@ final class AlterParser {
       case EXTENSION -> extension(position);
       case DATABASE -> database(position);
       case USER_MAPPING -> parser.foreignData.alterUserMapping(position);
-      case ACCESS_METHOD, PARAMETER, COLUMN, CONSTRAINT, CAST, TRANSFORM ->
-          parser.objects.unsupported("ALTER " + kind.sql(), position);
-
+      case ACCESS_METHOD, PARAMETER, COLUMN, CONSTRAINT, CAST, TRANSFORM -> {
+        cursor.reset(start);
+        throw cursor.syntaxError();
+      }
       default -> generic(kind, position);
     };
   }
@@ -193,6 +195,16 @@ final class AlterParser {
     boolean isColumn =
         (isSet || cursor.is(DROP)) && (cursor.isAhead(1, DEFAULT) || cursor.isAhead(1, NOT));
     if (!isColumn) {
+      boolean isConstraint =
+          cursor.is(ADD)
+              || ((cursor.is(DROP) || cursor.is(PgKeyword.VALIDATE))
+                  && cursor.isAhead(1, PgKeyword.CONSTRAINT));
+      if (!isConstraint) {
+        if (isSet || cursor.is(DROP)) {
+          cursor.advance();
+        }
+        throw cursor.syntaxError();
+      }
       return parser.alterTables.command(ObjectKind.DOMAIN);
     }
     cursor.advance();
@@ -251,11 +263,9 @@ final class AlterParser {
         return statistics(position);
       }
     }
-    if (cursor.acceptIfExists()) {
-      return parser.objects.unsupported("ALTER " + kind.sql(), position);
-    }
     ObjectReference object = parser.objects.reference(kind);
-    if (cursor.accept(RENAME, TO)) {
+    if (cursor.accept(RENAME)) {
+      cursor.expect(TO);
       return new AlterStatement.RenameObject(kind, object, false, cursor.colId(), position);
     }
     Statement common =
@@ -265,7 +275,7 @@ final class AlterParser {
     if (common != null) {
       return common;
     }
-    if (cursor.isEnd() || cursor.is(';')) {
+    if (kind != ObjectKind.POLICY && (cursor.isEnd() || cursor.is(';'))) {
       throw cursor.syntaxError();
     }
     return isDependence() ? dependence(kind, object, position) : ownClauses(kind, object, position);
@@ -279,62 +289,37 @@ final class AlterParser {
 
   /** The clauses that only one sort of object has. */
   private Statement ownClauses(ObjectKind kind, ObjectReference object, int position) {
-    switch (kind) {
+    return switch (kind) {
       case FUNCTION, PROCEDURE, ROUTINE -> {
         var options = parser.routines.alterations();
-        if (!options.isEmpty()) {
-          return new AlterStatement.AlterRoutine(kind, object, options, position);
+        if (options.isEmpty()) {
+          throw cursor.syntaxError();
         }
+        yield new AlterStatement.AlterRoutine(kind, object, options, position);
       }
-      case POLICY -> {
-        return parser.policies.alter(object, position);
-      }
-      case EVENT_TRIGGER -> {
-        return parser.rules.alterEventTrigger(object.name().name(), position);
-      }
-      case PUBLICATION -> {
-        return parser.publications.alter(object.name().name(), position);
-      }
-      case SUBSCRIPTION -> {
-        return parser.publications.alterSubscription(object.name().name(), position);
-      }
-      case FOREIGN_DATA_WRAPPER -> {
-        return parser.foreignData.alterWrapper(object.name().name(), position);
-      }
+      case POLICY -> parser.policies.alter(object, position);
+      case EVENT_TRIGGER -> parser.rules.alterEventTrigger(object.name().name(), position);
+      case PUBLICATION -> parser.publications.alter(object.name().name(), position);
+      case SUBSCRIPTION -> parser.publications.alterSubscription(object.name().name(), position);
+      case FOREIGN_DATA_WRAPPER -> parser.foreignData.alterWrapper(object.name().name(), position);
       case TABLESPACE -> {
         boolean reset = cursor.accept(RESET);
         if (!reset) {
           cursor.expect(SET);
         }
-        return new ObjectStatement.AlterTablespace(
+        yield new ObjectStatement.AlterTablespace(
             object.name().name(), reset, parser.options.relationOptions(), position);
       }
-      case SERVER -> {
-        return parser.foreignData.alterServer(object.name().name(), position);
-      }
-      case COLLATION, TEXT_SEARCH_CONFIGURATION, TEXT_SEARCH_DICTIONARY -> {
-        return parser.textObjects.alter(kind, object.name(), position);
-      }
-      case OPERATOR_FAMILY -> {
-        return parser.operatorClasses.alterFamily(object, position);
-      }
+      case SERVER -> parser.foreignData.alterServer(object.name().name(), position);
+      case COLLATION, TEXT_SEARCH_CONFIGURATION, TEXT_SEARCH_DICTIONARY ->
+          parser.textObjects.alter(kind, object.name(), position);
+      case OPERATOR_FAMILY -> parser.operatorClasses.alterFamily(object, position);
       case OPERATOR -> {
         cursor.expect(PgKeyword.SET);
-        return new AlterStatement.AlterOperator(object, parser.aggregates.definition(), position);
+        yield new AlterStatement.AlterOperator(object, parser.aggregates.definition(), position);
       }
-      case AGGREGATE,
-          LANGUAGE,
-          RULE,
-          OPERATOR_CLASS,
-          CONVERSION,
-          TEXT_SEARCH_PARSER,
-          TEXT_SEARCH_TEMPLATE ->
-          throw cursor.syntaxError();
-      default -> {
-        // The others have no clauses that we know.
-      }
-    }
-    return parser.objects.unsupported("ALTER " + kind.sql(), position);
+      default -> throw cursor.syntaxError();
+    };
   }
 
   private Statement extension(int position) {

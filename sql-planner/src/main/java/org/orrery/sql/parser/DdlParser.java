@@ -112,12 +112,11 @@ final class DdlParser {
       case STATISTICS -> statistics(position);
       case CAST -> parser.objects.createCast(position);
       case ROLE, GROUP -> parser.roles.create(position);
-      case USER ->
-          cursor.isAhead(1, MAPPING) ? otherObject(position) : parser.roles.create(position);
+      case USER -> is(ObjectKind.ROLE) ? parser.roles.create(position) : otherObject(position);
       case OPERATOR ->
-          cursor.isAhead(1, CLASS) || cursor.isAhead(1, FAMILY)
-              ? otherObject(position)
-              : parser.aggregates.createOperator(position);
+          is(ObjectKind.OPERATOR)
+              ? parser.aggregates.createOperator(position)
+              : otherObject(position);
       case DEFAULT -> {
         cursor.advance();
         cursor.expect(CONVERSION);
@@ -125,6 +124,14 @@ final class DdlParser {
       }
       default -> otherObject(position);
     };
+  }
+
+  /** Whether the words here name that kind of object. */
+  private boolean is(ObjectKind kind) {
+    int mark = cursor.mark();
+    boolean isThatKind = parser.objects.kind() == kind;
+    cursor.reset(mark);
+    return isThatKind;
   }
 
   private Statement otherObject(int position) {

@@ -65,12 +65,12 @@ final class ObjectParser {
         yield then(WRAPPER, ObjectKind.FOREIGN_DATA_WRAPPER);
       }
       case OPERATOR -> {
-        if (cursor.accept(CLASS)) {
+        if (cursor.acceptBeforeName(CLASS)) {
           yield ObjectKind.OPERATOR_CLASS;
         }
-        yield cursor.accept(FAMILY) ? ObjectKind.OPERATOR_FAMILY : ObjectKind.OPERATOR;
+        yield cursor.acceptBeforeName(FAMILY) ? ObjectKind.OPERATOR_FAMILY : ObjectKind.OPERATOR;
       }
-      case USER -> cursor.accept(MAPPING) ? ObjectKind.USER_MAPPING : ObjectKind.ROLE;
+      case USER -> acceptMapping() ? ObjectKind.USER_MAPPING : ObjectKind.ROLE;
       case TEXT -> textSearch();
       default -> {
         cursor.reset(cursor.mark() - 1);
@@ -345,6 +345,12 @@ final class ObjectParser {
     };
   }
 
+  /** MAPPING after USER, unless it is the user's name. */
+  private boolean acceptMapping() {
+    return (cursor.isAhead(1, PgKeyword.FOR) || cursor.isAhead(1, PgKeyword.IF))
+        && cursor.accept(MAPPING);
+  }
+
   /** any_operator: the last part is the symbol. */
   QualifiedName operatorName() {
     int position = cursor.position();
@@ -382,8 +388,11 @@ final class ObjectParser {
 
   /** function_with_argtypes; argument names and modes are read over. */
   private ObjectReference function(ObjectKind kind, int position) {
-    QualifiedName name = parser.tables.functionName();
-
+    // Without parentheses, words such as POSITION are names too.
+    QualifiedName name =
+        cursor.isColId() && !cursor.isAhead(1, '(')
+            ? cursor.anyName()
+            : parser.tables.functionName();
     if (kind == ObjectKind.AGGREGATE) {
       var parameters = new ArrayList<DdlStatement.FunctionParameter>();
       int _ = parser.aggregates.parameters(parameters);

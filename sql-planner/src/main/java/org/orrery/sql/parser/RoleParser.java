@@ -346,7 +346,13 @@ final class RoleParser {
   }
 
   private ObjectKind grantKind() {
-    if (!cursor.isKeyword()) {
+    // Most of these words are not reserved: alone, each is the name of a table.
+    boolean isAlone =
+        cursor.isAhead(1, TO)
+            || cursor.isAhead(1, FROM)
+            || cursor.isAhead(1, ',')
+            || cursor.isAhead(1, '.');
+    if (!cursor.isKeyword() || isAlone) {
       return ObjectKind.TABLE;
     }
     return switch (cursor.keyword()) {

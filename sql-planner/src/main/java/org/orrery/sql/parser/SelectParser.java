@@ -374,7 +374,7 @@ final class SelectParser {
     if (!cursor.accept(WITH)) {
       return null;
     }
-    boolean recursive = cursor.accept(RECURSIVE);
+    boolean recursive = cursor.acceptBeforeName(RECURSIVE);
     List<CommonTableExpression> ctes = cursor.list(this::commonTableExpression);
     return new WithClause(recursive, ctes, position);
   }

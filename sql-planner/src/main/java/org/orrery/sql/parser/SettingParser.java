@@ -16,6 +16,7 @@ import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.parser.ast.UtilityStatement.ResetVariable;
 import org.orrery.sql.parser.ast.UtilityStatement.SetVariable;
 import org.orrery.sql.parser.ast.UtilityStatement.VariableStatement;
+import org.orrery.sql.parser.lexer.PgKeyword;
 import org.orrery.sql.parser.lexer.TokenBuffer;
 import org.orrery.sql.parser.lexer.TokenCursor;
 
@@ -34,21 +35,19 @@ final class SettingParser {
 
   Statement set(int position) {
     cursor.expect(SET);
-    if (cursor.accept(CONSTRAINTS)) {
+    if (acceptClause(CONSTRAINTS)) {
       return constraints(position);
     }
-    boolean local = cursor.accept(LOCAL);
-    if (!local && cursor.is(SESSION) && !cursor.isAhead(1, AUTHORIZATION)) {
-      cursor.advance();
-      if (cursor.accept(CHARACTERISTICS)) {
+    boolean local = acceptClause(LOCAL);
+    if (!local && !cursor.isAhead(1, AUTHORIZATION) && acceptClause(SESSION)) {
+      if (acceptClause(CHARACTERISTICS)) {
         cursor.expect(AS);
         cursor.expect(TRANSACTION);
         return new UtilityStatement.SetTransaction(
             true, parser.transactions.requiredModes(), null, position);
       }
     }
-    if (cursor.is(TRANSACTION) && !followedByValue()) {
-      cursor.advance();
+    if (acceptClause(TRANSACTION)) {
       if (cursor.accept(SNAPSHOT)) {
         return new UtilityStatement.SetTransaction(
             false, List.of(), cursor.expectString(), position);
@@ -68,12 +67,20 @@ final class SettingParser {
     return rest(false, position);
   }
 
-  private boolean followedByValue() {
-    return cursor.isAhead(1, TO) || cursor.isAhead(1, '=');
+  /** Whether the word here begins a setting's name, as {@code session} does {@code session.id}. */
+  private boolean isVariable() {
+    return cursor.isAhead(1, TO)
+        || cursor.isAhead(1, '=')
+        || cursor.isAhead(1, '.')
+        || cursor.isAhead(1, FROM);
+  }
+
+  private boolean acceptClause(PgKeyword keyword) {
+    return !isVariable() && cursor.accept(keyword);
   }
 
   private SetVariable rest(boolean local, int position) {
-    if (cursor.isKeyword() && !followedByValue()) {
+    if (cursor.isKeyword() && !isVariable()) {
       switch (cursor.keyword()) {
         case TIME -> {
           cursor.advance();

@@ -9,6 +9,7 @@ import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement.Transaction;
 import org.orrery.sql.parser.ast.UtilityStatement.TransactionKind;
 import org.orrery.sql.parser.ast.UtilityStatement.TransactionMode;
+import org.orrery.sql.parser.lexer.TokenBuffer;
 import org.orrery.sql.parser.lexer.TokenCursor;
 
 /** BEGIN, COMMIT, SAVEPOINT and the like. */
@@ -51,11 +52,11 @@ final class TransactionParser {
       }
       case RELEASE -> {
         cursor.advance();
-        cursor.accept(SAVEPOINT);
+        cursor.acceptBeforeName(SAVEPOINT);
         yield named(TransactionKind.RELEASE, cursor.colId(), position);
       }
       case PREPARE -> {
-        if (!cursor.accept(PREPARE, TRANSACTION)) {
+        if (cursor.kindAhead(2) != TokenBuffer.STRING || !cursor.accept(PREPARE, TRANSACTION)) {
           yield null;
         }
         yield named(TransactionKind.PREPARE, cursor.expectString(), position);
@@ -103,7 +104,7 @@ final class TransactionParser {
     }
     optionalWord();
     if (cursor.accept(TO)) {
-      cursor.accept(SAVEPOINT);
+      cursor.acceptBeforeName(SAVEPOINT);
       return named(TransactionKind.ROLLBACK_TO, cursor.colId(), position);
     }
     return end(TransactionKind.ROLLBACK, position);

@@ -113,7 +113,9 @@ final class UtilityParser {
 
   Statement deallocate(int position) {
     cursor.expect(DEALLOCATE);
-    cursor.accept(PREPARE);
+    if (cursor.isAhead(1, ALL) || cursor.isColIdAhead(1)) {
+      cursor.accept(PREPARE);
+    }
     return new UtilityStatement.Deallocate(nameOrAll(), position);
   }
 
@@ -172,7 +174,8 @@ final class UtilityParser {
     }
     FetchDirection direction = FetchDirection.FORWARD;
     long count = 1;
-    if (cursor.accept(NEXT)) {
+    boolean isNameAlone = cursor.isLastOfStatement();
+    if (isNameAlone || cursor.accept(NEXT)) {
       // forward by one
     } else if (cursor.accept(PRIOR)) {
       direction = FetchDirection.BACKWARD;

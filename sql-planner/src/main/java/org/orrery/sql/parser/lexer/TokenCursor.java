@@ -107,6 +107,11 @@ public final class TokenCursor {
     return kind() == TokenBuffer.END;
   }
 
+  /** Whether the statement ends after the current token. */
+  public boolean isLastOfStatement() {
+    return kindAhead(1) == TokenBuffer.END || isAhead(1, ';');
+  }
+
   public boolean is(PgKeyword keyword) {
     return isAhead(0, keyword);
   }
@@ -177,6 +182,11 @@ public final class TokenCursor {
     }
     index += 2;
     return true;
+  }
+
+  /** Consumes a key word that may stand before a name, unless it is that name itself. */
+  public boolean acceptBeforeName(PgKeyword keyword) {
+    return isColIdAhead(1) && accept(keyword);
   }
 
   /** Consumes a character if it is here. */
