@@ -71,3 +71,26 @@ create function counted(n int) returns bigint return (select count(*) from piece
 select pg_get_functiondef('counted'::regproc) like '%RETURN%', pg_get_function_sqlbody('counted'::regproc), counted(1);
 --> (?column? bool, pg_get_function_sqlbody text, counted int8)
 --> t | RETURN ((SELECT count(*) AS count FROM piece WHERE (piece.id > counted.n)) + 1) | 3
+-- A statement need not name the arguments before those that it uses.
+CREATE TABLE visits (id int PRIMARY KEY, place text);
+CREATE PROCEDURE visit(unused int, k int, p text) BEGIN ATOMIC INSERT INTO visits VALUES (k); UPDATE visits SET place = p; END;
+CALL visit(0, 1, 'a');
+CREATE FUNCTION visits_from(k int) RETURNS TABLE (id int, place text) LANGUAGE plpgsql AS $$
+#variable_conflict use_column
+BEGIN
+  EXECUTE 'CALL visit($1, $2, $3)' USING 0, k, 'b';
+  RETURN QUERY SELECT id, place FROM visits WHERE id >= k;
+END $$;
+SELECT * FROM visits_from(2);
+--> (id int4, place text)
+--> 2 | b
+CREATE FUNCTION visit_by_call(k int) RETURNS int LANGUAGE sql AS $$ CALL visit(0, k, $1::text); SELECT max(id) FROM visits $$;
+SELECT visit_by_call(3), (SELECT min(place) FROM visits);
+--> (visit_by_call int4, min text)
+--> 3 | b
+CREATE TYPE postal AS (street text, zip varchar(5));
+CREATE FUNCTION zip_of(z postal.zip%TYPE) RETURNS postal.street%TYPE RETURN z;
+--> NOTICE | 00000 | type reference postal.zip%TYPE converted to character varying
+--> NOTICE | 00000 | type reference postal.street%TYPE converted to text
+CREATE FUNCTION town_of(z postal.town%TYPE) RETURNS text RETURN z;
+--> ERROR | 42703 | column "town" of relation "postal" does not exist

@@ -34,3 +34,19 @@ create type e as enum ('a'); alter type e add attribute x int;
 --> ERROR | 42P01 | relation "e" does not exist
 drop table people; drop type addr, lone, e;
 --> ERROR | 42704 | type "e" does not exist
+-- An anonymous row shows the fields that a stored value has gained.
+create type grown as (a int);
+create type around_grown as (g grown);
+create table of_grown (g grown, many grown[], deep around_grown);
+insert into of_grown values (row(1), array[row(2), null]::grown[], row(row(3)));
+--> 1 row
+alter type grown add attribute b text;
+select row(g, many, deep)::text, to_json(row(g)) from of_grown;
+--> (row text, to_json json)
+--> ("(1,)","{""(2,)"",NULL}","(""(3,)"")") | {"f1":{"a":1,"b":null}}
+create domain never_null as int not null;
+create table of_never_null (one never_null, many never_null[]);
+select column_name, is_nullable from information_schema.columns where table_name = 'of_never_null' order by 1;
+--> (column_name name, is_nullable varchar)
+--> many | YES
+--> one | NO

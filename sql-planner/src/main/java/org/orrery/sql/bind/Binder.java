@@ -27,6 +27,7 @@ import org.orrery.sql.role.Permissions;
 import org.orrery.sql.routine.RoutineFunctions;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
+import org.orrery.sql.session.Variables;
 
 /**
  * Binds plannable statements. Thread: any; each call has its own state, and its own {@code
@@ -37,10 +38,12 @@ public final class Binder {
   private Binder() {}
 
   /**
-   * Begins the analysis of a statement, or of a part of one, whose parameters have no types yet.
+   * Begins the analysis of a statement, or of a part of one, whose only parameters with types are a
+   * routine's arguments.
    */
   public static Analysis analysis(PlanningContext context) {
-    return analysis(List.of(), context);
+    Variables variables = context.variables();
+    return analysis(variables == null ? List.of() : new ArrayList<>(variables.types()), context);
   }
 
   private static Analysis analysis(

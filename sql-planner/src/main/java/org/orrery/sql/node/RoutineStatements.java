@@ -108,6 +108,7 @@ final class RoutineStatements implements StatementRunner {
         statement instanceof PreparableStatement
             || statement instanceof UtilityStatement.DeclareCursor
             || statement instanceof UtilityStatement.Explain
+            || statement instanceof UtilityStatement.Call
             || statement instanceof DdlStatement.CreateTableAs;
     Given around = session.access().give(hasQuery ? parameters : Given.NOTHING);
     try (Execution execution = session.router().start(statement, sql, List.of(), NO_CLIENT)) {

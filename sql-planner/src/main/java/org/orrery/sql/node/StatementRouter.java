@@ -1,5 +1,6 @@
 package org.orrery.sql.node;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -148,7 +149,7 @@ final class StatementRouter {
         }
         yield query(plan, parameters);
       }
-      case UtilityStatement utility -> utility(utility, sql, parameters, receiver);
+      case UtilityStatement utility -> utility(utility, sql, receiver);
       case DdlStatement.CreateTableAs create
           when create.query() instanceof UtilityStatement.Execute execute ->
           cursors.executeInto(create, execute, receiver);
@@ -156,11 +157,7 @@ final class StatementRouter {
     };
   }
 
-  private Execution utility(
-      UtilityStatement statement,
-      String sql,
-      List<@Nullable Object> parameters,
-      ResultSink receiver) {
+  private Execution utility(UtilityStatement statement, String sql, ResultSink receiver) {
     String lasting = lasting(statement);
     if (lasting != null) {
       Acting.requireNoMaintenance(session.access().acting(), "execute " + lasting);
@@ -181,8 +178,7 @@ final class StatementRouter {
         transaction.markRun();
         yield explain.run(explained);
       }
-      case UtilityStatement.Call call ->
-          call(new CallCommand(session.access()).plan(call, List.of(), null), parameters);
+      case UtilityStatement.Call call -> call(call);
       case UtilityStatement.Listen listen -> {
         if (session.client().isBackground()) {
           throw OrreryException.notSupported("cannot execute LISTEN within a background process");
@@ -220,6 +216,16 @@ final class StatementRouter {
       case UtilityStatement.Unlisten _ -> "UNLISTEN";
       default -> null;
     };
+  }
+
+  /**
+   * CALL with the parameters of the routine that it stands in, which the procedure must not see.
+   */
+  private Execution call(UtilityStatement.Call call) {
+    Given given = session.access().give(Given.NOTHING);
+    PlannedStatement plan =
+        new CallCommand(session.access()).plan(call, new ArrayList<>(given.types()), given.names());
+    return call(plan, given.values().get());
   }
 
   /** CALL gives a procedure's output arguments as a row. */

@@ -44,6 +44,11 @@ final class ArgumentNames implements Variables {
     return index < 0 || name.getLast().isEmpty() ? null : argument(index);
   }
 
+  @Override
+  public List<SqlType> types() {
+    return types;
+  }
+
   private Variable argument(int index) {
     SqlType declared = routine.arguments().get(index).type();
     // Stored bodies rely on ARRAY[x] having one more dimension when x is of a domain over an array.

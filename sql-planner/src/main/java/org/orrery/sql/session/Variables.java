@@ -14,6 +14,11 @@ public interface Variables {
   /** What a name of one or more parts stands for; null when the name is not a variable. */
   @Nullable Variable find(List<String> name);
 
+  /** The types of the parameters that are there whether or not a statement names them. */
+  default List<SqlType> types() {
+    return List.of();
+  }
+
   /** Throws the error of a name that is neither a column nor a variable, if there is one to say. */
   default void refuse(List<String> name) {}
 

@@ -1,8 +1,10 @@
 package org.orrery.data.type;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
@@ -127,6 +129,64 @@ public final class RecordShapes {
 
   private static int indexOf(SqlType type, int number) {
     return type.attributes().stream().map(SqlType.Attribute::number).toList().indexOf(number);
+  }
+
+  /**
+   * A value with NULL for the fields that its type has gained since it was stored: inside an
+   * anonymous row, no type says how many there are. In row 0 unless it is the given vector.
+   */
+  static Vector completed(SqlType type, Vector value, int row) {
+    if (!lacksFields(type, value, row)) {
+      return value;
+    }
+    var target = new BytesVector(1);
+    SqlType element = type.element();
+    if (element == null) {
+      RecordValue record = RecordValue.read((BytesVector) value, row).named(type);
+      var sink = new ByteSink(64);
+      RecordValue.write(record.types(), record.values(), 0, sink);
+      RecordValue.writeNames(record.names(), sink);
+      target.set(0, sink.toByteArray());
+      return target;
+    }
+    ArrayValue array = ArrayValue.read(element, (BytesVector) value, row);
+    var elements = new BytesVector(array.count());
+    for (int i = 0; i < array.count(); i++) {
+      Vector each = completed(element.base(), array.elements(), i);
+      elements.copyFrom(each, each == array.elements() ? i : 0, i);
+    }
+    new ArrayValue(element, array.sizes(), array.lowerBounds(), elements).store(target, 0);
+    return target;
+  }
+
+  private static boolean lacksFields(SqlType type, Vector value, int row) {
+    if (!holdsComposites(type) || value.isNull(row)) {
+      return false;
+    }
+    var bytes = (BytesVector) value;
+    SqlType element = type.element();
+    if (element != null) {
+      ArrayValue array = ArrayValue.read(element, bytes, row);
+      return IntStream.range(0, array.count())
+          .anyMatch(i -> lacksFields(element.base(), array.elements(), i));
+    }
+    List<SqlType.Attribute> fields = type.attributes();
+    if (ByteBuffer.wrap(bytes.data()).getInt(bytes.offsets()[row]) < fields.size()) {
+      return true;
+    }
+    for (int i = 0; i < fields.size(); i++) {
+      SqlType field = fields.get(i).type().base();
+      if (holdsComposites(field)
+          && lacksFields(field, RecordValue.read(bytes, row).field(i, field), 0)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean holdsComposites(SqlType type) {
+    SqlType element = type.element();
+    return (element == null ? type : element.base()).variety() == SqlType.Variety.COMPOSITE;
   }
 
   /** Stores a value of a type as a later version of the type has it, by fields and labels. */

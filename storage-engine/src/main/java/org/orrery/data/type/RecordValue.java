@@ -216,7 +216,10 @@ public record RecordValue(
       int lengthAt = sink.length();
       sink.writeInt(0);
       Vector column = columns.get(i);
-      Vector value = converted(types.get(i), type, column, row);
+      Vector value =
+          type == BuiltinTypes.RECORD || type == BuiltinTypes.RECORD_ARRAY
+              ? RecordShapes.completed(types.get(i).base(), column, row)
+              : converted(types.get(i), type, column, row);
       writeStored(type, value, value == column ? row : 0, sink);
       sink.putInt(lengthAt, sink.length() - lengthAt - 4);
     }

@@ -3,6 +3,7 @@ package org.orrery.sql.bind.analysis;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -22,7 +23,9 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.parser.ast.Expression;
+import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.TypeName;
+import org.orrery.sql.session.NamedRelation;
 
 /** Types as written to types with modifiers, in queries and in DDL. */
 public final class TypeResolver {
@@ -96,17 +99,31 @@ public final class TypeResolver {
         schema == null
             ? searchPath.relation(catalog, table.getLast())
             : catalog.relation(schema.oid(), table.getLast());
-    if (relation == null) {
+    NamedRelation other =
+        relation == null
+            ? NamedRelation.withoutRows(
+                catalog, searchPath, new QualifiedName(table, name.position()))
+            : null;
+    TypeEntry composite = other == null ? null : other.type();
+    if (relation == null && composite == null) {
       throw OrreryException.of(
           SqlState.UNDEFINED_TABLE, "relation \"%s\" does not exist", String.join(".", table));
     }
-    for (ColumnEntry column : relation.columns()) {
+    for (ColumnEntry column : relation == null ? List.<ColumnEntry>of() : relation.columns()) {
       if (column.name().equals(name.name())) {
         SqlType declared = catalog.type(column.declaredOid());
         return new TypeReference(declared == null ? column.type() : declared, column.typmod());
       }
     }
-    throw ColumnErrors.undefined(name.name(), relation.name());
+    if (composite != null && composite.definition() instanceof TypeEntry.Composite row) {
+      for (TypeEntry.Field field : row.fields()) {
+        if (field.name().equals(name.name())) {
+          return new TypeReference(
+              Objects.requireNonNull(catalog.type(field.typeOid())), field.typmod());
+        }
+      }
+    }
+    throw ColumnErrors.undefined(name.name(), table.getLast());
   }
 
   /** {@code 3F000}, at a place, when a name is qualified by a schema that is not there. */

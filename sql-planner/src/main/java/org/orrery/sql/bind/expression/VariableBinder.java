@@ -31,7 +31,8 @@ public final class VariableBinder {
     if (variables == null) {
       return scope.column(reference);
     }
-    Variable variable = variables.find(reference.names());
+    // Finding a variable makes it a parameter, so one that yields is sought only where it is meant.
+    Variable variable = variables.yieldToColumns() ? null : variables.find(reference.names());
     if (variable != null && variables.hideColumns()) {
       return value(scope.analysis, variable, reference.position());
     }
@@ -44,6 +45,7 @@ public final class VariableBinder {
       if (!isMissing) {
         throw e;
       }
+      variable = variables.find(reference.names());
       if (variable == null) {
         variables.refuse(reference.names());
         Bound field = field(scope.analysis, variables, reference);
@@ -54,7 +56,7 @@ public final class VariableBinder {
       }
       return value(scope.analysis, variable, reference.position());
     }
-    if (variable != null && !variables.yieldToColumns()) {
+    if (variable != null) {
       throw OrreryException.of(
               SqlState.AMBIGUOUS_COLUMN,
               "column reference \"%s\" is ambiguous",

@@ -83,6 +83,7 @@ final class ColumnViews {
     TypeEntry type = column.domainOid() == 0 ? null : catalog.definedType(column.domainOid());
     return !column.isNotNull()
         && !(type != null
+            && type.oid() == column.domainOid()
             && type.definition() instanceof TypeEntry.Domain domain
             && domain.isNotNull());
   }
