@@ -2,7 +2,6 @@ package org.orrery.storage.codec;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -45,27 +44,14 @@ final class BytesEncoder {
   /** A dictionary this many times smaller than the values wins without trying zstd. */
   private static final int DICT_GAIN = 4;
 
-  /** Dictionaries up to this size are sorted, so that blocks with the same values share one. */
-  private static final int SORTED_ENTRIES_MAX = 64;
-
-  private static final int SLOTS = 2 * BlockLimits.BLOCK_ROWS_MAX;
-
-  /** Values from this length on are hashed by an instruction made for it. */
-  private static final int LONG_BYTES_MIN = 64;
-
   private final IntegerEncoder integers;
   private final CRC32C crc = new CRC32C();
-  private final int[] slots = new int[SLOTS];
-  private final long[] codes = new long[BlockLimits.BLOCK_ROWS_MAX];
+  private final BlockDictionary dictionary = new BlockDictionary();
   private final long[] lengths = new long[BlockLimits.BLOCK_ROWS_MAX];
-  private final int[] entryRows = new int[BlockLimits.BLOCK_ROWS_MAX];
   private byte[] gathered = new byte[0];
   private final EncodeBuffer frames = new EncodeBuffer(0);
   private final int[] frameRows = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] frameBytes = new int[BlockLimits.BLOCK_ROWS_MAX];
-  private final int[] sortedRows = new int[SORTED_ENTRIES_MAX];
-  private final int[] newCodes = new int[SORTED_ENTRIES_MAX];
-  private int entryCount;
 
   BytesEncoder(IntegerEncoder integers) {
     this.integers = integers;
@@ -97,11 +83,10 @@ final class BytesEncoder {
     }
     int start = target.size();
     int dictionaryBytes = Integer.MAX_VALUE;
-    if (buildDictionary(vector, from, rows, nulls)) {
-      sortEntries(vector, rows);
+    if (dictionary.build(vector, from, rows, nulls)) {
       writeDictionary(vector, rows, target);
       dictionaryBytes = target.size() - start;
-      if (entryCount == 1 && dictionaryBytes < (rows == 1 ? StringFrame.BYTES_MIN : FRAME_BYTES)) {
+      if (dictionary.entryCount() == 1 && dictionaryBytes < (rows == 1 ? StringFrame.BYTES_MIN : FRAME_BYTES)) {
         return BlockCodec.CONST;
       }
       if ((long) dictionaryBytes * DICT_GAIN <= total || total < ZSTD_BYTES_MIN) {
@@ -156,118 +141,18 @@ final class BytesEncoder {
     return false;
   }
 
-  /** Renumbers the entries of a small dictionary in the order of their bytes. */
-  private void sortEntries(BytesVector vector, int rows) {
-    if (entryCount < 2 || entryCount > SORTED_ENTRIES_MAX) {
-      return;
-    }
-    boolean isSorted = true;
-    for (int entry = 0; entry < entryCount; entry++) {
-      int row = entryRows[entry];
-      int at = entry;
-      for (; at > 0 && BytesVector.compare(vector, sortedRows[at - 1], vector, row) > 0; at--) {
-        sortedRows[at] = sortedRows[at - 1];
-        isSorted = false;
-      }
-      sortedRows[at] = row;
-    }
-    if (isSorted) {
-      return;
-    }
-    for (int entry = 0; entry < entryCount; entry++) {
-      int at = 0;
-      while (sortedRows[at] != entryRows[entry]) {
-        at++;
-      }
-      newCodes[entry] = at;
-    }
-    System.arraycopy(sortedRows, 0, entryRows, 0, entryCount);
-    for (int i = 0; i < rows; i++) {
-      codes[i] = newCodes[(int) codes[i]];
-    }
-  }
-
-  /** Numbers the distinct values in order of appearance; false when they are over half the rows. */
-  private boolean buildDictionary(BytesVector vector, int from, int rows, long @Nullable [] nulls) {
-    // Only a part of the table is cleared for few rows: at least two slots for each.
-    int slotBits = Integer.SIZE + 1 - Integer.numberOfLeadingZeros(rows - 1);
-    Arrays.fill(slots, 0, 1 << slotBits, -1);
-    entryCount = 0;
-    int entriesMax = Math.max(1, rows / 2);
-    int previous = -1;
-    int leadingNulls = 0;
-    for (int i = 0; i < rows; i++) {
-      if (NullMask.isNull(nulls, i)) {
-        codes[i] = previous < 0 ? 0 : codes[previous];
-        leadingNulls += previous < 0 ? 1 : 0;
-        continue;
-      }
-      if (previous >= 0 && isEqual(vector, from + previous, from + i)) {
-        codes[i] = codes[previous];
-      } else {
-        codes[i] = codeOf(vector, from + i, slotBits);
-        if (entryCount > entriesMax) {
-          return false;
-        }
-      }
-      previous = i;
-    }
-    return leadingNulls < rows;
-  }
-
-  private int codeOf(BytesVector vector, int row, int slotBits) {
-    byte[] data = vector.data();
-    int start = vector.offsets()[row];
-    int length = vector.lengths()[row];
-    int hash = 1;
-    if (length >= LONG_BYTES_MIN) {
-      crc.reset();
-      crc.update(data, start, length);
-      hash = (int) crc.getValue();
-    } else {
-      for (int i = start; i < start + length; i++) {
-        hash = hash * 31 + data[i];
-      }
-    }
-    int slot = (hash * 0x9E3779B9) >>> (Integer.SIZE - slotBits);
-    while (slots[slot] >= 0) {
-      if (isEqual(vector, entryRows[slots[slot]], row)) {
-        return slots[slot];
-      }
-      slot = (slot + 1) & ((1 << slotBits) - 1);
-    }
-    slots[slot] = entryCount;
-    entryRows[entryCount] = row;
-    return entryCount++;
-  }
-
-  private static boolean isEqual(BytesVector vector, int a, int b) {
-    int[] offsets = vector.offsets();
-    int[] lengths = vector.lengths();
-    if (lengths[a] != lengths[b]) {
-      return false;
-    }
-    return offsets[a] == offsets[b]
-        || Arrays.equals(
-            vector.data(),
-            offsets[a],
-            offsets[a] + lengths[a],
-            vector.data(),
-            offsets[b],
-            offsets[b] + lengths[b]);
-  }
-
   private void writeDictionary(BytesVector vector, int rows, EncodeBuffer target) {
+    int entryCount = dictionary.entryCount();
     target.putByte(DICT);
     target.putVarint(entryCount);
     for (int entry = 0; entry < entryCount; entry++) {
-      target.putVarint(vector.lengths()[entryRows[entry]]);
+      target.putVarint(vector.lengths()[dictionary.rowOf(entry)]);
     }
     for (int entry = 0; entry < entryCount; entry++) {
-      int row = entryRows[entry];
+      int row = dictionary.rowOf(entry);
       target.putBytes(vector.data(), vector.offsets()[row], vector.lengths()[row]);
     }
-    integers.encode(codes, rows, target);
+    integers.encode(dictionary.codes(), rows, target);
   }
 
   private BlockCodec writePlain(
@@ -374,10 +259,23 @@ final class BytesEncoder {
     return total;
   }
 
+  /** Whether the values of rows [first, end) follow each other, as a parser leaves them. */
+  private boolean areAdjacent(int[] offsets, int from, int first, int end) {
+    long gaps = 0;
+    for (int i = first; i < end - 1; i++) {
+      gaps |= offsets[from + i + 1] - offsets[from + i] - lengths[i];
+    }
+    return gaps == 0;
+  }
+
   private void gather(
       BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
     if (gathered.length < total) {
       gathered = new byte[Math.max(total, gathered.length * 2)];
+    }
+    if (nulls == null && !vector.hasPacked() && areAdjacent(vector.offsets(), from, first, end)) {
+      System.arraycopy(vector.data(), vector.offsets()[from + first], gathered, 0, total);
+      return;
     }
     int at = 0;
     for (int i = first; i < end; i++) {

@@ -359,6 +359,23 @@ class ColumnCodecTest {
   }
 
   @Test
+  void aDictionaryKeepsStringsApartThatDifferInOneByteOrInTheirLength() {
+    for (int length = 1; length <= 70; length++) {
+      int most = length;
+      IntFunction<byte[]> value =
+          row -> {
+            int variant = row % (most + 2);
+            var bytes = new byte[variant == most ? most - 1 : most];
+            if (variant < most) {
+              bytes[variant] = -1;
+            }
+            return bytes;
+          };
+      roundTrip(strings(1024, value), 0, 1024);
+    }
+  }
+
+  @Test
   void aQuickBlockCompressesOnlyLongStrings() {
     Vector names = strings(1024, i -> utf8("host_" + i));
     Vector paths = strings(1024, i -> utf8("/path/of/request/" + i));
