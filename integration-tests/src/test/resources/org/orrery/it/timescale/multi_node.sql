@@ -128,8 +128,17 @@ GRANT USAGE ON FOREIGN SERVER local TO PUBLIC;
 GRANT USAGE ON FOREIGN SERVER local, dn1 TO PUBLIC;
 --> NOTICE | 00000 | every role may use data node "local"
 --> ERROR | 42704 | server "dn1" does not exist
+REVOKE USAGE ON FOREIGN SERVER local FROM nobody;
+--> ERROR | 42704 | role "nobody" does not exist
+REVOKE SELECT ON FOREIGN SERVER local FROM PUBLIC;
+--> WARNING | 01006 | no privileges could be revoked for "local" | Every role may use every data node.
+--> ERROR | 0LP01 | invalid privilege type SELECT for foreign server
+GRANT USAGE ON FOREIGN DATA WRAPPER timescaledb_fdw TO PUBLIC;
+--> WARNING | 01007 | no privileges were granted for "timescaledb_fdw" | Only superusers add data nodes.
+REVOKE ALL ON FOREIGN DATA WRAPPER timescaledb_fdw FROM PUBLIC;
+--> NOTICE | 00000 | no role has privileges for "timescaledb_fdw" | Only superusers add data nodes.
 REVOKE USAGE ON FOREIGN SERVER local FROM PUBLIC;
---> ERROR | 42704 | server "local" does not exist
+--> WARNING | 01006 | no privileges could be revoked for "local" | Every role may use every data node.
 SELECT attach_data_node('dn1', 'm');
 --> ERROR | 42704 | data node "dn1" does not exist
 --> hint: The nodes are: local.

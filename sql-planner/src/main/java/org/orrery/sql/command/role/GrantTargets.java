@@ -75,15 +75,36 @@ final class GrantTargets {
       if (grant.allInSchema()) {
         addAll(grant.kind(), reference.name(), found);
       } else if (grant.kind() == ObjectKind.SERVER
-          && grant.grant()
           && DataNodes.isMeant(session, reference.name().name())) {
-        session.notice(
-            Notice.notice("every role may use data node \"" + reference.name().name() + "\""));
+        session.notice(ofNode(grant.grant(), reference.name().name()));
+      } else if (grant.kind() == ObjectKind.FOREIGN_DATA_WRAPPER
+          && DataNodes.isWrapperMeant(session, reference.name().name())) {
+        session.notice(ofNodeWrapper(grant.grant(), reference.name().name()));
       } else {
         found.add(find(grant.kind(), reference));
       }
     }
     return found;
+  }
+
+  /** Any hypertable may lie on any node, so the right to use a node cannot be taken away. */
+  private static Notice ofNode(boolean isGrant, String name) {
+    return isGrant
+        ? Notice.notice("every role may use data node \"" + name + "\"")
+        : Notice.warning(
+                SqlState.PRIVILEGE_NOT_REVOKED,
+                "no privileges could be revoked for \"" + name + "\"")
+            .withDetail("Every role may use every data node.");
+  }
+
+  /** The right to add nodes cannot be given away, for a new node gets the data of all roles. */
+  private static Notice ofNodeWrapper(boolean isGrant, String name) {
+    Notice notice =
+        isGrant
+            ? Notice.warning(
+                SqlState.PRIVILEGE_NOT_GRANTED, "no privileges were granted for \"" + name + "\"")
+            : Notice.notice("no role has privileges for \"" + name + "\"");
+    return notice.withDetail("Only superusers add data nodes.");
   }
 
   private void addAll(ObjectKind kind, QualifiedName name, List<SecuredObject> found) {

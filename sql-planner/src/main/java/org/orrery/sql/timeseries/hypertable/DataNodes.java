@@ -11,6 +11,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.DistributionEntry;
 import org.orrery.sql.catalog.ServerEntry;
+import org.orrery.sql.catalog.WrapperEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.ChunkInfo;
@@ -45,6 +46,12 @@ public final class DataNodes {
   public static boolean isMeant(SessionAccess session, String server) {
     return session.catalog().find(ServerEntry.class, 0, server) == null
         && of(session.planning().evaluation()).names.contains(server);
+  }
+
+  /** Whether the name of a foreign-data wrapper means the wrapper of those foreign servers. */
+  public static boolean isWrapperMeant(SessionAccess session, String wrapper) {
+    return wrapper.equals("timescaledb_fdw")
+        && session.catalog().find(WrapperEntry.class, 0, wrapper) == null;
   }
 
   /** All nodes. */
