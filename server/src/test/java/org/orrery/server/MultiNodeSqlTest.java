@@ -194,7 +194,7 @@ class MultiNodeSqlTest {
     assertFails("SELECT add_data_node('h=x:1,i', 'other')", "22023");
     assertFails("SELECT alter_data_node('a', port => 1)", "0A000");
     assertFails("SELECT alter_data_node('e', available => true)", "55000");
-    succeed("SELECT alter_data_node('e', host => 'host-e', port => 7432, available => false)");
+    succeed("SELECT alter_data_node('e', host => 'host-e', port => 7432)");
 
     assertThat(added).containsExactly("f=host-f:7432", "g=[::1]:9");
     assertThat(

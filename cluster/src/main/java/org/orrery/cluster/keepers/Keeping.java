@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -28,8 +29,10 @@ public final class Keeping implements ChunkPlacement {
    *
    * @param spareNanos how long a node keeps a new segment of a chunk that it is no keeper of
    * @param deadNanos how long a node may be silent before its copies are made anew; 0 for ever
+   * @param isUnavailable whether an operator has taken a node out of use
    */
-  public record Options(LongSupplier spareNanos, LongSupplier deadNanos) {}
+  public record Options(
+      LongSupplier spareNanos, LongSupplier deadNanos, Predicate<String> isUnavailable) {}
 
   private final KeeperNodes nodes;
   private final Options options;

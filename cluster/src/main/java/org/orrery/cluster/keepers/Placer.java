@@ -199,7 +199,7 @@ public final class Placer implements Runnable {
     if (node.role() == NodeStatus.Role.LEARNER) {
       return Standing.LEARNING;
     }
-    if (isSilent) {
+    if (isSilent || options.isUnavailable().test(node.name())) {
       return Standing.SILENT;
     }
     if (NodeRoom.isShort(node.freeBytes(), node.volumeBytes())) {

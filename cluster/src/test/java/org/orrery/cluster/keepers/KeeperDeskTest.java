@@ -47,6 +47,8 @@ class KeeperDeskTest {
   private final SimRng rng = new SimRng(1);
   private final Map<String, Machine> machines = new TreeMap<>();
 
+  private final List<String> unavailable = new ArrayList<>();
+
   /** Runs once, after node y has answered. */
   private Runnable afterY = () -> {};
 
@@ -68,7 +70,7 @@ class KeeperDeskTest {
               disk,
               List.of(DIRECTORY),
               this,
-              new Keeping.Options(() -> 0, () -> 0),
+              new Keeping.Options(() -> 0, () -> 0, unavailable::contains),
               Runnable::run,
               clock,
               rng);
@@ -461,6 +463,17 @@ class KeeperDeskTest {
 
     term.report("b", Role.LEARNER, State.COPYING, 50);
     assertThat(term.leftOut()).as("learning").containsExactly("b");
+  }
+
+  @Test
+  void anUnavailableNodeGetsNoChunksUntilItIsTakenBack() {
+    var term = new Leadership();
+    unavailable.add("x");
+    assertThat(term.leftOut()).containsExactly("x");
+
+    unavailable.clear();
+
+    assertThat(term.leftOut()).doesNotContain("x");
   }
 
   @Test

@@ -120,7 +120,7 @@ class Shelves implements SimCluster.World, PlacedTables {
 
   @Override
   public Keeping.Options keeping() {
-    return new Keeping.Options(() -> 0, () -> 2_000 * MILLI);
+    return new Keeping.Options(() -> 0, () -> 2_000 * MILLI, _ -> false);
   }
 
   /** Whether a file's sync does anything. */

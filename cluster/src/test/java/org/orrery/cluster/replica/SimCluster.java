@@ -67,7 +67,7 @@ final class SimCluster {
     }
 
     default Keeping.Options keeping() {
-      return new Keeping.Options(() -> 0, () -> 0);
+      return new Keeping.Options(() -> 0, () -> 0, _ -> false);
     }
 
     /** Starts what a leader runs beside its ledger. */

@@ -287,6 +287,27 @@ class SpreadScansIT {
   }
 
   @Test
+  void unavailableNodeReadsNothingUntilItIsTakenBack() throws SQLException {
+    CLUSTER.awaitWhole();
+    String node = CLUSTER.others(CLUSTER.leader()).getFirst();
+    String alter = "SELECT alter_data_node('" + node + "', available => %s)";
+    String marked =
+        "SELECT node_name FROM timescaledb_information.data_nodes"
+            + " WHERE 'available=false' = ANY (options)";
+    try (Connection session = connect()) {
+      execute(session, alter.formatted(false));
+      try {
+        assertThat(RowSet.of(session, marked).rows()).containsExactly(List.of(node));
+        assertThat(nodeLines(session, SUMS)).noneMatch(line -> line.startsWith("Node: " + node));
+        assertSameAnswers(session, SUMS);
+      } finally {
+        execute(session, alter.formatted(true));
+      }
+      awaitHelp(session, SUMS);
+    }
+  }
+
+  @Test
   void timeoutEndsTheQuery() throws SQLException {
     try (Connection session = connect()) {
       execute(session, "SET orrery.min_remote_scan_blocks = 0; SET statement_timeout = 300");

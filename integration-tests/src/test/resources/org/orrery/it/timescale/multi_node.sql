@@ -162,8 +162,7 @@ SELECT alter_data_node('local', available => true);
 --> (alter_data_node void)
 -->
 SELECT alter_data_node('local', available => false);
---> ERROR | 0A000 | a data node that answers cannot be made unavailable
---> hint: Stop the node. The others take its work over by themselves.
+--> ERROR | 0A000 | a server that is alone cannot be made unavailable
 SELECT timescaledb_experimental.block_new_chunks('local', 'm');
 --> ERROR | TS170 | insufficient number of data nodes for distributed hypertable "m"
 --> detail: It needs 1, and 0 would remain.

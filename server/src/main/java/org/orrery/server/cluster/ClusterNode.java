@@ -31,6 +31,7 @@ import org.orrery.cluster.rpc.NodeTls;
 import org.orrery.cluster.work.NodeWorkshops;
 import org.orrery.cluster.work.Workshop;
 import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.UnavailableNodes;
 import org.orrery.storage.api.cluster.Workshops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   private final Signal signal = new Signal();
   private final Relay relay;
   private final PasswordWatch passwords;
+  private final UnavailableNodes unavailable;
   private final Workshop workshop;
   private final Workshops followers;
   private final List<Scheduler.Task> threads = new CopyOnWriteArrayList<>();
@@ -77,6 +79,7 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
   ClusterNode(NodeSetup setup, Function<FileStore, Engine> engines) {
     this.setup = setup;
     this.engines = engines;
+    this.unavailable = new UnavailableNodes(setup.settings());
     this.tls = setup.certificates().get();
     this.network = new NodeNetwork(tls, setup.version(), setup.scheduler(), setup.clock());
     this.relay = new Relay(network, this::view, this::serving, signal, setup, Relay.CLIENTS_MAX);
@@ -92,11 +95,18 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
     this.followers =
         new NodeWorkshops(
             new KeptLines(network, NodeCalls.Service.WRITE_SEGMENT)::call,
-            this::statuses,
+            this::inUse,
             chunkId -> Objects.requireNonNull(member).keeping().keepers(chunkId),
             this::isShortOfProcessors,
             setup.clock(),
             setup.scheduler());
+  }
+
+  /** The nodes without the followers that are to get no work. */
+  private List<NodeStatus> inUse() {
+    return statuses().stream()
+        .filter(node -> node.role() == NodeStatus.Role.LEADER || !unavailable.contains(node.name()))
+        .toList();
   }
 
   private boolean isShortOfProcessors() {
@@ -282,10 +292,11 @@ final class ClusterNode implements NodeNetwork.Host, RaftNode.Listener {
             setup.version().name(),
             new Keeping.Options(
                 () -> SECONDS.toNanos(setup.settings().number("orrery.spare_copy_time")),
-                () -> SECONDS.toNanos(setup.settings().number("orrery.dead_node_time"))));
+                () -> SECONDS.toNanos(setup.settings().number("orrery.dead_node_time")),
+                unavailable::contains));
     ClusterMember started = ClusterMember.start(outside, network, options, this);
     member = started;
-    var service = new ScanService(started, network, setup);
+    var service = new ScanService(started, network, setup, this::inUse);
     scans = service;
     network.serve(NodeCalls.Service.RUN_FRAGMENT, service);
     threads.add(setup.scheduler().spawn("scan-files", () -> closeIdleFiles(service)));

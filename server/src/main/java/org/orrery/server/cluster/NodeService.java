@@ -21,6 +21,7 @@ import org.orrery.storage.api.cluster.ClusterAccess;
 import org.orrery.storage.api.cluster.EverywherePlacement;
 import org.orrery.storage.api.cluster.NodeStatus;
 import org.orrery.storage.api.cluster.ScanNodes;
+import org.orrery.storage.api.cluster.UnavailableNodes;
 import org.orrery.storage.api.cluster.Workshops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -355,6 +356,7 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   @Override
   public void removeNode(String name, Runnable checkCancel) {
     changes(name, checkCancel).remove(name);
+    new UnavailableNodes(setup.settings()).set(name, false);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -51,13 +52,16 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
   private final ClusterMember member;
   private final KeptLines lines;
   private final NodeSetup setup;
+  private final Supplier<List<NodeStatus>> inUse;
   private final PieceFiles files;
   private final byte[] build;
   private final NodePaces paces = new NodePaces();
   private final AtomicLong answered = new AtomicLong();
   private @Nullable FragmentRunner runner;
 
-  ScanService(ClusterMember member, NodeCalls calls, NodeSetup setup) {
+  ScanService(
+      ClusterMember member, NodeCalls calls, NodeSetup setup, Supplier<List<NodeStatus>> inUse) {
+    this.inUse = inUse;
     this.member = member;
     this.lines = new KeptLines(calls, NodeCalls.Service.RUN_FRAGMENT);
     this.setup = setup;
@@ -80,7 +84,7 @@ final class ScanService implements ScanNodes, NodeCalls.Handler {
 
   @Override
   public Set<String> others() {
-    return member.raft().statuses().stream()
+    return inUse.get().stream()
         .filter(
             node ->
                 node.role() == NodeStatus.Role.FOLLOWER

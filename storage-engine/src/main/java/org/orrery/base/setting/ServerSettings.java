@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -110,6 +111,32 @@ public final class ServerSettings implements SettingView {
   public synchronized void alterSystem(@Nullable String name, @Nullable String value) {
     files()
         .writeSystem(name == null ? Map.of() : afterAlterSystem(files().bySystem(), name, value));
+  }
+
+  /**
+   * As {@link #alterSystem}, for a setting that may change while the server runs. The new value
+   * counts at once, and other changes of the files still wait for a reload.
+   *
+   * @param change makes the new value of the present one
+   * @throws OrreryException {@code 55P02} when the environment or the command line overrules it
+   */
+  public synchronized void alterNow(String name, UnaryOperator<String> change) {
+    SettingValue old = value(name);
+    String text = change.apply(old.text());
+    if (text.equals(old.text())) {
+      return;
+    }
+    if (old.source().compareTo(SettingSource.SYSTEM_FILE) > 0) {
+      throw OrreryException.of(
+              SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"%s\" cannot be changed now", name)
+          .withDetail("It was set when the server was started.");
+    }
+    alterSystem(name, text);
+    Map<SettingSource, Map<String, String>> layers = snapshot.layers;
+    var _ =
+        reload(
+            layers.getOrDefault(SettingSource.FILE, Map.of()),
+            afterAlterSystem(layers.getOrDefault(SettingSource.SYSTEM_FILE, Map.of()), name, text));
   }
 
   /** Values of the environment under the names of settings; variables of other names are left. */

@@ -129,6 +129,13 @@ final class StandardSettings {
             "Replication",
             "The address to listen on for other nodes; empty for this node's in orrery.peers."));
     builder.declare(
+        Setting.text(
+            "orrery.unavailable_nodes",
+            SettingContext.SIGHUP,
+            "",
+            "Replication",
+            "Nodes that get no work and no new chunks from the leader, with commas between."));
+    builder.declare(
         Setting.integer(
             "orrery.max_clock_offset",
             SettingUnit.SECONDS,

@@ -86,7 +86,8 @@ final class BytesEncoder {
     if (dictionary.build(vector, from, rows, nulls)) {
       writeDictionary(vector, rows, target);
       dictionaryBytes = target.size() - start;
-      if (dictionary.entryCount() == 1 && dictionaryBytes < (rows == 1 ? StringFrame.BYTES_MIN : FRAME_BYTES)) {
+      if (dictionary.entryCount() == 1
+          && dictionaryBytes < (rows == 1 ? StringFrame.BYTES_MIN : FRAME_BYTES)) {
         return BlockCodec.CONST;
       }
       if ((long) dictionaryBytes * DICT_GAIN <= total || total < ZSTD_BYTES_MIN) {

@@ -70,6 +70,42 @@ class ServerSettingsTest {
   }
 
   @Test
+  void alteringOneSettingNowLeavesOtherChangesToTheNextReload() {
+    var files =
+        new SettingFiles() {
+          private Map<String, String> system = Map.of();
+
+          @Override
+          public Map<String, String> byHand() {
+            return Map.of("work_mem", "5MB");
+          }
+
+          @Override
+          public Map<String, String> bySystem() {
+            return system;
+          }
+
+          @Override
+          public void writeSystem(Map<String, String> values) {
+            system = values;
+          }
+        };
+    var server =
+        ServerSettings.at(registry, Map.of(SettingSource.COMMAND_LINE, Map.of("search_path", "s")));
+    server.setFiles(files);
+    server.alterSystem("log_line_prefix", "later");
+
+    server.alterNow("application_name", old -> old + "now");
+
+    assertThat(server.text("application_name")).isEqualTo("now");
+    assertThat(server.value("log_line_prefix").source()).isEqualTo(SettingSource.DEFAULT);
+    assertThat(server.value("work_mem").source()).isEqualTo(SettingSource.DEFAULT);
+    assertThat(SessionSettingsTest.errorOf(() -> server.alterNow("search_path", _ -> "t")))
+        .hasMessageContaining("cannot be changed now");
+    assertThat(files.bySystem()).containsOnlyKeys("application_name", "log_line_prefix");
+  }
+
+  @Test
   void aConfigurationFileReadsAsPostgresReadsIt() {
     String file =
         """

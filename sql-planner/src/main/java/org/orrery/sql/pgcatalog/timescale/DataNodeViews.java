@@ -17,6 +17,7 @@ import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.timescale.HypertableViews.Entry;
 import org.orrery.sql.timeseries.hypertable.DataNodes;
 import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.UnavailableNodes;
 
 /** Which nodes there are and which chunks they keep, as TimescaleDB up to 2.13 showed it. */
 final class DataNodeViews {
@@ -33,6 +34,7 @@ final class DataNodeViews {
   private static void nodes(EvaluationContext context, RowWriter rows) {
     SessionInfo session = SessionInfo.of(context);
     boolean seesAll = session.permissions().hasPrivilegesOf(PredefinedRoles.READ_ALL_STATS);
+    var unavailable = new UnavailableNodes(session.settings().server());
     for (NodeStatus node : DataNodes.of(context).statuses()) {
       var options = new ArrayList<String>();
       if (seesAll && !node.address().isEmpty()) {
@@ -40,7 +42,7 @@ final class DataNodeViews {
         options.add("port=" + DataNodes.port(node));
       }
       options.add("dbname=" + session.databaseName());
-      if (node.state() == NodeStatus.State.UNREACHABLE) {
+      if (node.state() == NodeStatus.State.UNREACHABLE || unavailable.contains(node.name())) {
         options.add("available=false");
       }
       rows.row()

@@ -7,6 +7,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TransactionAccess;
 import org.orrery.sql.timeseries.hypertable.DataNodes;
@@ -14,6 +15,7 @@ import org.orrery.sql.timeseries.hypertable.Distribution;
 import org.orrery.storage.api.cluster.ChunkPlacement;
 import org.orrery.storage.api.cluster.ClusterAccess;
 import org.orrery.storage.api.cluster.NodeStatus;
+import org.orrery.storage.api.cluster.UnavailableNodes;
 
 /**
  * {@code add_data_node}, {@code delete_data_node} and {@code alter_data_node}: the members of the
@@ -92,7 +94,7 @@ final class NodeMembership {
     cluster.removeNode(node.name(), context::checkCancelled);
   }
 
-  /** Accepts what is true of a node already; the cluster itself finds out which nodes answer. */
+  /** Takes a node out of use or back. Its address must stay what it is. */
   void alter(
       String name, @Nullable String host, @Nullable Long port, @Nullable Boolean isAvailable) {
     NodeStatus node = nodes.require(name);
@@ -101,15 +103,27 @@ final class NodeMembership {
       throw OrreryException.notSupported("the address of a data node cannot be changed")
           .withHint("Add a node under a new name, then delete the old one.");
     }
-    boolean answers = node.state() != NodeStatus.State.UNREACHABLE;
-    if (Boolean.TRUE.equals(isAvailable) && !answers) {
-      throw OrreryException.of(
-              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "data node \"%s\" does not answer", name)
-          .withHint("It is used again as soon as it does.");
+    if (isAvailable != null) {
+      requireFit(node, isAvailable);
+      new UnavailableNodes(SessionInfo.of(context).settings().server()).set(name, !isAvailable);
     }
-    if (Boolean.FALSE.equals(isAvailable) && answers) {
-      throw OrreryException.notSupported("a data node that answers cannot be made unavailable")
-          .withHint("Stop the node. The others take its work over by themselves.");
+  }
+
+  private void requireFit(NodeStatus node, boolean isAvailable) {
+    if (isAvailable && node.state() == NodeStatus.State.UNREACHABLE) {
+      throw OrreryException.of(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "data node \"%s\" does not answer",
+              node.name())
+          .withHint("Start the node first.");
+    }
+    if (!isAvailable && node.role() == NodeStatus.Role.ALONE) {
+      throw OrreryException.notSupported("a server that is alone cannot be made unavailable");
+    }
+    if (!isAvailable && node.role() == NodeStatus.Role.LEADER) {
+      context.notice(
+          Notice.notice("data node \"" + node.name() + "\" leads, and still runs all statements")
+              .withHint("Have another node lead with orrery.drain()."));
     }
   }
 }
