@@ -2,9 +2,11 @@ package org.orrery.it;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.it.harness.KnownGaps;
 import org.orrery.it.harness.Meanwhile;
 import org.orrery.it.harness.Oracle;
@@ -26,6 +30,8 @@ import org.orrery.it.harness.Subject;
 /** Sessions that meet: what each of them sees and who waits, as on PostgreSQL 15. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TransactionsIT {
+
+  private static final int WRITERS = 8;
 
   private @Nullable Subject subject;
   private String oracleUrl = "";
@@ -66,6 +72,34 @@ class TransactionsIT {
                                 DynamicTest.dynamicTest(
                                     each.title(),
                                     () -> KnownGaps.check(each.title(), () -> check(each))))));
+  }
+
+  /** PostgreSQL leaves this order to chance, and wakes all waiters at each commit. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE t SET v = v + 1 WHERE id = 1 RETURNING v",
+        "INSERT INTO t VALUES (1, 0) ON CONFLICT (id) DO UPDATE SET v = t.v + 1 RETURNING v"
+      })
+  void writersOfARowKeepTheirOrderWhileItChanges(String write) throws SQLException {
+    var steps = new ArrayList<Scenario.Step>();
+    steps.add(new Scenario.Step("setup", "CREATE TABLE t (id int PRIMARY KEY, v int)"));
+    steps.add(new Scenario.Step("setup", "INSERT INTO t VALUES (1, 0)"));
+    steps.add(new Scenario.Step("first", "BEGIN"));
+    steps.add(new Scenario.Step("first", "UPDATE t SET v = 100"));
+    for (int writer = 1; writer <= WRITERS; writer++) {
+      steps.add(new Scenario.Step("writer" + writer, write));
+    }
+    steps.add(new Scenario.Step("first", "COMMIT"));
+
+    Map<String, List<String>> results =
+        ScenarioRunner.play(new Scenario("", steps), () -> requireNonNull(subject).connect());
+
+    for (int writer = 1; writer <= WRITERS; writer++) {
+      assertThat(results.get("writer" + writer))
+          .singleElement(STRING)
+          .contains("" + (100 + writer));
+    }
   }
 
   private void check(Scenario scenario) throws SQLException {

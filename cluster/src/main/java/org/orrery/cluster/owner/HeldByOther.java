@@ -1,23 +1,21 @@
 package org.orrery.cluster.owner;
 
+import org.jspecify.annotations.Nullable;
+import org.orrery.storage.api.lock.LockTag;
+
 /**
  * The cause of a {@code 40001} that says: another open transaction holds a row or key. The writer
  * waits for that transaction and asks again.
  */
 public final class HeldByOther extends RuntimeException {
 
-  /** Instead of a row id: what is held is a key. */
-  public static final long NO_ROW = -1;
-
   private final long transactionId;
-  private final long chunkId;
-  private final long rowId;
+  private final LockTag.@Nullable Row queue;
 
-  HeldByOther(long transactionId, long chunkId, long rowId) {
+  HeldByOther(long transactionId, LockTag.@Nullable Row queue) {
     super("held by another transaction", null, false, false);
     this.transactionId = transactionId;
-    this.chunkId = chunkId;
-    this.rowId = rowId;
+    this.queue = queue;
   }
 
   /** The holding transaction. */
@@ -25,13 +23,8 @@ public final class HeldByOther extends RuntimeException {
     return transactionId;
   }
 
-  /** The row's chunk. */
-  public long chunkId() {
-    return chunkId;
-  }
-
-  /** The row, or {@link #NO_ROW}. */
-  public long rowId() {
-    return rowId;
+  /** Where the writer waits for its turn first; null when it need not. */
+  public LockTag.@Nullable Row queue() {
+    return queue;
   }
 }

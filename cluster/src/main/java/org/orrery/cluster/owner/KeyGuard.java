@@ -19,6 +19,7 @@ import org.orrery.storage.api.DuplicateKey;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
 import org.orrery.storage.chunk.BatchEntryCodec;
@@ -333,9 +334,19 @@ final class KeyGuard implements AutoCloseable {
           }
           conflicts[batch.position(i)] = matches.value(i);
         }
-        case INTENT -> throw OwnerErrors.keyHeld(matches.value(i));
+        case INTENT ->
+            // Of plain INSERTs that wait for one key only one succeeds, but all upserts do.
+            throw OwnerErrors.held(
+                matches.value(i), conflicts == null ? null : queue(batch, batch.position(i), key));
       }
     }
+  }
+
+  private LockTag.@Nullable Row queue(Batch batch, int row, int key) {
+    KeyEncoder encoder = encoders.get(key);
+    return encoder.encode(batch, row)
+        ? new LockTag.Row(chunk.info().chunkId(), encoder.hash64())
+        : null;
   }
 
   /** Looks for equal keys among the rows of the write that have no conflict. */

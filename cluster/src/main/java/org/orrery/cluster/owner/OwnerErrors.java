@@ -1,8 +1,10 @@
 package org.orrery.cluster.owner;
 
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.storage.api.ConcurrentChange;
+import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Errors of owners and transactions. */
@@ -29,17 +31,10 @@ public final class OwnerErrors {
         SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new ConcurrentChange(timestamp));
   }
 
-  /** Another open transaction holds a row. */
-  static OrreryException held(long transactionId, long chunkId, long rowId) {
+  /** Another open transaction holds a row or a key. */
+  static OrreryException held(long transactionId, LockTag.@Nullable Row queue) {
     return OrreryException.expected(
-        SqlState.SERIALIZATION_FAILURE,
-        CONCURRENT_UPDATE,
-        new HeldByOther(transactionId, chunkId, rowId));
-  }
-
-  /** Another open transaction holds a key. */
-  static OrreryException keyHeld(long transactionId) {
-    return held(transactionId, 0, HeldByOther.NO_ROW);
+        SqlState.SERIALIZATION_FAILURE, CONCURRENT_UPDATE, new HeldByOther(transactionId, queue));
   }
 
   /** {@code 55P03}: another transaction holds a row. */

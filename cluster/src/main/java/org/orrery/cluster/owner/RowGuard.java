@@ -14,6 +14,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
@@ -64,7 +65,7 @@ final class RowGuard {
     int count = 0;
     for (long rowId : rowIds) {
       try {
-        long name = free(rowId, snapshot, strength, proposed);
+        long name = free(rowId, snapshot, strength, proposed, true);
         if (name != GONE) {
           allowed[count++] = name;
         }
@@ -101,7 +102,7 @@ final class RowGuard {
     boolean[] locked = new boolean[rowIds.length];
     for (int i = 0; i < rowIds.length; i++) {
       try {
-        long name = free(rowIds[i], snapshot, request.lock(), proposed);
+        long name = free(rowIds[i], snapshot, request.lock(), proposed, !request.skipHeld());
         if (name != GONE) {
           take(name, request);
           locked[i] = true;
@@ -147,7 +148,7 @@ final class RowGuard {
     var newest = new Snapshot(Long.MAX_VALUE, transactionId);
     for (long name : ids) {
       if (name >= 0 && !RowIds.isStaged(name)) {
-        long[] present = {free(name, newest, lock, proposed)};
+        long[] present = {free(name, newest, lock, proposed, true)};
         if (lock == RowLock.UPDATE) {
           checkKeys(present, 1, newest, sub);
         }
@@ -168,7 +169,7 @@ final class RowGuard {
     var newest = new Snapshot(Long.MAX_VALUE, transactionId);
     for (long name : ids) {
       if (name >= 0 && !RowIds.isStaged(name)) {
-        long _ = free(name, newest, RowLock.KEY_SHARE, proposed);
+        long _ = free(name, newest, RowLock.KEY_SHARE, proposed, true);
       }
     }
   }
@@ -192,7 +193,8 @@ final class RowGuard {
           long holder = keyLocks.holder(key.indexOid(), hashes[i - from], transactionId);
           if (holder != 0) {
             take(ids, i, snapshot, sub, RowLock.UPDATE);
-            throw held(holder, ids[i]);
+            // Others may replace the row meanwhile, so they must not queue behind this writer.
+            throw OwnerErrors.held(holder, new LockTag.Row(chunk.info().chunkId(), ids[i]));
           }
         }
       }
@@ -239,34 +241,37 @@ final class RowGuard {
   /**
    * The present id of a row that no other transaction holds; {@link #GONE} when this transaction
    * has deleted it.
+   *
+   * @param mayWait whether the transaction would wait for a holder
    */
-  private long free(long rowId, Snapshot snapshot, RowLock wanted, Map<Long, Long> proposed) {
+  private long free(
+      long rowId, Snapshot snapshot, RowLock wanted, Map<Long, Long> proposed, boolean mayWait) {
     long name = rowId;
     DeleteConflict conflict = chunk.version().checkDelete(name, snapshot);
     while (conflict instanceof DeleteConflict.Moved(long now)) {
       name = now;
       conflict = chunk.version().checkDelete(name, snapshot);
     }
+    long holder = 0;
     switch (conflict) {
       case DeleteConflict.None _ -> {}
       case DeleteConflict.DeletedBySelf _ -> {
         return GONE;
       }
-      case DeleteConflict.Held(long holder) -> {
-        if (!isShared(holder, wanted)) {
-          throw held(holder, name);
-        }
-      }
+      case DeleteConflict.Held(long deleting) -> holder = isShared(deleting, wanted) ? 0 : deleting;
       case DeleteConflict.Deleted(long csn) -> throw OwnerErrors.changed(csn);
       case DeleteConflict.Moved _ -> throw OwnerErrors.changed();
     }
-    long holder = locks.holder(name, snapshot.transactionId(), wanted);
-    if (holder != 0) {
-      throw held(holder, name);
+    long own = snapshot.transactionId();
+    if (holder == 0) {
+      holder = locks.holder(name, own, wanted);
     }
-    Long deleting = proposed.isEmpty() ? null : proposed.get(name);
-    if (deleting != null && deleting != snapshot.transactionId() && !isShared(deleting, wanted)) {
-      throw held(deleting, name);
+    Long deleting = holder != 0 || proposed.isEmpty() ? null : proposed.get(name);
+    if (deleting != null && deleting != own && !isShared(deleting, wanted)) {
+      holder = deleting;
+    }
+    if (holder != 0) {
+      throw OwnerErrors.held(holder, mayWait ? queue(name, own) : null);
     }
     return name;
   }
@@ -278,8 +283,18 @@ final class RowGuard {
         && replaceOnly.getOrDefault(holder, false);
   }
 
-  private OrreryException held(long holder, long rowId) {
-    return OwnerErrors.held(holder, chunk.info().chunkId(), rowId);
+  /**
+   * Where a transaction waits for a row. All versions of a row with an identity have one queue, or
+   * each commit would wake all waiters to queue anew. Null for a transaction that strengthens its
+   * own lock, since the head of the queue may be waiting for it.
+   */
+  private LockTag.@Nullable Row queue(long rowId, long transactionId) {
+    if (locks.has(rowId, transactionId)) {
+      return null;
+    }
+    UniqueKey key = chunk.schema().identity();
+    long name = key == null ? rowId : hashes(key, new long[] {rowId}, 0, 1, transactionId)[0];
+    return new LockTag.Row(chunk.info().chunkId(), name);
   }
 
   /** What a transaction holds beside the rows that it writes; null for nothing. */

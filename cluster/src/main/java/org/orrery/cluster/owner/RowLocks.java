@@ -91,6 +91,12 @@ final class RowLocks {
     return 0;
   }
 
+  /** Whether a transaction has any lock of a row. */
+  boolean has(long rowId, long transactionId) {
+    follow();
+    return byTransaction.getOrDefault(transactionId, Set.of()).contains(rowId);
+  }
+
   /** Locks a row whose holders do not conflict. */
   void take(long rowId, long transactionId, int sub, RowLock lock) {
     follow();

@@ -553,6 +553,11 @@ public final class ClusterTransaction implements Transaction {
     return !isolation.isRepeatable() ? snapshot() : null;
   }
 
+  @Override
+  public <T extends @Nullable Object> T keepingTurn(Supplier<T> runs) {
+    return waits.keepingTurn(runs);
+  }
+
   private void undo(int savepoint) {
     requireOpen();
     savepoints.returnTo(savepoint);

@@ -42,7 +42,8 @@ final class Deadlocks {
               + " of database "
               + Integer.toUnsignedString(database);
       case LockTag.Chunk(long chunkId) -> "chunk " + chunkId;
-      case LockTag.Row(long chunkId, long rowId) -> "row " + rowId + " of chunk " + chunkId;
+      case LockTag.Row(long chunkId, long name) ->
+          "row " + Long.toUnsignedString(name) + " of chunk " + chunkId;
       case LockTag.Transaction(long id) -> "transaction " + id;
       case LockTag.Definition _ -> "a name or object of the catalog";
       case LockTag.Advisory(int database, int classId, int objectId, int form) ->

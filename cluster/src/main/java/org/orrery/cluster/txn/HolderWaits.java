@@ -1,5 +1,6 @@
 package org.orrery.cluster.txn;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -8,6 +9,8 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.owner.HeldByOther;
+import org.orrery.storage.api.ConcurrentChange;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.SessionLocks;
@@ -15,13 +18,21 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
 
 /**
  * Asks owners, and waits for transactions that hold what is asked for. Transactions that wait for
- * one row form a queue, so that the first to come gets the row. Thread: the session's.
+ * one row form a queue, so that the first to come gets the row. The head keeps its place while its
+ * statement runs again, so a commit wakes two waiters however many there are. Thread: the
+ * session's.
  */
 final class HolderWaits {
 
   private final SessionLocks locks;
   private final UnseenCommits unseen;
   private final UnaryOperator<OrreryException> explain;
+
+  /** The queue whose head the transaction is. */
+  private LockTag.@Nullable Row headOf;
+
+  /** Whether a statement is under way that runs again when it meets a changed row. */
+  private boolean isTurnKept;
 
   /**
    * Waits of a session.
@@ -41,7 +52,7 @@ final class HolderWaits {
 
   /** Waits for an answer, and asks again while another transaction is in the way. */
   <T> T await(CompletableFuture<T> first, Supplier<CompletableFuture<T>> question) {
-    LockTag.@Nullable Row queued = null;
+    boolean runsAgain = false;
     try {
       CompletableFuture<T> answer = first;
       while (true) {
@@ -53,33 +64,49 @@ final class HolderWaits {
                 || e.state() == SqlState.UNIQUE_VIOLATION) {
               unseen.awaitCauseOf(e);
             }
+            runsAgain = isTurnKept && e.getCause() instanceof ConcurrentChange;
             throw explain.apply(e);
           }
-          queued = queue(queued, held);
+          awaitTurn(held.queue());
           locks.awaitTransaction(held.transactionId());
         }
         answer = question.get();
       }
     } finally {
-      leave(queued);
+      if (!runsAgain) {
+        leave();
+      }
     }
   }
 
-  private LockTag.@Nullable Row queue(LockTag.@Nullable Row before, HeldByOther held) {
-    if (held.rowId() == HeldByOther.NO_ROW) {
-      return before;
+  /** As {@link Transaction#keepingTurn}. */
+  <T extends @Nullable Object> T keepingTurn(Supplier<T> runs) {
+    boolean wasKept = isTurnKept;
+    isTurnKept = true;
+    try {
+      return runs.get();
+    } finally {
+      isTurnKept = wasKept;
+      leave();
     }
-    var row = new LockTag.Row(held.chunkId(), held.rowId());
-    if (!row.equals(before)) {
-      leave(before);
-      locks.acquire(row, LockMode.EXCLUSIVE, Scope.SESSION, true);
-    }
-    return row;
   }
 
-  private void leave(LockTag.@Nullable Row row) {
-    if (row != null) {
-      locks.release(row, LockMode.EXCLUSIVE);
+  private void awaitTurn(LockTag.@Nullable Row queue) {
+    if (Objects.equals(queue, headOf)) {
+      return;
+    }
+    leave();
+    if (queue != null) {
+      locks.acquire(queue, LockMode.EXCLUSIVE, Scope.SESSION, true);
+      headOf = queue;
+    }
+  }
+
+  private void leave() {
+    LockTag.Row queue = headOf;
+    if (queue != null) {
+      headOf = null;
+      locks.release(queue, LockMode.EXCLUSIVE);
     }
   }
 }

@@ -56,14 +56,7 @@ public final class RerunOperator implements Operator {
       savepoint = context.transaction().savepoint();
     }
     try {
-      RerunPoint point = SessionAccess.of(context).rerunPoint();
-      while (true) {
-        try {
-          return run();
-        } catch (OrreryException e) {
-          context = point.after(context, e);
-        }
-      }
+      return SessionAccess.of(context).rerunPoint().<@Nullable Batch>repeat(context, this::run);
     } finally {
       if (savepoint > 0) {
         context.transaction().release(savepoint);
@@ -71,7 +64,8 @@ public final class RerunOperator implements Operator {
     }
   }
 
-  private @Nullable Batch run() {
+  private @Nullable Batch run(ExecutionContext execution) {
+    context = execution;
     try {
       var factory = new OperatorFactory(context);
       rows = isCursor ? factory.startCursor(planned.plan()) : factory.start(planned.plan());

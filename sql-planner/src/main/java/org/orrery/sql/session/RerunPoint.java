@@ -27,6 +27,11 @@ public interface RerunPoint {
    */
   default <T extends @Nullable Object> T repeat(
       ExecutionContext first, Function<ExecutionContext, T> statement) {
+    return first.transaction().<T>keepingTurn(() -> runs(first, statement));
+  }
+
+  private <T extends @Nullable Object> T runs(
+      ExecutionContext first, Function<ExecutionContext, T> statement) {
     ExecutionContext context = first;
     while (true) {
       try {
@@ -38,7 +43,7 @@ public interface RerunPoint {
   }
 
   /** The execution that follows a failed run; throws the error unless the statement may go on. */
-  default ExecutionContext after(ExecutionContext failed, OrreryException error) {
+  private ExecutionContext after(ExecutionContext failed, OrreryException error) {
     Snapshot snapshot =
         error.getCause() instanceof ConcurrentChange ? failed.transaction().restart(0) : null;
     if (snapshot == null) {

@@ -3,6 +3,7 @@ package org.orrery.storage.api;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.system.TransactionSnapshot;
@@ -325,6 +326,14 @@ public interface Transaction extends AutoCloseable {
    * @return the snapshot for it; null when the transaction's snapshot stays as it is
    */
   @Nullable Snapshot restart(int savepoint);
+
+  /**
+   * Does all runs of a statement that may {@link #restart}. From one run to the next, the statement
+   * keeps its turn at a row that was changed while it waited.
+   */
+  default <T extends @Nullable Object> T keepingTurn(Supplier<T> runs) {
+    return runs.get();
+  }
 
   /**
    * Makes everything durable and visible at once.

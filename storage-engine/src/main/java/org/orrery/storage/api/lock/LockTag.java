@@ -22,8 +22,12 @@ public sealed interface LockTag {
   /** A hypertable's chunk. Writers hold this lock, so that the chunk is not dropped meanwhile. */
   record Chunk(long chunkId) implements LockTag {}
 
-  /** The right to change a row next; waiting transactions queue for it. */
-  record Row(long chunkId, long rowId) implements LockTag {}
+  /**
+   * The right to change a row next; waiting transactions queue for it.
+   *
+   * @param name the row's id, or a hash of its key
+   */
+  record Row(long chunkId, long name) implements LockTag {}
 
   /** An open transaction, which holds it; others wait for it by {@code SHARE}. */
   record Transaction(long id) implements LockTag {}
