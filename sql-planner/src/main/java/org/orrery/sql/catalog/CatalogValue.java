@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -50,6 +52,9 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
   private final RowTypes rowTypes;
   private final boolean hasTimescaledb;
   private final FunctionRegistry functions;
+
+  /** The row types that routines name, or have named. Only the constructor adds to them. */
+  private final Set<SqlType> rowsOfRoutines = new HashSet<>();
 
   private final PendingChunks pendingChunks;
 
@@ -98,7 +103,8 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
       ExtensionViews.of(extension, fixed.systemRelations()).forEach(this::addRelation);
     }
     this.hasTimescaledb = extensions.containsKey(ExtensionEntry.TIMESCALEDB);
-    this.functions = registry(null);
+    routinesOfRows.values().forEach(this::linkRowTypes);
+    this.functions = registry(fixed.functions());
   }
 
   /**
@@ -125,38 +131,71 @@ public final class CatalogValue extends CatalogMaps implements Catalog {
     this.rowTypes = new RowTypes(fixed.rowTypes());
     removed.forEach(this::remove);
     added.stream().sorted(BY_OID).forEach(this::add);
+    boolean keepsRows = adoptRowTypes(before);
+    if (keepsRows) {
+      rowsOfRoutines.addAll(before.rowsOfRoutines);
+      for (CatalogEntry entry : added) {
+        if (entry instanceof RoutineEntry routine && routinesOfRows.containsKey(routine.oid())) {
+          linkRowTypes(routine);
+        }
+      }
+    } else {
+      routinesOfRows.values().forEach(this::linkRowTypes);
+    }
     boolean isSame =
-        routinesOfRows.isEmpty()
-            && usesOfRoutines().isEmpty()
-            && before.usesOfRoutines().isEmpty()
+        keepsRows
             && types == before.types
             && Stream.concat(removed.stream(), added.stream())
-                .noneMatch(CatalogValue::concernsFunctions);
-    this.functions = registry(isSame ? before.functions : null);
+                .noneMatch(CatalogValue::concernsFunctions)
+            && all(CastEntry.class).stream().noneMatch(c -> isOfRows(c.source(), c.target()))
+            && all(OperatorEntry.class).stream().noneMatch(o -> isOfRows(o.left(), o.right()));
+    this.functions = isSame ? before.functions : registry(before.functions);
   }
 
   private static boolean concernsFunctions(CatalogEntry entry) {
-    return entry instanceof RoutineEntry || entry instanceof SchemaEntry;
+    return entry instanceof RoutineEntry
+        || entry instanceof SchemaEntry
+        || entry instanceof CastEntry
+        || entry instanceof OperatorEntry;
   }
 
-  /** The registry of built-in functions and routines; {@code known} when that is up to date. */
-  private FunctionRegistry registry(@Nullable FunctionRegistry known) {
-    for (RoutineEntry routine : routinesOfRows.values()) {
-      entries = entries.with(withRowTypes(routine));
+  private static boolean isOfRows(int oneType, int otherType) {
+    return RowTypes.isOid(oneType) || RowTypes.isOid(otherType);
+  }
+
+  /**
+   * Takes over the row types that routines name, where their relations are as in the value before.
+   *
+   * @return whether all of them are this value's too
+   */
+  @SuppressWarnings("ReferenceEquality") // Versions share the objects that they leave alone.
+  private boolean adoptRowTypes(CatalogValue before) {
+    boolean isCurrent = true;
+    for (SqlType type : before.rowsOfRoutines) {
+      int relation = RowTypes.relationOid(type.oid());
+      if (before.relations.get(relation) == relations.get(relation)) {
+        rowTypes.adopt(before.rowTypes, relation);
+      }
+      isCurrent &= type == type(type.oid());
     }
-    if (known != null) {
-      return known;
-    }
-    return routines().isEmpty() && usesOfRoutines().isEmpty()
+    return isCurrent;
+  }
+
+  /** Gives a routine the row types of this value. */
+  private void linkRowTypes(RoutineEntry routine) {
+    RoutineEntry linked = withRowTypes(routine);
+    entries = entries.with(linked);
+    linked.types().stream().filter(type -> RowTypes.isOid(type.oid())).forEach(rowsOfRoutines::add);
+  }
+
+  /** The registry of built-in functions and routines, which may share parts of another. */
+  private FunctionRegistry registry(FunctionRegistry before) {
+    List<CatalogEntry> uses = usesOfRoutines();
+    return routines().isEmpty() && uses.isEmpty()
         ? fixed.functions()
         : fixed
             .linker()
-            .link(
-                fixed.functions(),
-                all(RoutineEntry.class),
-                entries.byOid(SchemaEntry.class),
-                usesOfRoutines(),
-                this::type);
+            .link(before, routines(), entries.byOid(SchemaEntry.class), uses, this::type);
   }
 
   /** The casts and operators that users made, and extensions with altered functions, by OID. */

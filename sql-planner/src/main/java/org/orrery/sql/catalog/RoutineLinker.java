@@ -15,12 +15,13 @@ public interface RoutineLinker {
   /**
    * One registry of the built-in functions and the users' own.
    *
+   * @param before the built-in functions, or the registry of an earlier version of the catalog
    * @param schemas by OID
    * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   FunctionRegistry link(
-      FunctionRegistry builtin,
+      FunctionRegistry before,
       Collection<RoutineEntry> routines,
       Map<Integer, SchemaEntry> schemas,
       List<CatalogEntry> uses,

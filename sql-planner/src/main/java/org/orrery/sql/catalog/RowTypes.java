@@ -78,6 +78,14 @@ public final class RowTypes {
     return row == oid || array == null ? type : array;
   }
 
+  /** Takes over the type that another version has made for a relation that both have alike. */
+  void adopt(RowTypes other, int relationOid) {
+    SqlType made = other.types.get(ofRelation(relationOid));
+    if (made != null) {
+      types.putIfAbsent(made.oid(), made);
+    }
+  }
+
   /** The type of an OID, whose relation is given; null when there is none. */
   @Nullable SqlType find(int oid, @Nullable Relation relation) {
     if (builtIn != null && relation instanceof SystemRelation) {

@@ -31,27 +31,35 @@ public final class RoutineRegistry implements FunctionRegistry {
   private final Map<Types, CastDef> casts = new LinkedHashMap<>();
   private final Map<Integer, OperatorDef> operators = new LinkedHashMap<>();
 
+  /** The entries that {@link #routines} were made of, by OID. */
+  private final Map<Integer, RoutineEntry> entries = new HashMap<>();
+
   /** What a cast is from and to. */
   private record Types(SqlType source, SqlType target) {}
 
   /**
-   * A registry over another.
+   * A registry over the built-in functions.
    *
+   * @param before these, or an earlier registry, whose unchanged routines this one shares
    * @param schemas by OID
    * @param uses casts and operators that users made, and extensions with altered functions
    * @param types by OID
    */
   public RoutineRegistry(
-      FunctionRegistry builtin,
+      FunctionRegistry before,
       Collection<RoutineEntry> routines,
       Map<Integer, SchemaEntry> schemas,
       List<CatalogEntry> uses,
       IntFunction<@Nullable SqlType> types) {
-    this.builtin = builtin;
+    RoutineRegistry earlier = before instanceof RoutineRegistry own ? own : null;
+    this.builtin = earlier == null ? before : earlier.builtin;
     for (RoutineEntry routine : routines) {
       SchemaEntry schema = schemas.get(routine.schemaOid());
       if (schema != null) {
-        FunctionDef function = RoutineFunctions.of(routine, schema.name(), builtin);
+        FunctionDef known = earlier == null ? null : earlier.madeOf(routine, schema);
+        FunctionDef function =
+            known == null ? RoutineFunctions.of(routine, schema.name(), builtin) : known;
+        entries.put(routine.oid(), routine);
         this.routines.put(function.oid(), function);
         byName.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function);
       }
@@ -67,6 +75,12 @@ public final class RoutineRegistry implements FunctionRegistry {
       }
     }
     made.all().forEach(each -> operators.put(each.oid(), each));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Versions share the entries that they leave alone.
+  private @Nullable FunctionDef madeOf(RoutineEntry routine, SchemaEntry schema) {
+    FunctionDef made = entries.get(routine.oid()) == routine ? routines.get(routine.oid()) : null;
+    return made != null && made.schema().equals(schema.name()) ? made : null;
   }
 
   private void alter(int oid, ExtensionEntry.Traits traits) {
