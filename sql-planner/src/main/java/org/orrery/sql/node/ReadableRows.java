@@ -32,8 +32,11 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
     boolean isFiltered =
         relation instanceof TableEntry table && RowPolicies.of(catalog, table, reader) != null;
     SecuredObject object = SecuredObject.of(catalog, relation);
+    if (Privilege.SELECT.isIn(permissions.privileges(object))) {
+      return new ReadableColumns(true, Set.of(), isFiltered);
+    }
     return new ReadableColumns(
-        Privilege.SELECT.isIn(permissions.privileges(object)),
+        false,
         relation.columns().stream()
             .map(ColumnEntry::number)
             .filter(each -> Privilege.SELECT.isIn(permissions.ofColumn(object.oid(), each)))
@@ -50,7 +53,10 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
   @Override
   public String shownKey(int indexOid, String key) {
     IndexEntry index = session.catalog().index(indexOid);
-    String columns = index == null ? "" : IndexText.columns(session.catalog(), index);
+    if (index == null || !index.columns().contains(0)) {
+      return key;
+    }
+    String columns = IndexText.columns(session.catalog(), index);
     return key.startsWith(columns)
         ? StoredText.shown(session.catalog(), session.searchPath(), columns)
             + key.substring(columns.length())
