@@ -417,7 +417,7 @@ final class Statements {
       PreparableStatement statement, String sql, List<@Nullable SqlType> types, int rowsMax) {
     SharedStatement shared = SharedStatement.of(statement, sql, 0);
     SharedPlan plan =
-        shared == null || shared.isOfJoin()
+        shared == null
             ? null
             : share(
                 shared, () -> planLocked(shared.statement(), shared.text(), List.of(), rowsMax));
