@@ -55,6 +55,9 @@ public final class RepeatedOrder {
   /** The same where a start reads an index of a plain table. */
   private static final int ROWS_PER_LOOKUP = 256;
 
+  /** First rows of keys that are read and grouped in the time of such a start, roughly. */
+  private static final int KEYS_PER_LOOKUP = 64;
+
   private final PhysicalPlan.Limit limit;
   private final PhysicalPlan.Sort sort;
   private final PhysicalPlan.TableScan scan;
@@ -68,7 +71,10 @@ public final class RepeatedOrder {
   private long starts;
   private long startsMin = -1;
   private boolean isHopeless;
-  private boolean hasAskedStorage;
+
+  /** The start at which storage is next asked for the first rows of all keys. */
+  private long startOfAsking = STARTS_MIN_KNOWN;
+
   private boolean hasAskedFirsts;
   private @Nullable AskedFirstRows firsts;
   private @Nullable Run current;
@@ -179,7 +185,7 @@ public final class RepeatedOrder {
       startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START * opened);
     }
     if (groups == null && startsMin >= 0 && starts >= startsMin) {
-      groups = read(TableScanOperator.splits(alone(), factory));
+      groups = read(TableScanOperator.splits(alone(), factory), Long.MAX_VALUE);
       isHopeless = groups == null;
     }
     if (groups == null) {
@@ -208,12 +214,17 @@ public final class RepeatedOrder {
             .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
   }
 
-  /** Reads the first rows of the keys, once, if they are enough and storage knows them. */
+  /**
+   * Reads the first rows of the keys, if they are enough and storage knows them. Where an index
+   * serves each start, they must not cost more than the starts so far; it then tries again later.
+   */
   private void readKnown() {
-    if (!hasAskedStorage) {
-      hasAskedStorage = true;
+    if (groups == null && starts >= startOfAsking) {
       ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
-      groups = known == null ? null : read(known);
+      boolean isBounded = known != null && isLookup();
+      startOfAsking = isBounded ? 4 * starts : Long.MAX_VALUE;
+      groups =
+          known == null ? null : read(known, isBounded ? starts * KEYS_PER_LOOKUP : Long.MAX_VALUE);
     }
   }
 
@@ -294,8 +305,8 @@ public final class RepeatedOrder {
         false);
   }
 
-  /** All rows, grouped and sorted; null when they do not fit. */
-  private @Nullable Groups read(ScanSplits splits) {
+  /** All rows, grouped and sorted; null when they are too many or do not fit. */
+  private @Nullable Groups read(ScanSplits splits, long rowsMax) {
     PhysicalPlan.TableScan alone = alone();
     QueryMemory.Share memory = factory.context().shareOfExecution("A sort");
     var rows = new RowStore(scan.columnTypes());
@@ -304,7 +315,7 @@ public final class RepeatedOrder {
         factory.context().checkCancelled();
         rows.append(batch);
         memory.set(rows.retainedBytes() + 4L * Integer.BYTES * rows.rowCount());
-        if (memory.isTight()) {
+        if (memory.isTight() || rows.rowCount() > rowsMax) {
           memory.close();
           return null;
         }
