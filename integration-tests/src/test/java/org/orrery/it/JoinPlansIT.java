@@ -11,8 +11,8 @@ class JoinPlansIT extends HypertableSession {
   @BeforeAll
   void load() throws SQLException {
     execute(
-        "CREATE TABLE events AS SELECT i AS id, ARRAY[i, i + 1] AS near FROM generate_series(1,"
-            + " 2000) i",
+        "CREATE TABLE events AS SELECT i AS id, ARRAY[i, i + 1] AS near, i % 2 AS kind"
+            + " FROM generate_series(1, 2000) i",
         "CREATE INDEX ON events (id)",
         "CREATE TABLE spans AS SELECT i AS low, i + 2 AS high FROM generate_series(1, 4) i");
   }
@@ -22,6 +22,35 @@ class JoinPlansIT extends HypertableSession {
     assertThat(
             rows("EXPLAIN SELECT * FROM events a JOIN events b ON b.id = ANY (a.near)").toString())
         .contains("Hash Join", "ProjectSet");
+  }
+
+  @Test
+  void elementsFindPartnersWhereAnotherConditionLeavesManyPairs() throws SQLException {
+    String on = " events b ON b.id = ANY (a.near) AND b.kind ";
+    assertThat(rows("EXPLAIN SELECT * FROM events a JOIN" + on + "= a.kind").toString())
+        .contains("Hash Join", "ProjectSet");
+    assertThat(rows("EXPLAIN SELECT * FROM events a LEFT JOIN" + on + "= a.kind").toString())
+        .doesNotContain("Hash");
+    assertThat(rows("EXPLAIN SELECT * FROM events a LEFT JOIN" + on + "< a.kind").toString())
+        .doesNotContain("Hash");
+    assertThat(
+            rows("EXPLAIN SELECT * FROM events a JOIN" + on + "= a.kind WHERE a.id = 7").toString())
+        .contains("Index Cond: (id = ANY");
+  }
+
+  @Test
+  void branchesAndTermsFindPartnersWhereAnEqualityLeavesManyPairs() throws SQLException {
+    execute(
+        "CREATE TABLE lists AS SELECT i AS id, i % 2 AS kind, ARRAY[i] AS ids"
+            + " FROM generate_series(1, 4000) i",
+        "CREATE INDEX ON lists (id)", "CREATE INDEX ON lists USING gin (ids)");
+    String join = "EXPLAIN SELECT * FROM lists l JOIN events e ON ";
+    assertThat(rows(join + "l.kind = e.kind AND l.id IN (e.id, e.near[2])").toString())
+        .containsPattern("Hash Cond: .* OR ");
+    assertThat(rows(join + "l.kind = e.kind AND l.ids && e.near").toString())
+        .contains("lists_ids_idx");
+    assertThat(rows(join + "l.id = e.id OR l.id = ANY (e.near)").toString())
+        .contains("lists_id_idx");
   }
 
   @Test

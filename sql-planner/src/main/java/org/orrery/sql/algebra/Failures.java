@@ -141,8 +141,10 @@ public final class Failures {
     boolean isRisky =
         switch (call.getOperator()) {
           case PgForm form ->
-              form.form() instanceof PgForm.TextCast
-                  && PgRelType.typeOf(call.getType()).category() != 'S';
+              form.form() instanceof PgForm.ArrayCast(RexNode element)
+                  ? needsGuard(element)
+                  : form.form() instanceof PgForm.TextCast
+                      && PgRelType.typeOf(call.getType()).category() != 'S';
           case PgOperator operator ->
               READERS.contains(operator.function().name())
                   || (isDivision(call) && varies.test(call.getOperands().getLast()));

@@ -30,13 +30,10 @@ import org.orrery.sql.function.set.DistinctElements;
  *     condition has no keys
  * @param nullsMatch whether NULL equals NULL in the keys
  * @param residual what is left to be tested, over the left columns and then the right ones
- * @param membership in a condition without keys, a conjunct whose array could give some; or null
+ * @param others what else could find the partners
  */
 record JoinCondition(
-    List<Keys> alternatives,
-    boolean nullsMatch,
-    List<RexNode> residual,
-    @Nullable Membership membership) {
+    List<Keys> alternatives, boolean nullsMatch, List<RexNode> residual, Others others) {
 
   /** More branches of an OR than these are tested row by row. */
   private static final int ALTERNATIVES_MAX = 8;
@@ -45,6 +42,11 @@ record JoinCondition(
   record Keys(List<Expr> left, List<Expr> right) {
     private Keys() {
       this(new ArrayList<>(), new ArrayList<>());
+    }
+
+    private void add(Keys further) {
+      left.addAll(further.left);
+      right.addAll(further.right);
     }
   }
 
@@ -55,18 +57,51 @@ record JoinCondition(
    */
   record Membership(RexNode conjunct, Expr value, Expr array, boolean isArrayLeft) {}
 
+  /**
+   * Ways to find partners where there are no keys, or where the keys leave many pairs, as a column
+   * that names a tenant does.
+   *
+   * @param equalities the conjuncts that have become the one set of keys; none for other keys
+   * @param membership a residual conjunct whose array could give a key; or null
+   * @param branches keys for each branch of a residual OR, with the equalities; or none
+   */
+  record Others(List<RexNode> equalities, @Nullable Membership membership, List<Keys> branches) {
+    private static final Others NONE = new Others(List.of(), null, List.of());
+  }
+
   private JoinCondition(List<Keys> alternatives, boolean nullsMatch, List<RexNode> residual) {
-    this(alternatives, nullsMatch, residual, null);
+    this(alternatives, nullsMatch, residual, Others.NONE);
   }
 
   /** The same condition once the array's input has a row for each of its different elements. */
   JoinCondition withKey(Membership any, Expr element) {
-    List<Expr> elements = List.of(element);
-    List<Expr> values = List.of(any.value());
+    var keys = new Keys();
+    keys.left().add(any.isArrayLeft() ? element : any.value());
+    keys.right().add(any.isArrayLeft() ? any.value() : element);
+    alternatives.forEach(keys::add);
     var rest = new ArrayList<>(residual);
     rest.remove(any.conjunct());
-    Keys keys = any.isArrayLeft() ? new Keys(elements, values) : new Keys(values, elements);
     return new JoinCondition(List.of(keys), false, rest);
+  }
+
+  /** The same condition with a hash table for each of {@link Others#branches}. */
+  JoinCondition byBranches() {
+    return new JoinCondition(others.branches(), false, conjuncts());
+  }
+
+  /** The equalities, and behind them the residual conjuncts, which they may guard. */
+  List<RexNode> conjuncts() {
+    var all = new ArrayList<>(others.equalities());
+    all.addAll(residual);
+    return all;
+  }
+
+  /** The same with the comparison first that a loop finds partners by. */
+  List<RexNode> conjunctsBehind(Membership any) {
+    List<RexNode> all = conjuncts();
+    all.remove(any.conjunct());
+    all.addFirst(any.conjunct());
+    return all;
   }
 
   /** The same condition for a hash join in which all rows have one key, of no columns. */
@@ -99,13 +134,14 @@ record JoinCondition(
     JoinCondition split(List<RexNode> conjuncts) {
       var keys = new Keys();
       var residual = new ArrayList<RexNode>();
+      var equalities = new ArrayList<RexNode>();
       for (RexNode conjunct : conjuncts) {
-        if (!addKey(conjunct, false, keys)) {
-          residual.add(conjunct);
-        }
+        (addKey(conjunct, false, keys) ? equalities : residual).add(conjunct);
       }
-      if (!keys.left().isEmpty()) {
-        return new JoinCondition(List.of(keys), false, residual);
+      if (!equalities.isEmpty()) {
+        List<RexNode> unguarded = residual.stream().filter(each -> mayBeKey(each, true)).toList();
+        var others = new Others(equalities, membership(unguarded), branches(residual, keys));
+        return new JoinCondition(List.of(keys), false, residual, others);
       }
       boolean isGuarded = conjuncts.stream().anyMatch(this::isOfOneInput);
       for (RexNode conjunct : conjuncts) {
@@ -117,15 +153,29 @@ record JoinCondition(
       residual.removeIf(conjunct -> mayBeKey(conjunct, isGuarded) && addKey(conjunct, true, keys));
       return keys.left().isEmpty()
           ? new JoinCondition(
-              List.of(),
-              true,
-              residual,
-              residual.stream()
-                  .map(this::membership)
-                  .filter(Objects::nonNull)
-                  .findFirst()
-                  .orElse(null))
+              List.of(), true, residual, new Others(List.of(), membership(residual), List.of()))
           : new JoinCondition(List.of(keys), true, residual);
+    }
+
+    /** The keys of the first OR that has some for each branch, each followed by common ones. */
+    private List<Keys> branches(List<RexNode> conjuncts, Keys common) {
+      for (RexNode conjunct : conjuncts) {
+        List<Keys> branches =
+            RexUtil.isDeterministic(conjunct) ? alternatives(conjunct, true) : null;
+        if (branches != null) {
+          branches.forEach(keys -> keys.add(common));
+          return branches;
+        }
+      }
+      return List.of();
+    }
+
+    private @Nullable Membership membership(List<RexNode> conjuncts) {
+      return conjuncts.stream()
+          .map(this::membership)
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
     }
 
     private @Nullable Membership membership(RexNode conjunct) {

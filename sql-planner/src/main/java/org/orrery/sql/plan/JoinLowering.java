@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -14,6 +15,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.ElementKey;
 import org.orrery.sql.exec.plan.Expr;
@@ -23,6 +26,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.set.DistinctElements;
+import org.orrery.sql.plan.estimate.ColumnSource;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.PlanContext;
 
@@ -34,6 +38,15 @@ final class JoinLowering {
 
   private static final double PAIRS_MIN = 100_000;
 
+  /** Pairs whose arrays or documents are compared in the time of one look-up by terms. */
+  private static final double PAIRS_A_LOOKUP = 50;
+
+  /** Keys that leave a smaller share of all pairs may well be rarer than the terms of an index. */
+  private static final double KEY_SHARE_OF_TERMS_MIN = 1.0 / 200;
+
+  /** The share of all pairs that a band is taken to leave. */
+  private static final double BAND_SHARE = 0.01;
+
   /** How many rows pass through a band or a hash table in the time of one look-up by an index. */
   private static final double ROWS_A_LOOKUP = 300;
 
@@ -43,8 +56,11 @@ final class JoinLowering {
   private final PlanContext context;
   private final PlanLowering plans;
   private final RexLowering expressions;
+  private final LookupLoops loops;
 
-  JoinLowering(PlanContext context, PlanLowering plans, RexLowering expressions) {
+  JoinLowering(
+      PlanContext context, PlanLowering plans, RexLowering expressions, LookupLoops loops) {
+    this.loops = loops;
     this.context = context;
     this.plans = plans;
     this.expressions = expressions;
@@ -76,38 +92,137 @@ final class JoinLowering {
 
   /** Joins two inputs; the smaller one is kept in memory, so that its keys narrow the other. */
   Lowered join(JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
-    Lowered byElements = byElements(kind, left, right, condition);
-    if (byElements != null) {
-      return byElements;
-    }
-    boolean isSwapped =
+    Lowered other =
         condition.hasKeys()
-            && context.estimates().rows(left.plan()) < context.estimates().rows(right.plan());
-    return join(kind, left, right, condition, isSwapped);
+            ? despiteKeys(kind, left, right, condition)
+            : byElements(kind, left, right, condition);
+    return other == null ? byKeys(kind, left, right, condition) : other;
+  }
+
+  private Lowered byKeys(JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
+    return join(kind, left, right, condition, condition.hasKeys() && rows(left) < rows(right));
+  }
+
+  private double rows(Lowered input) {
+    return context.estimates().rows(input.plan());
   }
 
   /**
-   * A hash join by the elements of an array; null when it is wrong or a loop costs less. The
-   * elements are never the side that is kept, where each would have a copy of its array.
+   * A join without keys by the elements of an array; null when it is wrong or a loop costs less.
    */
   private @Nullable Lowered byElements(
       JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
-    JoinCondition.Membership any = condition.membership();
-    if (any == null) {
+    JoinCondition.Membership any = condition.others().membership();
+    return any != null && areElementsMany(left, right, any)
+        ? unnested(kind, left, right, condition, any)
+        : null;
+  }
+
+  /** A join in which a further condition finds the partners too; null when the keys are enough. */
+  private @Nullable Lowered despiteKeys(
+      JoinKind kind, Lowered left, Lowered right, JoinCondition condition) {
+    JoinCondition.Others others = condition.others();
+    if (others.equalities().isEmpty() || condition.residual().isEmpty()) {
       return null;
     }
-    Lowered arrays = any.isArrayLeft() ? left : right;
-    double arrayRows = context.estimates().rows(arrays.plan());
-    double valueRows = context.estimates().rows((any.isArrayLeft() ? right : left).plan());
-    // An array's row is there once for each element, so it may only come out with a partner.
+    double keyShare = share(left, right, condition.alternatives());
+    boolean areWeak =
+        areMany(rows(left), rows(right))
+            && rows(left) * rows(right) * keyShare > rows(left) + rows(right);
+    // A look-up computes its values for each row of the other side.
+    boolean mayLookUp = condition.residual().stream().noneMatch(Failures::needsGuard);
+    JoinCondition.Membership any = others.membership();
+    if (any != null) {
+      PhysicalPlan values = (any.isArrayLeft() ? right : left).plan();
+      boolean isRarer = context.estimates().valueShare(values, any.value()) < keyShare;
+      Lowered found = null;
+      if (mayLookUp
+          && isRarer
+          && !areElementsMany(left, right, any)
+          && isIndexed(values, any.value())) {
+        found = ofLoop(kind, left, right, condition.conjunctsBehind(any), loops::byList);
+      }
+      if (found == null && areWeak) {
+        found = unnested(kind, left, right, condition, any);
+      }
+      if (found == null && areWeak && isRarer) {
+        found =
+            ofLoop(kind, left, right, condition.conjunctsBehind(any), JoinLowering::ifByElements);
+      }
+      return found;
+    }
+    if (!others.branches().isEmpty()) {
+      return areWeak && 2 * share(left, right, others.branches()) < keyShare
+          ? byKeys(kind, left, right, condition.byBranches())
+          : null;
+    }
+    return !mayLookUp || keyShare < KEY_SHARE_OF_TERMS_MIN
+        ? null
+        : ofLoop(
+            kind,
+            left,
+            right,
+            condition.conjuncts(),
+            all -> loops.byTerms(all, PAIRS_A_LOOKUP / keyShare));
+  }
+
+  /** The share of all pairs that are equal in one of some sets of keys. */
+  private double share(Lowered left, Lowered right, List<JoinCondition.Keys> alternatives) {
+    double share = 0;
+    for (JoinCondition.Keys keys : alternatives) {
+      share += context.estimates().equalShare(left.plan(), keys.left(), right.plan(), keys.right());
+    }
+    return share;
+  }
+
+  /** What {@code better} makes of a loop over all pairs; null when it makes nothing. */
+  private @Nullable Lowered ofLoop(
+      JoinKind kind,
+      Lowered left,
+      Lowered right,
+      List<RexNode> conjuncts,
+      Function<PhysicalPlan.NestedLoop, @Nullable PhysicalPlan> better) {
+    int[] columns = columns(left.columns(), 0, right.columns(), left.plan().types().size());
+    Expr when =
+        residual(conjuncts, new Lowered(left.plan(), columns), List.of(left.plan(), right.plan()));
+    PhysicalPlan plan =
+        better.apply(new PhysicalPlan.NestedLoop(kind, left.plan(), right.plan(), -1, when));
+    return plan == null ? null : new Lowered(plan, kind.givesPairs() ? columns : left.columns());
+  }
+
+  private static @Nullable PhysicalPlan ifByElements(PhysicalPlan.NestedLoop loop) {
+    return ElementKey.of(loop.condition(), loop.left().types().size()) == null ? null : loop;
+  }
+
+  /** Whether an expression over a plan is a table's column that leads an index. */
+  private static boolean isIndexed(PhysicalPlan plan, Expr value) {
+    ColumnSource source = ColumnSource.of(plan, value);
+    return source != null
+        && source.plan() instanceof PhysicalPlan.TableScan scan
+        && source.column() < scan.columns().size()
+        && FewRows.isIndexed(scan.table(), scan.columns().get(source.column()));
+  }
+
+  /**
+   * A hash join in which an array's row is there once for each element; null where that row may
+   * come out without a partner. The elements are never the side that is kept, where each would have
+   * a copy of its array.
+   */
+  private @Nullable Lowered unnested(
+      JoinKind kind,
+      Lowered left,
+      Lowered right,
+      JoinCondition condition,
+      JoinCondition.Membership any) {
     boolean givesArraysAlone =
         switch (any.isArrayLeft() ? kind : swapped(kind)) {
           case LEFT, FULL, SEMI, ANTI -> true;
           case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> false;
         };
-    if (givesArraysAlone || !areElementsMany(arrayRows, valueRows)) {
+    if (givesArraysAlone) {
       return null;
     }
+    Lowered arrays = any.isArrayLeft() ? left : right;
     Expr.Call elements = Expr.Call.of(DistinctElements.function(any.array().type()), any.array());
     Lowered expanded = arrays.over(new PhysicalPlan.ProjectSet(arrays.plan(), List.of(elements)));
 
@@ -116,6 +231,12 @@ final class JoinLowering {
     return any.isArrayLeft()
         ? join(kind, expanded, right, keyed, false)
         : join(kind, left, expanded, keyed, true);
+  }
+
+  private boolean areElementsMany(Lowered left, Lowered right, JoinCondition.Membership any) {
+    return any.isArrayLeft()
+        ? areElementsMany(rows(left), rows(right))
+        : areElementsMany(rows(right), rows(left));
   }
 
   /** Whether a hash table of all values costs less than a loop or a look-up for each array. */
@@ -178,7 +299,7 @@ final class JoinLowering {
     return ElementKey.of(when, left.types().size()) != null
             && areElementsMany(context.estimates().rows(left), context.estimates().rows(right))
         ? new PhysicalPlan.NestedLoop(kind, left, right, -1, when)
-        : plans.loop(kind, left, right, when);
+        : loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when));
   }
 
   /** Whether sorting the smaller side by what a condition compares costs less than a loop. */
@@ -189,8 +310,13 @@ final class JoinLowering {
     }
     double fewer = Math.min(context.estimates().rows(left), context.estimates().rows(right));
     double more = Math.max(context.estimates().rows(left), context.estimates().rows(right));
-    boolean looksUp = !(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0);
-    return areMany(fewer, more) && (!looksUp || fewer * ROWS_A_LOOKUP >= more);
+    if (!(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0)) {
+      return areMany(fewer, more) && fewer * ROWS_A_LOOKUP >= more;
+    }
+    ElementKey key = ElementKey.of(when, left.types().size());
+    Expr value = key == null ? null : new Expr.Input(key.column(), right.types().get(key.column()));
+    return areMany(fewer, more)
+        && (value == null || context.estimates().valueShare(right, value) > BAND_SHARE);
   }
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */

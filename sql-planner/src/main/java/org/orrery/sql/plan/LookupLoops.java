@@ -3,6 +3,7 @@ package org.orrery.sql.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.Expr;
@@ -10,6 +11,8 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.sql.plan.bounds.PartitionPruning;
 import org.orrery.sql.rule.PlanContext;
@@ -35,27 +38,66 @@ final class LookupLoops {
 
   /** The join, with rows looked up where an index can. */
   PhysicalPlan of(PhysicalPlan.NestedLoop join) {
+    PhysicalPlan looked = lookedUp(join, (_, _) -> true);
+    return looked == null ? join : looked;
+  }
+
+  /** The join, with a plain table's rows looked up by the other side's array; else null. */
+  @Nullable PhysicalPlan byList(PhysicalPlan.NestedLoop join) {
+    return inPlainTable(
+        join,
+        (scan, side) ->
+            scan.bounds().stream()
+                .anyMatch(
+                    bound -> bound.comparison() == Comparison.ANY && side.isOther(bound.value())));
+  }
+
+  /**
+   * The join, with one of at least so many rows of a plain table looked up by terms; else null.
+   * Ranges and places do not count, since a hash join sorts its rows by them.
+   */
+  @Nullable PhysicalPlan byTerms(PhysicalPlan.NestedLoop join, double rowsMin) {
+    return inPlainTable(
+        join,
+        (scan, side) ->
+            context.estimates().rows(side.isRight() ? join.right() : join.left()) >= rowsMin
+                && scan.indexes().asked().terms().stream()
+                    .anyMatch(term -> !term.kind().isSpan() && side.isOther(term.value())));
+  }
+
+  /** Each look-up would open all chunks or partitions of another table. */
+  private @Nullable PhysicalPlan inPlainTable(
+      PhysicalPlan.NestedLoop join, BiPredicate<PhysicalPlan.TableScan, Side> suits) {
+    return lookedUp(
+        join,
+        (looked, side) -> {
+          PhysicalPlan.TableScan scan = Pipelines.scan(looked);
+          return scan != null && scan.table().partitioning() == null && suits.test(scan, side);
+        });
+  }
+
+  /** The join, with the rows of one side looked up by a plan that suits; else null. */
+  private @Nullable PhysicalPlan lookedUp(
+      PhysicalPlan.NestedLoop join, BiPredicate<PhysicalPlan, Side> suits) {
     Expr condition = join.condition();
-    if (condition == null || join.correlation() >= 0) {
-      return join;
+    if (condition == null || join.kind() == JoinKind.RIGHT || join.kind() == JoinKind.FULL) {
+      return null;
     }
     int width = join.left().types().size();
     int correlation = context.nextCorrelation();
-    PhysicalPlan right = null;
-    if (join.kind() != JoinKind.RIGHT && join.kind() != JoinKind.FULL) {
-      right =
-          lookedUp(
-              join.right(), condition, new Side(correlation, width, true), isOneRow(join.left()));
-    }
-    if (right != null) {
+    var rightSide = new Side(correlation, width, true);
+    PhysicalPlan right = lookedUp(join.right(), condition, rightSide, isOneRow(join.left()));
+    if (right != null && suits.test(right, rightSide)) {
       return new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
     }
+    var leftSide = new Side(correlation, width, false);
     PhysicalPlan left =
         join.kind() == JoinKind.INNER
-            ? lookedUp(
-                join.left(), condition, new Side(correlation, width, false), isOneRow(join.right()))
+            ? lookedUp(join.left(), condition, leftSide, isOneRow(join.right()))
             : null;
-    return left == null ? join : exchanged(join, left, correlation, width);
+    return left != null && suits.test(left, leftSide)
+        ? exchanged(join, left, correlation, width)
+        : null;
   }
 
   /** The join with its left side looked up for each row of the right one. */
@@ -110,6 +152,14 @@ final class LookupLoops {
           List<Expr> seen = seen(elements);
           yield seen == null ? null : new Expr.ArrayOf(seen, isNested, type);
         }
+        case Expr.And(List<Expr> operands) -> {
+          List<Expr> seen = seen(operands);
+          yield seen == null ? null : new Expr.And(seen);
+        }
+        case Expr.Or(List<Expr> operands) -> {
+          List<Expr> seen = seen(operands);
+          yield seen == null ? null : new Expr.Or(seen);
+        }
         case Expr.Quantified any -> {
           List<Expr> seen = seen(List.of(any.operand(), any.array()));
           yield seen == null ? null : any.of(seen.get(0), seen.get(1));
@@ -128,6 +178,12 @@ final class LookupLoops {
         all.add(seen);
       }
       return all;
+    }
+
+    /** Whether an expression that was {@link #seen} reads the other side's row. */
+    boolean isOther(Expr seen) {
+      return Exprs.has(
+          seen, each -> each instanceof Expr.Outer outer && outer.correlation() == correlation);
     }
 
     /** Whether a condition is about both sides. */
@@ -152,7 +208,25 @@ final class LookupLoops {
         conditions.stream()
             .anyMatch(
                 each -> each instanceof Expr.Quantified any && Exprs.inputs(any.array()).isEmpty());
-    return lookedUp(plan, conditions, isOnce || hasArray, hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN);
+    List<Expr> plain = conditions.stream().filter(each -> !(each instanceof Expr.Or)).toList();
+    PhysicalPlan looked =
+        lookedUp(plan, plain, isOnce || hasArray, hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN);
+    // Another conjunct may keep rows from a value of the OR that fails.
+    return looked == null && Exprs.conjuncts(condition).size() == 1
+        ? byBranches(plan, conditions)
+        : looked;
+  }
+
+  /** A scan as one look-up for each branch of an OR; null when no OR has an index for each. */
+  private @Nullable PhysicalPlan byBranches(PhysicalPlan plan, List<Expr> conditions) {
+    for (Expr condition : conditions) {
+      if (condition instanceof Expr.Or
+          && plan instanceof PhysicalPlan.TableScan scan
+          && scans.filter(scan, condition) instanceof PhysicalPlan.Append parts) {
+        return parts;
+      }
+    }
+    return null;
   }
 
   private boolean isOneRow(PhysicalPlan plan) {

@@ -61,7 +61,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -81,7 +80,6 @@ final class PlanLowering {
   private final RexLowering expressions;
   private final ScanLowering scans;
   private final JoinLowering joins;
-  private final LookupLoops loops;
   private final AggregateLowering aggregates;
   private final WindowLowering windows;
 
@@ -95,8 +93,7 @@ final class PlanLowering {
     this.context = context;
     this.expressions = new RexLowering(context, this);
     this.scans = new ScanLowering(context);
-    this.joins = new JoinLowering(context, this, expressions);
-    this.loops = new LookupLoops(context, scans);
+    this.joins = new JoinLowering(context, this, expressions, new LookupLoops(context, scans));
     this.aggregates = new AggregateLowering(context, this, expressions);
     this.windows = new WindowLowering(this, expressions);
   }
@@ -213,11 +210,6 @@ final class PlanLowering {
   /** Any one row of a plan. */
   PhysicalPlan anyRow(PhysicalPlan plan) {
     return Plans.first(aggregates.inOrderOfIndex(plan, 1), 1);
-  }
-
-  /** A join of all pairs that satisfy a condition, by an index where one answers it. */
-  PhysicalPlan loop(JoinKind kind, PhysicalPlan left, PhysicalPlan right, @Nullable Expr when) {
-    return loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when));
   }
 
   private static ImmutableBitSet all(RelNode node) {

@@ -39,7 +39,7 @@ public record ColumnSource(PhysicalPlan plan, int column) {
   }
 
   /** The source of an expression over a plan; null unless the expression is a column. */
-  static @Nullable ColumnSource of(PhysicalPlan input, Expr expression) {
+  public static @Nullable ColumnSource of(PhysicalPlan input, Expr expression) {
     return switch (expression) {
       case Expr.Input(int index, var _) -> of(input, index);
       case Expr.Relabel(Expr operand, var _) -> of(input, operand);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
@@ -176,6 +177,23 @@ public final class RowEstimates {
     return left.size() > 1 && !isLeftKey
         ? 1 / Math.min(values(left), values(right))
         : 1 / Math.max(values(left), values(right));
+  }
+
+  /** The share of all pairs of rows in which expressions over two plans are equal. */
+  public double equalShare(
+      PhysicalPlan left, List<Expr> leftKeys, PhysicalPlan right, List<Expr> rightKeys) {
+    return equalShare(sourcesOf(left, leftKeys), sourcesOf(right, rightKeys));
+  }
+
+  /** The share of a plan's rows in which an expression has one value. */
+  public double valueShare(PhysicalPlan plan, Expr value) {
+    return 1 / values(sourcesOf(plan, List.of(value)));
+  }
+
+  private static List<ColumnSource> sourcesOf(PhysicalPlan plan, List<Expr> expressions) {
+    return sources(
+        new PhysicalPlan.Project(plan, expressions),
+        IntStream.range(0, expressions.size()).boxed().toList());
   }
 
   /** How many rows are in at least one of some pairs, if the pairs choose their rows by chance. */
