@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.it.harness.OrreryCluster;
+import org.orrery.it.harness.RowSet;
 import org.orrery.pgwire.tls.PemPair;
 import org.orrery.pgwire.tls.SelfSigned;
 import org.postgresql.PGConnection;
@@ -70,11 +71,61 @@ class IngestIT {
       errorsAreTheLeaders(cluster, leader, follower);
       interruptedCopiesLeaveNothing(cluster, follower);
       triggersAndSettingsCount(cluster, follower);
+      spacePartitionsChangeNoOutcome(cluster, leader, follower);
       longInsertsArePacked(cluster, follower);
       aCancelledLongInsertLeavesNothing(cluster, follower);
       encryptedCopiesArePackedWhereTlsIsTheLeaders(cluster, leader, follower);
       followersSealAndMerge(cluster, leader, follower);
       aKilledNodeEndsOnlyTheOpenCopy(cluster, leader, follower);
+    }
+  }
+
+  /** The follower may cut batches by partitions only where the order of rows does not show. */
+  private static void spacePartitionsChangeNoOutcome(
+      OrreryCluster cluster, String leader, String follower) throws SQLException {
+    var _ =
+        cluster.ask(
+            leader,
+            "CREATE TABLE known AS SELECT generate_series(0, 99) AS n; ALTER TABLE known ADD"
+                + " PRIMARY KEY (n)");
+    for (String more :
+        List.of(
+            "UNIQUE (n, time)",
+            "id int DEFAULT nextval('ids')",
+            "FOREIGN KEY (n) REFERENCES known",
+            "g text GENERATED ALWAYS AS ((CASE WHEN n > 99 THEN 'x' || n::text END)::int)"
+                + " STORED")) {
+      assertThat(copyIntoPartitions(cluster, follower, more, rows(2_500)))
+          .as(more)
+          .isEqualTo(copyIntoPartitions(cluster, leader, more, rows(2_500)));
+    }
+    String withNull = rows(1_500) + "\\N\t1\ty\n" + rows(1_000);
+    assertThat(copyIntoPartitions(cluster, follower, "other int", withNull))
+        .contains("not-null", "line 1501");
+  }
+
+  private static String copyIntoPartitions(
+      OrreryCluster cluster, String node, String more, String rows) throws SQLException {
+    try (Connection session = cluster.connect(node);
+        Statement statement = session.createStatement()) {
+      session.setAutoCommit(false);
+      statement.execute(
+          "CREATE SEQUENCE ids; CREATE TABLE parts (time timestamptz, n int, note text, "
+              + more
+              + "); SELECT create_hypertable('parts', 'time', 'n', 8)");
+      CopyIn copy =
+          session
+              .unwrap(PGConnection.class)
+              .getCopyAPI()
+              .copyIn("COPY parts (time, n, note) FROM STDIN");
+      byte[] text = rows.getBytes(UTF_8);
+      copy.writeToCopy(text, 0, text.length);
+      try {
+        var _ = copy.endCopy();
+      } catch (PSQLException e) {
+        return shown(e);
+      }
+      return RowSet.of(session, "SELECT * FROM parts ORDER BY n").rows().toString();
     }
   }
 
@@ -209,7 +260,7 @@ class IngestIT {
 
   /** Without the present time, and without the number of a chunk that was rolled back. */
   private static String shown(PSQLException error) {
-    return String.valueOf(error.getMessage()).replaceAll("_\\d+_chunk|contains \\([^,]*", "");
+    return String.valueOf(error.getMessage()).replaceAll("(_\\d+)+_chunk|contains \\([^,]*", "");
   }
 
   private static void interruptedCopiesLeaveNothing(OrreryCluster cluster, String follower)

@@ -19,6 +19,7 @@ import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
 import org.orrery.sql.exec.plan.TableTarget;
@@ -26,6 +27,8 @@ import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.Write;
 import org.orrery.sql.session.PlanningAccess;
 import org.orrery.sql.session.StatementPlanner.TableExpressions;
+import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.api.schema.TableSchema.Dimension;
 
 /** Completes the rows of a {@link CopyReader} with defaults and hands them to a {@link Write}. */
 final class CopyFrom {
@@ -34,6 +37,7 @@ final class CopyFrom {
   private final ExecutionContext context;
   private final ExpressionCompiler compiler;
   private final Modify plan;
+  private final boolean hasVolatileDefaults;
 
   /** Make a row of the table of the reader's columns. */
   private final List<Evaluator> row;
@@ -77,6 +81,7 @@ final class CopyFrom {
       evaluated.add(where);
     }
     session.authorizeCalls(evaluated);
+    this.hasVolatileDefaults = values.stream().anyMatch(Exprs::isVolatile);
     this.row = compiler.compileAll(values);
     this.wanted = where == null ? null : compiler.compile(where);
     // The reader's rows take the place of the empty list.
@@ -106,7 +111,31 @@ final class CopyFrom {
             || !target.checks().isEmpty()
             || !columns.stream().map(CopyColumn::name).toList().containsAll(required);
     boolean isLogged = keepsValues() && !target.schema().uniqueKeys().isEmpty();
-    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged);
+    Dimension space = showsRows ? null : space();
+    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged, space);
+  }
+
+  /**
+   * The table's one space dimension, over the columns that are read. Null also when the order of
+   * rows would show: in the values of defaults, or in which row a key or an expression refuses
+   * first.
+   */
+  private @Nullable Dimension space() {
+    TableTarget target = plan.target();
+    TableSchema.Partitioning partitioning = target.schema().partitioning();
+    if (partitioning == null
+        || partitioning.further().size() != 1
+        || hasVolatileDefaults
+        || !target.computed().isEmpty()
+        || !target.watched().isEmpty()) {
+      return null;
+    }
+    Dimension only = partitioning.further().getFirst();
+    String name = target.columnNames().get(target.schema().indexOf(only.columnId()));
+    int position = columns.stream().map(CopyColumn::name).toList().indexOf(name);
+    return only.hash() == null || only.size() > SpaceParts.PARTITIONS_MAX || position < 0
+        ? null
+        : new Dimension(only.id(), position, only.hash(), only.size());
   }
 
   /** Whether no trigger has a say in the rows. */
@@ -149,10 +178,7 @@ final class CopyFrom {
   }
 
   private void writeRead(Write write, CopyReader reader, PackedRows packed) {
-    var rows =
-        new Batch(
-            reader.columns.stream().map(CopyColumn::vector).toArray(Vector[]::new),
-            reader.rowCount);
+    Batch rows = reader.batch();
     int position = -1;
     try {
       if (write.isRowByRow()) {

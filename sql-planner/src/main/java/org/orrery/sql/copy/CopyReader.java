@@ -6,6 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
+import org.orrery.data.Vector;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
 
 /** Reads rows of COPY FROM into the vectors of its columns, a batch at a time. */
@@ -60,6 +61,11 @@ public abstract class CopyReader {
       rowCount++;
     }
     return rowCount > 0;
+  }
+
+  /** The rows that were read last. */
+  final Batch batch() {
+    return new Batch(columns.stream().map(CopyColumn::vector).toArray(Vector[]::new), rowCount);
   }
 
   private boolean isLarge() {

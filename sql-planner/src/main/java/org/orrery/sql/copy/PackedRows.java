@@ -42,16 +42,26 @@ final class PackedRows {
     this.keepsBlocks = keepsBlocks;
   }
 
-  /** Packs the batch that a reader has read. */
-  static void write(CopyReader reader, int textCount, ColumnBlocks.Writer blocks, ByteSink target) {
-    target.writeShort(reader.rowCount);
+  /**
+   * Packs the batch that a reader has read, or a part of it. All parts end at the batch's last
+   * line.
+   *
+   * @param textCount so many rows of the reader, from the part's first on, bring their texts
+   */
+  static void write(
+      CopyReader reader,
+      SpaceParts.Part part,
+      int textCount,
+      ColumnBlocks.Writer blocks,
+      ByteSink target) {
+    target.writeShort(part.rows().size());
     target.writeLong(reader.line);
     target.writeByte(reader.lineEnd());
-    for (CopyColumn column : reader.columns) {
-      blocks.write(column.vector(), reader.rowCount, target);
+    for (Vector column : part.rows().columns()) {
+      blocks.write(column, part.rows().size(), target);
     }
     for (int row = 0; row < textCount; row++) {
-      reader.writeRowText(row, target);
+      reader.writeRowText(part.firstRow() + row, target);
     }
   }
 

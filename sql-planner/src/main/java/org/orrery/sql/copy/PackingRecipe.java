@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
@@ -12,20 +13,24 @@ import org.orrery.data.Wire;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.packing.Packing;
+import org.orrery.storage.api.schema.TableSchema.Dimension;
+import org.orrery.storage.kernel.PartitionHash;
 
 /**
  * All that another node needs to parse the data of a COPY as its session would.
  *
  * <pre>
- * recipe   u8 format (2), options, settings of {@link Packing}, u8 shows rows, u8 is logged,
- *          i32 n, n × column
+ * recipe   u8 format (3), options, settings of {@link Packing}, u8 shows rows, u8 is logged,
+ *          i32 n, n × column, u8 has space, [space]
  * options  text format, u8 delimiter, text null, text header, u8 quote, u8 escape
  * column   text name, i32 type, i32 typmod, u8 required, u8 force not null, u8 force null
+ * space    i32 column, text hash, i64 partitions
  * </pre>
  *
  * @param required the names of the columns that take no NULL
  * @param showsRows whether the session may refuse a row for another reason, and then shows its text
  * @param isLogged whether the log takes the packed columns as they are, however many rows come
+ * @param space by which batches may be cut into {@link SpaceParts}; null when rows keep their order
  */
 record PackingRecipe(
     CopyOptions options,
@@ -33,10 +38,11 @@ record PackingRecipe(
     List<CopyColumn> columns,
     Set<String> required,
     boolean showsRows,
-    boolean isLogged) {
+    boolean isLogged,
+    @Nullable Dimension space) {
 
   /** The format's version, for recipes and {@link PackedRows}. */
-  private static final int FORMAT = 2;
+  private static final int FORMAT = 3;
 
   /** The recipe's bytes; null when only the session can read the data. */
   byte @Nullable [] encode() {
@@ -63,6 +69,12 @@ record PackingRecipe(
       Wire.writeFlag(required.contains(column.name()), sink);
       Wire.writeFlag(options.forceNotNull().contains(column.name()), sink);
       Wire.writeFlag(options.forceNull().contains(column.name()), sink);
+    }
+    Wire.writeFlag(space != null, sink);
+    if (space != null) {
+      sink.writeInt(space.columnId());
+      Wire.writeText(Objects.requireNonNull(space.hash()).name(), sink);
+      sink.writeLong(space.size());
     }
     return sink.toByteArray();
   }
@@ -103,7 +115,12 @@ record PackingRecipe(
         }
       }
     }
-    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged);
+    Dimension space =
+        source.get() == 0
+            ? null
+            : new Dimension(
+                1, source.getInt(), PartitionHash.valueOf(Wire.readText(source)), source.getLong());
+    return new PackingRecipe(options, settings, columns, required, showsRows, isLogged, space);
   }
 
   /** Whether the session may refuse any row of the batch that the columns hold. */

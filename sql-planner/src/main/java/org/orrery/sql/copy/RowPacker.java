@@ -1,10 +1,13 @@
 package org.orrery.sql.copy;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.CopyPacker;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
@@ -22,8 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class RowPacker implements CopyPacker {
   private static final Logger LOG = LoggerFactory.getLogger(RowPacker.class);
 
-  /** A batch is in the heap so many times on its way: as text, as columns, and packed. */
-  private static final int COPIES = 6;
+  /** A batch is in the heap so many times on its way: as text, as columns, cut, and packed. */
+  private static final int COPIES = 7;
 
   /** After so much text a COPY is large enough for its rows to skip the log. */
   private static final long QUICK_BYTES_MIN = 8L << 20;
@@ -49,10 +52,12 @@ public final class RowPacker implements CopyPacker {
     CopyReader reader = CopyReader.of("", known.columns(), input, known.options());
     var blocks = new ColumnBlocks.Writer();
     long packedBytes = 0;
-    for (byte[] batch = next(reader, known, blocks);
-        batch != null;
-        batch = next(reader, known, blocks)) {
-      batches.accept(batch);
+    SpaceParts space =
+        known.space() == null ? null : new SpaceParts(known.space(), known.columns());
+    for (List<byte[]> parts = next(reader, known, space, blocks);
+        !parts.isEmpty();
+        parts = next(reader, known, space, blocks)) {
+      parts.forEach(batches);
       counter.accept(reader.rowCount);
       packedBytes += input.bytes;
       input.bytes = 0;
@@ -77,19 +82,36 @@ public final class RowPacker implements CopyPacker {
     }
   }
 
-  /** The next batch; null at the end, and when the session has to go on. */
-  private static byte @Nullable [] next(
-      CopyReader reader, PackingRecipe recipe, ColumnBlocks.Writer blocks) {
+  /** All parts of the next batch; none at the end, and when the session has to go on. */
+  private static List<byte[]> next(
+      CopyReader reader,
+      PackingRecipe recipe,
+      @Nullable SpaceParts space,
+      ColumnBlocks.Writer blocks) {
     try {
       if (!reader.read()) {
-        return null;
+        return List.of();
       }
-      var batch = new ByteSink(1 << 14);
-      PackedRows.write(reader, recipe.mayRefuse() ? reader.rowCount : 1, blocks, batch);
-      return batch.length() > Packing.BATCH_BYTES_MAX ? null : batch.toByteArray();
+      boolean mayRefuse = recipe.mayRefuse();
+      // The first row that is refused must come first, and a short batch costs the leader little.
+      SpaceParts cutter = mayRefuse || reader.rowCount < Batch.ROWS_MAX ? null : space;
+      Batch rows = reader.batch();
+      int partCount = cutter == null ? 1 : cutter.cut(rows);
+      var packed = new ArrayList<byte[]>();
+      var sink = new ByteSink(1 << 14);
+      for (int i = 0; i < partCount; i++) {
+        SpaceParts.Part part = cutter == null ? new SpaceParts.Part(rows, 0) : cutter.part(rows, i);
+        sink.truncate(0);
+        PackedRows.write(reader, part, mayRefuse ? reader.rowCount : 1, blocks, sink);
+        if (sink.length() > Packing.BATCH_BYTES_MAX) {
+          return List.of();
+        }
+        packed.add(sink.toByteArray());
+      }
+      return packed;
     } catch (OrreryException | StackOverflowError e) {
       LOG.debug("copy.left_to_leader line={}", reader.line, e);
-      return null;
+      return List.of();
     }
   }
 

@@ -11,16 +11,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
+import org.orrery.sql.builtin.BuiltinFunctions;
 import org.orrery.sql.copy.RowPacker;
+import org.orrery.sql.timeseries.TimeseriesFunctions;
 
 /** A COPY that another node packs ends exactly as the same COPY that the session parses. */
 class CopyPackingTest {
@@ -28,10 +32,16 @@ class CopyPackingTest {
   private static final byte[] NOISE = "\t\n\r\\.,\"Nx-\0\u00e4".getBytes(UTF_8);
 
   private final Random random = new Random(SEED);
-  private final TestClient plain = TestClient.of(TestClient.node(new FakeStorage()));
-  private final TestClient relayed = TestClient.of(TestClient.node(new FakeStorage()));
+  private final TestClient plain = client();
+  private final TestClient relayed = client();
   private UnaryOperator<byte[]> network = batch -> batch;
   private long packedRows;
+
+  private static TestClient client() {
+    return TestClient.of(
+        TestClient.node(
+            new FakeStorage(), BuiltinFunctions.with(TimeseriesFunctions.management())));
+  }
 
   @BeforeEach
   void createTables() {
@@ -167,6 +177,38 @@ class CopyPackingTest {
         .startsWith("ERROR 23502")
         .endsWith("line 3001: \",x,1,1,\"]");
     assertThat(packedRows).isEqualTo(2 * 1_501);
+  }
+
+  private static List<String> sortedRows(TestClient client) {
+    return Arrays.stream(client.run("SELECT * FROM h").split(" / ")).sorted().toList();
+  }
+
+  /** Copies four full batches and a short one both ways; the number of messages that they took. */
+  private int copyPartitioned(String format, String last, String answer) {
+    var count = new AtomicInteger();
+    network =
+        batch -> {
+          count.incrementAndGet();
+          return batch;
+        };
+    byte[] data = (rows(2_100, format) + last).getBytes(UTF_8);
+    relayed.packWith(recipe -> packed(recipe, data, Integer.MAX_VALUE));
+    String sql = "COPY h (a, b, e) FROM STDIN";
+
+    assertThat(relayed.copyIn(sql, data)).isEqualTo(plain.copyIn(sql, data)).startsWith(answer);
+    assertThat(sortedRows(relayed)).isEqualTo(sortedRows(plain));
+    return count.get();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"int, %2$d", "text, host%2$d", "numeric, %2$d.5", "interval, %2$d days"})
+  void fullBatchesAreCutBySpacePartitions(String type, String value) {
+    both("CREATE TABLE h (e timestamptz, f date, b " + type + ", a int NOT NULL)");
+    both("SELECT create_hypertable('h', 'e', 'b', 3)");
+    String format = "%1$d\t" + value + "\tepoch\n-%1$d\t\\N\t2024-01-01\n";
+
+    assertThat(copyPartitioned(format, "", "COPY 4200")).isEqualTo(4 * 3 + 1);
+    assertThat(copyPartitioned(format, "x\n", "ERROR 22P02")).isEqualTo(4 * 3);
   }
 
   @Test
