@@ -49,8 +49,11 @@ class JoinPlansIT extends HypertableSession {
         .containsPattern("Hash Cond: .* OR ");
     assertThat(rows(join + "l.kind = e.kind AND l.ids && e.near").toString())
         .contains("lists_ids_idx");
-    assertThat(rows(join + "l.id = e.id OR l.id = ANY (e.near)").toString())
+    assertThat(rows(join + "(l.id = e.id OR l.id = ANY (e.near)) AND l.kind < e.id").toString())
         .contains("lists_id_idx");
+    assertThat(rows(join + "l.id > e.id OR l.id < e.kind").toString()).doesNotContain("_idx");
+    assertThat(rows(join + "l.ids @> coalesce(e.near, ARRAY[e.near[1]])").toString())
+        .contains("lists_ids_idx");
   }
 
   @Test

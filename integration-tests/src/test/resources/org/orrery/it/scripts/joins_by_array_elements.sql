@@ -168,3 +168,9 @@ SELECT count(*), count(l.id) FROM bags b LEFT JOIN lists l ON l.tenant = b.tenan
 SELECT count(*), count(l.id), sum(b.id * l.id) FROM bags b LEFT JOIN lists l ON l.id = ANY (b.ids) OR l.id = b.id + 3 WHERE b.id > 580;
 --> (count int8, count int8, sum int8)
 --> 63 | 63 | 15480361
+SELECT count(*), sum(b.id * l.id) FROM bags b JOIN lists l ON (l.id = ANY (b.ids) OR l.id = b.id + 3) AND l.tenant < b.id % 3;
+--> (count int8, sum int8)
+--> 171 | 196628
+SELECT count(*), count(l.id) FROM bags b LEFT JOIN lists l ON l.id BETWEEN b.ids[1] AND coalesce(b.ids[2], 0) WHERE b.id > 598;
+--> (count int8, count int8)
+--> 12 | 8

@@ -109,6 +109,11 @@ record JoinCondition(
     return new JoinCondition(List.of(new Keys()), false, residual);
   }
 
+  /** Whether no residual conjunct counts on another conjunct to keep rows from it. */
+  boolean isUnguarded() {
+    return residual.stream().noneMatch(Failures::needsGuard);
+  }
+
   /** Whether partners can be found by keys. */
   boolean hasKeys() {
     return !alternatives.isEmpty();

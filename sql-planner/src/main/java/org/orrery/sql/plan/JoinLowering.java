@@ -15,7 +15,6 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Band;
 import org.orrery.sql.exec.plan.ElementKey;
@@ -130,7 +129,7 @@ final class JoinLowering {
         areMany(rows(left), rows(right))
             && rows(left) * rows(right) * keyShare > rows(left) + rows(right);
     // A look-up computes its values for each row of the other side.
-    boolean mayLookUp = condition.residual().stream().noneMatch(Failures::needsGuard);
+    boolean mayLookUp = condition.isUnguarded();
     JoinCondition.Membership any = others.membership();
     if (any != null) {
       PhysicalPlan values = (any.isArrayLeft() ? right : left).plan();
@@ -276,7 +275,7 @@ final class JoinLowering {
             isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan));
     PhysicalPlan plan =
         !condition.hasKeys()
-            ? loop(kind, leftPlan, rightPlan, residual)
+            ? loop(kind, leftPlan, rightPlan, residual, condition.isUnguarded())
             : FirstOfKeys.of(
                 new PhysicalPlan.HashJoin(
                     isSwapped ? swapped(kind) : kind,
@@ -295,23 +294,30 @@ final class JoinLowering {
 
   /** A nested loop, which keeps its right rows where they are found by many arrays' elements. */
   private PhysicalPlan loop(
-      JoinKind kind, PhysicalPlan left, PhysicalPlan right, @Nullable Expr when) {
+      JoinKind kind,
+      PhysicalPlan left,
+      PhysicalPlan right,
+      @Nullable Expr when,
+      boolean isUnguarded) {
     return ElementKey.of(when, left.types().size()) != null
             && areElementsMany(context.estimates().rows(left), context.estimates().rows(right))
         ? new PhysicalPlan.NestedLoop(kind, left, right, -1, when)
-        : loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when));
+        : loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when), isUnguarded);
   }
 
   /** Whether sorting the smaller side by what a condition compares costs less than a loop. */
   private boolean isBandBetter(
       PhysicalPlan loop, PhysicalPlan left, PhysicalPlan right, Expr when) {
-    if (Band.of(when, left.types().size()) == null) {
+    Band band = Band.of(when, left.types().size());
+    if (band == null) {
       return false;
     }
     double fewer = Math.min(context.estimates().rows(left), context.estimates().rows(right));
     double more = Math.max(context.estimates().rows(left), context.estimates().rows(right));
     if (!(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0)) {
-      return areMany(fewer, more) && fewer * ROWS_A_LOOKUP >= more;
+      // A band with one limit leaves half of all pairs.
+      boolean isClosed = band.below() != null && band.above() != null;
+      return isClosed && areMany(fewer, more) && fewer * ROWS_A_LOOKUP >= more;
     }
     ElementKey key = ElementKey.of(when, left.types().size());
     Expr value = key == null ? null : new Expr.Input(key.column(), right.types().get(key.column()));

@@ -36,9 +36,13 @@ final class LookupLoops {
     this.scans = scans;
   }
 
-  /** The join, with rows looked up where an index can. */
-  PhysicalPlan of(PhysicalPlan.NestedLoop join) {
-    PhysicalPlan looked = lookedUp(join, (_, _) -> true);
+  /**
+   * The join, with rows looked up where an index can.
+   *
+   * @param mayBranch whether the values of an OR may be computed before the other conjuncts
+   */
+  PhysicalPlan of(PhysicalPlan.NestedLoop join, boolean mayBranch) {
+    PhysicalPlan looked = lookedUp(join, mayBranch, (_, _) -> true);
     return looked == null ? join : looked;
   }
 
@@ -70,6 +74,7 @@ final class LookupLoops {
       PhysicalPlan.NestedLoop join, BiPredicate<PhysicalPlan.TableScan, Side> suits) {
     return lookedUp(
         join,
+        false,
         (looked, side) -> {
           PhysicalPlan.TableScan scan = Pipelines.scan(looked);
           return scan != null && scan.table().partitioning() == null && suits.test(scan, side);
@@ -78,7 +83,7 @@ final class LookupLoops {
 
   /** The join, with the rows of one side looked up by a plan that suits; else null. */
   private @Nullable PhysicalPlan lookedUp(
-      PhysicalPlan.NestedLoop join, BiPredicate<PhysicalPlan, Side> suits) {
+      PhysicalPlan.NestedLoop join, boolean mayBranch, BiPredicate<PhysicalPlan, Side> suits) {
     Expr condition = join.condition();
     if (condition == null || join.kind() == JoinKind.RIGHT || join.kind() == JoinKind.FULL) {
       return null;
@@ -86,14 +91,15 @@ final class LookupLoops {
     int width = join.left().types().size();
     int correlation = context.nextCorrelation();
     var rightSide = new Side(correlation, width, true);
-    PhysicalPlan right = lookedUp(join.right(), condition, rightSide, isOneRow(join.left()));
+    PhysicalPlan right =
+        lookedUp(join.right(), condition, rightSide, isOneRow(join.left()), mayBranch);
     if (right != null && suits.test(right, rightSide)) {
       return new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
     }
     var leftSide = new Side(correlation, width, false);
     PhysicalPlan left =
         join.kind() == JoinKind.INNER
-            ? lookedUp(join.left(), condition, leftSide, isOneRow(join.right()))
+            ? lookedUp(join.left(), condition, leftSide, isOneRow(join.right()), mayBranch)
             : null;
     return left != null && suits.test(left, leftSide)
         ? exchanged(join, left, correlation, width)
@@ -152,6 +158,15 @@ final class LookupLoops {
           List<Expr> seen = seen(elements);
           yield seen == null ? null : new Expr.ArrayOf(seen, isNested, type);
         }
+        case Expr.Coalesce(List<Expr> operands, var type) -> {
+          List<Expr> seen = seen(operands);
+          yield seen == null ? null : new Expr.Coalesce(seen, type);
+        }
+        case Expr.Subscript(Expr array, List<Expr> indexes, var type) -> {
+          Expr whole = seen(array);
+          List<Expr> seen = seen(indexes);
+          yield whole == null || seen == null ? null : new Expr.Subscript(whole, seen, type);
+        }
         case Expr.And(List<Expr> operands) -> {
           List<Expr> seen = seen(operands);
           yield seen == null ? null : new Expr.And(seen);
@@ -195,7 +210,7 @@ final class LookupLoops {
   }
 
   private @Nullable PhysicalPlan lookedUp(
-      PhysicalPlan plan, Expr condition, Side side, boolean isOnce) {
+      PhysicalPlan plan, Expr condition, Side side, boolean isOnce, boolean mayBranch) {
     var conditions = new ArrayList<Expr>();
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       Expr seen = side.isOfBoth(conjunct) ? side.seen(conjunct) : null;
@@ -211,10 +226,7 @@ final class LookupLoops {
     List<Expr> plain = conditions.stream().filter(each -> !(each instanceof Expr.Or)).toList();
     PhysicalPlan looked =
         lookedUp(plan, plain, isOnce || hasArray, hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN);
-    // Another conjunct may keep rows from a value of the OR that fails.
-    return looked == null && Exprs.conjuncts(condition).size() == 1
-        ? byBranches(plan, conditions)
-        : looked;
+    return looked == null && mayBranch ? byBranches(plan, conditions) : looked;
   }
 
   /** A scan as one look-up for each branch of an OR; null when no OR has an index for each. */
