@@ -165,3 +165,13 @@ SELECT * FROM called;
 SET search_path = names_in_stored_text;
 SET client_min_messages = warning;
 DROP SCHEMA nist_own CASCADE;
+-- A result that is named after a user's type keeps that name.
+CREATE TYPE breeze AS ENUM ('calm');
+CREATE VIEW breezes AS SELECT z.breeze FROM (SELECT 'calm'::breeze) z;
+ALTER TYPE breeze RENAME TO gale;
+TABLE breezes;
+--> (breeze gale)
+--> calm
+SELECT pg_get_viewdef('breezes');
+--> (pg_get_viewdef text)
+--> « SELECT z.breeze¶   FROM ( SELECT 'calm'::gale AS breeze) z;»

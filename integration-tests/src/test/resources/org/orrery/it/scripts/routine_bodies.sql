@@ -94,3 +94,13 @@ CREATE FUNCTION zip_of(z postal.zip%TYPE) RETURNS postal.street%TYPE RETURN z;
 --> NOTICE | 00000 | type reference postal.street%TYPE converted to text
 CREATE FUNCTION town_of(z postal.town%TYPE) RETURNS text RETURN z;
 --> ERROR | 42703 | column "town" of relation "postal" does not exist
+-- A name stays an argument's, whatever is added or renamed.
+CREATE FUNCTION moved_to(k int, a postal) RETURNS text BEGIN ATOMIC UPDATE visits SET place = a.street WHERE id = k; SELECT place || moved_to.k || (a).zip FROM (SELECT k, place FROM visits WHERE id = k) v; END;
+ALTER TABLE visits ADD k int, ADD a postal;
+ALTER FUNCTION moved_to RENAME TO gone_to;
+SELECT gone_to(1, ROW('Elm', '7'));
+--> (gone_to text)
+--> Elm17
+SELECT pg_get_functiondef('gone_to'::regproc);
+--> (pg_get_functiondef text)
+--> «CREATE OR REPLACE FUNCTION routine_bodies.gone_to(k integer, a postal)¶ RETURNS text¶ LANGUAGE sql¶BEGIN ATOMIC¶ UPDATE visits SET place = (gone_to.a).street¶   WHERE (visits.id = gone_to.k);¶ SELECT ((v.place || gone_to.k) || ((gone_to.a).zip)::text)¶    FROM ( SELECT gone_to.k AS k,¶             visits.place¶            FROM visits¶           WHERE (visits.id = gone_to.k)) v;¶END¶»

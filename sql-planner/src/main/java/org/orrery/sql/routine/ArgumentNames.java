@@ -1,6 +1,7 @@
 package org.orrery.sql.routine;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.RoutineEntry;
@@ -9,6 +10,8 @@ import org.orrery.sql.session.Variables;
 
 /** A routine's arguments by name, as routines in SQL use them: after columns. */
 final class ArgumentNames implements Variables {
+
+  private static final Pattern NUMBERED = Pattern.compile("\\$[0-9]{1,9}");
 
   private final RoutineEntry routine;
   private final List<String> names;
@@ -35,7 +38,8 @@ final class ArgumentNames implements Variables {
   @Override
   public @Nullable Variable find(List<String> name) {
     String first = name.getFirst();
-    if (first.startsWith("$")) {
+    // A stored body has the argument's number before its name.
+    if (name.size() <= 2 && NUMBERED.matcher(first).matches()) {
       int number = Integer.parseInt(first.substring(1));
       return number < 1 || number > types.size() ? null : argument(number - 1);
     }

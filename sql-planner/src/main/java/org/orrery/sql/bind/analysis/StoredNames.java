@@ -211,6 +211,19 @@ public final class StoredNames implements NamesInQuery {
     }
   }
 
+  /**
+   * Notes that a reference begins with a routine's argument. Its number becomes its qualifier, so
+   * that neither a new column nor another name of the routine changes what it means.
+   *
+   * @param parts how many names at the end are the argument's and its field's
+   */
+  public void noteArgument(Expression.ColumnRef reference, int number, int parts) {
+    List<String> written = reference.names();
+    var names = new ArrayList<>(written.subList(written.size() - parts, written.size()));
+    names.addFirst("$" + number);
+    columns.put(reference, new ArrayList<>(List.of(names)));
+  }
+
   /** Notes that a single name means the whole row of an item. */
   void noteWholeRow(Expression.ColumnRef reference, Item item) {
     wholeRows.put(reference, item);
@@ -392,6 +405,16 @@ public final class StoredNames implements NamesInQuery {
             written.position());
   }
 
+  /** Whether a result may have the name of a type that the stored text does not spell out. */
+  private boolean mayBeNamedByType(@Nullable Expression value) {
+    return switch (value) {
+      case Expression.TypeCast cast -> !type(cast.type()).names().equals(cast.type().names());
+      case Expression.Collate collate -> mayBeNamedByType(collate.operand());
+      case Expression.Subscript subscript -> mayBeNamedByType(subscript.operand());
+      case null, default -> false;
+    };
+  }
+
   private @Nullable List<List<String>> noted(Expression expression) {
     return expression instanceof Expression.ColumnRef column ? columns.get(column) : null;
   }
@@ -419,7 +442,9 @@ public final class StoredNames implements NamesInQuery {
             ? collate.operand()
             : written.expression();
     // A string gets a cast, which would give the result the name of a type.
-    if (isRenamable || (written.alias() == null && bare instanceof Expression.StringLiteral)) {
+    if (isRenamable
+        || (written.alias() == null
+            && (bare instanceof Expression.StringLiteral || mayBeNamedByType(bare)))) {
       return List.of(
           new TargetItem(written.expression(), ColumnNames.of(written), written.position()));
     }

@@ -54,6 +54,7 @@ public final class VariableBinder {
         }
         throw e;
       }
+      note(scope.analysis, reference, variable, 1);
       return value(scope.analysis, variable, reference.position());
     }
     if (variable != null) {
@@ -72,13 +73,24 @@ public final class VariableBinder {
       Analysis analysis, Variables variables, Expression.ColumnRef reference) {
     List<String> names = reference.names();
     Variable whole = names.size() < 2 ? null : variables.find(names.subList(0, names.size() - 1));
-    return whole instanceof Variable.Value value && !value.type().base().attributes().isEmpty()
-        ? Composites.field(
-            analysis,
-            value(analysis, value, reference.position()),
-            names.getLast(),
-            reference.position())
-        : null;
+    if (!(whole instanceof Variable.Value value) || value.type().base().attributes().isEmpty()) {
+      return null;
+    }
+    note(analysis, reference, value, 2);
+    return Composites.field(
+        analysis,
+        value(analysis, value, reference.position()),
+        names.getLast(),
+        reference.position());
+  }
+
+  private static void note(
+      Analysis analysis, Expression.ColumnRef reference, Variable variable, int parts) {
+    if (analysis.storedNames != null
+        && !reference.star()
+        && variable instanceof Variable.Value argument) {
+      analysis.storedNames.noteArgument(reference, argument.parameter() + 1, parts);
+    }
   }
 
   /** {@code $1}, which is a variable's other name in a routine. */

@@ -172,6 +172,12 @@ public final class ShownQuery implements NamesInQuery {
     return noted.sources.spelled(written);
   }
 
+  private boolean isArgument(Expression.ColumnRef written) {
+    return !written.star()
+        && noted.types.value(written) instanceof Bound.Value value
+        && value.rex() instanceof RexDynamicParam;
+  }
+
   private Expression.ColumnRef argument(String name, int position) {
     return new Expression.ColumnRef(
         routine == null ? List.of(name) : List.of(routine, name), false, position);
@@ -199,9 +205,7 @@ public final class ShownQuery implements NamesInQuery {
 
   @Override
   public Expression.ColumnRef column(Expression.ColumnRef written) {
-    if (!written.star()
-        && noted.types.value(written) instanceof Bound.Value value
-        && value.rex() instanceof RexDynamicParam) {
+    if (isArgument(written)) {
       return argument(written.names().getLast(), written.position());
     }
     NotedSources.Use use = noted.sources.use(written);
@@ -525,7 +529,8 @@ public final class ShownQuery implements NamesInQuery {
           ? new TargetItem(value, null, at)
           : new TargetItem(explicit.wholeRow(value, type), name, at);
     }
-    return new TargetItem(value, column.names().getLast().equals(name) ? null : name, at);
+    boolean isNamed = column.names().getLast().equals(name) && !isArgument(reference);
+    return new TargetItem(value, isNamed ? null : name, at);
   }
 
   private List<GroupingElement> grouping(List<GroupingElement> elements, List<TargetItem> targets) {
