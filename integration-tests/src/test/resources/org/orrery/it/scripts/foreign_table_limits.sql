@@ -32,3 +32,23 @@ CREATE INDEX ON half_here (a);
 SELECT indisvalid FROM pg_index WHERE indrelid = 'half_here'::regclass;
 --> (indisvalid bool)
 --> t
+CREATE SEQUENCE counter;
+MERGE INTO counter USING (SELECT) s ON true WHEN MATCHED THEN DELETE;
+--> ERROR | 0A000 | cannot execute MERGE on relation "counter"
+--> detail: This operation is not supported for sequences.
+ALTER SEQUENCE counter RENAME last_value TO v;
+--> ERROR | 42601 | syntax error at or near "last_value"
+--> position: 31
+CREATE TYPE couple AS (a int);
+ALTER TYPE couple REPLICA IDENTITY FULL;
+--> ERROR | 42601 | syntax error at or near "REPLICA"
+--> position: 19
+CREATE OR REPLACE VIEW couple AS SELECT 1;
+--> ERROR | 42809 | "couple" is not a view
+CREATE FOREIGN TABLE afar (a int) SERVER idle;
+MERGE INTO afar USING (SELECT) s ON true WHEN MATCHED THEN DELETE;
+--> ERROR | 0A000 | cannot execute MERGE on relation "afar"
+--> detail: This operation is not supported for foreign tables.
+SELECT * FROM afar TABLESAMPLE SYSTEM (1);
+--> ERROR | 0A000 | TABLESAMPLE clause can only be applied to tables and materialized views
+--> position: 15

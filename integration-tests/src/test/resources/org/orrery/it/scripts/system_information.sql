@@ -80,3 +80,14 @@ SELECT pg_wal_replay_resume();
 SELECT anyarray_out(ARRAY[1, 2])::text, anyrange_out(int4range(1, 2))::text, format_type('bit[]'::regtype, -1);
 --> (anyarray_out text, anyrange_out text, format_type text)
 --> {1,2} | [1,2) | "bit"[]
+-- Sizes are PostgreSQL's; a short value of a column has one byte of length.
+CREATE TABLE sized (t text, n numeric, j jsonb, a int[], r tstzrange, i inet);
+INSERT INTO sized VALUES ('abc', 1.5, '{"a": [1, "x", {"bb": null}], "c": true}', '{1,NULL}', '[2020-01-01,)', '::1'), (repeat('x', 200), 1e300, '5', '{}', 'empty', NULL);
+--> 2 rows
+SELECT pg_column_size(t), pg_column_size(t || ''), pg_column_size(n), pg_column_size(j), pg_column_size(a), pg_column_size(r), pg_column_size(i), pg_column_size(sized) FROM sized ORDER BY t;
+--> (pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4)
+--> 4 | 7 | 7 | 67 | 33 | 14 | 19 | 168
+--> 204 | 204 | 7 | 17 | 13 | 6 | NULL | 271
+SELECT pg_column_size(ARRAY['a', 'bcdef']), pg_column_size(ROW(1::int2, 2::int8)), pg_column_size(NULL::text);
+--> (pg_column_size int4, pg_column_size int4, pg_column_size int4)
+--> 44 | 40 | NULL

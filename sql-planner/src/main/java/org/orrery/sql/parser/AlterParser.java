@@ -138,6 +138,9 @@ final class AlterParser {
       return new AlterStatement.RenameObject(
           kind, ObjectReference.of(name), ifExists, cursor.colId(), position);
     }
+    if (kind == ObjectKind.SEQUENCE || kind == ObjectKind.INDEX) {
+      throw cursor.syntaxError();
+    }
     boolean constraint = cursor.accept(CONSTRAINT);
     if (!constraint) {
       cursor.accept(kind == ObjectKind.TYPE ? ATTRIBUTE : COLUMN);

@@ -31,7 +31,7 @@ final class AlterTableParser {
   /** One sub-command. */
   AlterTableCommand command(ObjectKind kind) {
     int position = cursor.position();
-    if (!cursor.isKeyword()) {
+    if (!cursor.isKeyword() || !startsCommandOf(kind)) {
       throw cursor.syntaxError();
     }
     if (cursor.is(OPTIONS)) {
@@ -74,6 +74,16 @@ final class AlterTableParser {
         cursor.reset(cursor.mark() - 1);
         throw cursor.syntaxError();
       }
+    };
+  }
+
+  /** Types and domains have few of the sub-commands of relations. */
+  private boolean startsCommandOf(ObjectKind kind) {
+    boolean isAddOrDrop = cursor.is(ADD) || cursor.is(DROP);
+    return switch (kind) {
+      case TYPE -> isAddOrDrop || cursor.is(ALTER);
+      case DOMAIN -> isAddOrDrop || cursor.is(PgKeyword.VALIDATE);
+      default -> true;
     };
   }
 

@@ -17,6 +17,8 @@ public enum InternalFunction {
   UNAVAILABLE(3),
   ROWS_NEEDED(4),
   ORDER_LABEL(5),
+  /** {@code pg_column_size} of a value that is not a column's. */
+  COMPUTED_SIZE(6),
   XMLCONCAT(20),
   XMLELEMENT(21),
   XMLFOREST(22),
@@ -43,6 +45,18 @@ public enum InternalFunction {
   /** An immutable function that is called for NULL too. */
   public FunctionDef of(List<SqlType> arguments, SqlType result, ScalarKernel kernel) {
     return of(arguments, result, new FunctionDef.Implementation.Scalar(kernel));
+  }
+
+  /** A stable function that gives NULL for NULL. */
+  public FunctionDef stable(List<SqlType> arguments, SqlType result, ScalarKernel kernel) {
+    return FunctionDef.internal(
+        oid(),
+        name().toLowerCase(Locale.ROOT),
+        arguments,
+        result,
+        true,
+        FunctionDef.Volatility.STABLE,
+        kernel);
   }
 
   /** Defines the function with any implementation. */

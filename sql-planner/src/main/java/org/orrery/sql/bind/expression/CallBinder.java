@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -25,17 +27,22 @@ import org.orrery.sql.bind.analysis.Composites;
 import org.orrery.sql.bind.analysis.DomainRules;
 import org.orrery.sql.bind.analysis.FunctionResolver;
 import org.orrery.sql.bind.analysis.Inlining;
+import org.orrery.sql.bind.analysis.InternalFunction;
 import org.orrery.sql.bind.analysis.Polymorphism;
 import org.orrery.sql.bind.analysis.ResolvedCall;
 import org.orrery.sql.bind.analysis.TypeResolver;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
+import org.orrery.sql.function.scalar.DatumSizes;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Expression.FunctionCall;
 
 /** Calls of functions, aggregates and set-returning functions. */
 public final class CallBinder {
+
+  /** OID of the one function that tells a column from an equal value. */
+  private static final int PG_COLUMN_SIZE = 1269;
 
   /** OID of the one function that tells a domain from the type that it is over. */
   private static final int PG_TYPEOF = 1619;
@@ -93,6 +100,18 @@ public final class CallBinder {
           -1,
           call.position());
     }
+    if (resolved.function().oid() == PG_COLUMN_SIZE && isComputed(arguments.getFirst())) {
+      requireFunction(call);
+      SqlType type = arguments.getFirst().type();
+      FunctionDef size =
+          InternalFunction.COMPUTED_SIZE.stable(
+              List.of(type), BuiltinTypes.INT4, DatumSizes.computed(type));
+      return new Bound.Value(
+          analysis.call(size, BuiltinTypes.INT4, resolved.arguments()),
+          BuiltinTypes.INT4,
+          -1,
+          call.position());
+    }
     if (isCalled(call)
         && !(resolved.function().implementation()
             instanceof FunctionDef.Implementation.Procedure)) {
@@ -123,6 +142,12 @@ public final class CallBinder {
         yield checked(resolved, value(call, resolved));
       }
     };
+  }
+
+  private static boolean isComputed(Bound argument) {
+    return argument.type() != BuiltinTypes.UNKNOWN
+        && !(argument instanceof Bound.Value value
+            && (value.rex() instanceof RexInputRef || value.rex() instanceof RexFieldAccess));
   }
 
   /** A call's result, checked against its domains unless the function does that. */

@@ -30,6 +30,7 @@ import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ClusterNames;
 import org.orrery.sql.catalog.ColumnEntry;
+import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowSecurityEntry.Command;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -134,7 +135,9 @@ public final class RelationBinder {
       TableRef.Relation reference) {
     TableRef.TableSample sample = reference.sample();
     analysis.accesses.needs(relation, Privilege.SELECT);
-    if (!(relation instanceof TableEntry) && !(relation instanceof ChunkRelation)) {
+    if (relation instanceof TableEntry
+        ? ForeignTableEntry.isOne(analysis.catalog, relation)
+        : !(relation instanceof ChunkRelation)) {
       SampleBinder.refuse(reference);
     }
     if (relation instanceof ViewEntry view) {

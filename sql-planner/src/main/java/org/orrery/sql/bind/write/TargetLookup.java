@@ -9,6 +9,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.query.RelationBinder;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.ForeignTableEntry;
 import org.orrery.sql.catalog.JobTables;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RoleEntry;
@@ -62,6 +63,10 @@ final class TargetLookup {
                   "cannot change materialized view \"%s\"",
                   table.name());
       case ViewEntry view when privilege == null -> throw notMerged(view, "views");
+      case SequenceEntry sequence when privilege == null -> throw notMerged(sequence, "sequences");
+      case TableEntry table
+          when privilege == null && ForeignTableEntry.isOne(analysis.catalog, table) ->
+          throw notMerged(table, "foreign tables");
       case TableEntry table -> new WriteTarget(analysis, table, table);
       case ChunkRelation chunk -> new WriteTarget(analysis, chunk.guarded(), chunk);
       case ViewEntry view when hasInstead(analysis, view, verb) ->

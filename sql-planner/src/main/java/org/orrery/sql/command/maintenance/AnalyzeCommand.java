@@ -281,7 +281,7 @@ final class AnalyzeCommand {
             "SELECT coalesce(sum(n), 0)::int8, "
                 + " coalesce(sum(n) FILTER (WHERE v IS NOT DISTINCT FROM NULL), 0)::int8,"
                 + " count(v), count(v) FILTER (WHERE n = 1),"
-                + " coalesce(avg(pg_column_size(v)), 0)::int8 FROM ("
+                + " coalesce(trunc(avg(pg_column_size(v))), 0)::int8 FROM ("
                 + groups
                 + ") AS g");
     return new SampleCounts(

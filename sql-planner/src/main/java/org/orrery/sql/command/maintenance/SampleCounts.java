@@ -48,12 +48,7 @@ record SampleCounts(long seen, long nulls, long different, long once, int width)
     }
 
     SampleCounts finish() {
-      return new SampleCounts(
-          seen,
-          nulls,
-          different,
-          once,
-          (int) Math.round((double) bytes / (double) Math.max(1, different)));
+      return new SampleCounts(seen, nulls, different, once, (int) (bytes / Math.max(1, different)));
     }
   }
 }

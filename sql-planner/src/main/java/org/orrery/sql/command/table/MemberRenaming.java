@@ -57,15 +57,6 @@ public final class MemberRenaming {
       String _ = new AttributeCommands(session).rename(rename);
       return "ALTER " + rename.kind().sql();
     }
-    boolean isSupported =
-        rename.kind() == ObjectKind.TABLE
-            || rename.kind() == ObjectKind.TYPE
-            || rename.kind() == ObjectKind.VIEW
-            || rename.kind() == ObjectKind.FOREIGN_TABLE
-            || rename.kind() == ObjectKind.MATERIALIZED_VIEW;
-    if (!isSupported) {
-      throw rename.unsupported("this form of RENAME");
-    }
     String tag = "ALTER " + rename.kind().sql();
     NamedRelation target =
         NamedRelation.altered(session, rename.name(), ObjectKind.TABLE, rename.ifExists());

@@ -20,7 +20,9 @@ import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.DdlStatement.CreateView;
 import org.orrery.sql.parser.ast.Persistence;
+import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.privilege.RowReader;
+import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlanningContext;
@@ -56,9 +58,10 @@ public final class ViewCommands {
     Relation existing = session.catalog().relation(schema.oid(), name);
     boolean isTaken = Names.isTaken(session.catalog(), schema.oid(), name);
     if (isTaken && !(create.orReplace() && existing instanceof ViewEntry)) {
-      throw existing == null || !create.orReplace()
-          ? Names.duplicate(name)
-          : Names.wrongType(existing, "a view");
+      NamedRelation other =
+          NamedRelation.find(
+              session, new QualifiedName(List.of(schema.name(), name), create.position()));
+      throw other == null || !create.orReplace() ? Names.duplicate(name) : other.isNot("a view");
     }
     if (existing != null && AggregateChanges.isAggregate(session.catalog(), existing)) {
       throw AggregateChanges.viewCommand("CREATE OR REPLACE VIEW");

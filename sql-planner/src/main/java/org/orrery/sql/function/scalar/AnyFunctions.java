@@ -180,12 +180,7 @@ final class AnyFunctions {
 
   private static void bindStorage(Bindings to) {
     to.scalar(
-        Kernels.typed(
-            (types, _) -> {
-              SqlType type = types.getFirst();
-              return Kernels.toLong((_, a, row) -> size(type, a[0], row));
-            }),
-        "pg_column_size(any)");
+        Kernels.typed((types, _) -> DatumSizes.stored(types.getFirst())), "pg_column_size(any)");
     to.scalar(
         Kernels.typed(
             (types, _) -> {
@@ -204,15 +199,5 @@ final class AnyFunctions {
               return Kernels.toText((_, _, _) -> collation);
             }),
         "pg_collation_for(any)");
-  }
-
-  /** Bytes of a value as a row of PostgreSQL would hold it, uncompressed. */
-  private static long size(SqlType type, Vector value, int row) {
-    if (type.length() > 0) {
-      return type.length();
-    }
-    var binary = new ByteSink(64);
-    type.codec().formatBinary(value, row, binary);
-    return (long) binary.length() + (binary.length() < 127 ? 1 : 4);
   }
 }
