@@ -100,8 +100,14 @@ public record TriggerCall(
       return table;
     }
     TableSchema stored = session.catalog().storageSchema(entry);
-    Batch values = stored(entry, row);
-    int time = stored.indexOf(Objects.requireNonNull(stored.partitioning()).timeColumnId());
+    TableSchema.Partitioning partitioning = Objects.requireNonNull(stored.partitioning());
+    int time = stored.indexOf(partitioning.timeColumnId());
+    int last = time;
+    for (TableSchema.Dimension each : partitioning.further()) {
+      last = Math.max(last, stored.indexOf(each.columnId()));
+    }
+    var visible = new Batch(row.vectors(), 1);
+    Batch values = last < entry.columns().size() ? visible : stored(entry, visible);
     if (values.column(time).isNull(0)) {
       // No chunk takes it, unless a trigger gives it a time.
       return table;
@@ -110,9 +116,11 @@ public record TriggerCall(
     return ChunkRelation.of(session.catalog(), chunkIds[0]);
   }
 
-  /** A row with the columns that only storage sees: some tables are partitioned by one. */
-  private Batch stored(TableEntry entry, Row row) {
-    var visible = new Batch(row.vectors(), 1);
+  /**
+   * A row with the columns that only storage sees: some tables are partitioned by one. This binds
+   * all of the table's expressions, which takes longer than most triggers.
+   */
+  private Batch stored(TableEntry entry, Batch visible) {
     List<TableTarget.Computed> computed =
         session.planner().tableExpressions(entry, session.planning()).computed();
     return new ComputedColumns(
