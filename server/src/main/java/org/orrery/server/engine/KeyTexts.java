@@ -1,7 +1,9 @@
 package org.orrery.server.engine;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.ErrorSubject;
@@ -14,7 +16,6 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
-import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.SharedCatalog;
 import org.orrery.sql.catalog.StoredKey;
@@ -49,9 +50,10 @@ final class KeyTexts implements KeyFormatter {
                 .map(id -> Deparser.identifier(schema.columns().get(schema.indexOf(id)).name()))
                 .collect(Collectors.joining(", ", "(", ")"))
             : IndexText.columns(value, index);
+    Map<Integer, SqlType> types = types(table, value.indexes(table.oid()));
     var values = new ArrayList<Value>();
     for (int columnId : shown(key, index)) {
-      SqlType type = type(value, table, columnId);
+      SqlType type = types.get(columnId);
       Vector column = rows.column(schema.indexOf(columnId));
       if (type == null || type.kind() != column.kind()) {
         return null;
@@ -104,14 +106,10 @@ final class KeyTexts implements KeyFormatter {
     return shared == null ? null : shared.holding(schema.tableOid(), schema.storageId());
   }
 
-  private static @Nullable SqlType type(CatalogValue catalog, TableEntry table, int columnId) {
-    ColumnEntry column = table.columnNumbered(columnId);
-    return column != null
-        ? column.type()
-        : StoredKey.of(table, catalog.indexes(table.oid())).stream()
-            .filter(stored -> stored.number() == columnId)
-            .map(StoredKey::type)
-            .findFirst()
-            .orElse(null);
+  private static Map<Integer, SqlType> types(TableEntry table, List<IndexEntry> indexes) {
+    var types = new HashMap<Integer, SqlType>();
+    table.columns().forEach(column -> types.put(column.number(), column.type()));
+    StoredKey.of(table, indexes).forEach(stored -> types.put(stored.number(), stored.type()));
+    return types;
   }
 }

@@ -11,7 +11,7 @@ import org.orrery.storage.api.DuplicateKey;
  * read, and nothing where policies may hide rows from it.
  *
  * @param isTable whether it may read the table as a whole
- * @param columns attribute numbers of the columns that it may read without the table
+ * @param columns attribute numbers of the columns that it may read by themselves
  * @param isFiltered whether policies hold for it
  */
 public record ReadableColumns(boolean isTable, Set<Integer> columns, boolean isFiltered) {

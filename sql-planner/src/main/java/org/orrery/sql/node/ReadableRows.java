@@ -32,11 +32,8 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
     boolean isFiltered =
         relation instanceof TableEntry table && RowPolicies.of(catalog, table, reader) != null;
     SecuredObject object = SecuredObject.of(catalog, relation);
-    if (Privilege.SELECT.isIn(permissions.privileges(object))) {
-      return new ReadableColumns(true, Set.of(), isFiltered);
-    }
     return new ReadableColumns(
-        false,
+        Privilege.SELECT.isIn(permissions.privileges(object)),
         relation.columns().stream()
             .map(ColumnEntry::number)
             .filter(each -> Privilege.SELECT.isIn(permissions.ofColumn(object.oid(), each)))
@@ -53,10 +50,7 @@ record ReadableRows(SessionAccess session) implements ReadableColumns.Source {
   @Override
   public String shownKey(int indexOid, String key) {
     IndexEntry index = session.catalog().index(indexOid);
-    if (index == null || !index.columns().contains(0)) {
-      return key;
-    }
-    String columns = IndexText.columns(session.catalog(), index);
+    String columns = index == null ? "" : IndexText.columns(session.catalog(), index);
     return key.startsWith(columns)
         ? StoredText.shown(session.catalog(), session.searchPath(), columns)
             + key.substring(columns.length())
