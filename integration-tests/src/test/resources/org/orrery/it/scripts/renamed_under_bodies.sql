@@ -81,3 +81,13 @@ select cleared();
 select pg_get_functiondef('moved'::regproc) is not null, pg_get_functiondef('cleared'::regproc) is not null;
 --> (?column? bool, ?column? bool)
 --> t | t
+-- Results that are named after a written table's column, or after a conversion, keep their names.
+CREATE DOMAIN tally AS int;
+CREATE TABLE tallies (n int, ns int[]);
+CREATE FUNCTION tallied() RETURNS text BEGIN ATOMIC WITH z AS (INSERT INTO tallies VALUES (1, '{2}') RETURNING n::text, ns[1], tally(3)) SELECT z.n || z.ns || z.tally FROM z; END;
+ALTER TABLE tallies RENAME n TO m;
+ALTER TABLE tallies RENAME ns TO ms;
+ALTER DOMAIN tally RENAME TO score;
+SELECT tallied();
+--> (tallied text)
+--> 123

@@ -409,6 +409,7 @@ public final class StoredNames implements NamesInQuery {
   private boolean mayBeNamedByType(@Nullable Expression value) {
     return switch (value) {
       case Expression.TypeCast cast -> !type(cast.type()).names().equals(cast.type().names());
+      case Expression.FunctionCall call -> conversions.containsKey(call);
       case Expression.Collate collate -> mayBeNamedByType(collate.operand());
       case Expression.Subscript subscript -> mayBeNamedByType(subscript.operand());
       case null, default -> false;

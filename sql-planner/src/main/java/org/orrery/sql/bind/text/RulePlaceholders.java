@@ -392,16 +392,24 @@ public final class RulePlaceholders implements NamesInQuery {
     return noted.literal(written);
   }
 
+  private boolean isNamedByPlaceholder(@Nullable Expression value) {
+    return switch (value) {
+      case Expression.ColumnRef column ->
+          !column.star() && !column(column).names().getLast().equals(column.names().getLast());
+      case Expression.TypeCast cast -> isNamedByPlaceholder(cast.operand());
+      case Expression.Collate collate -> isNamedByPlaceholder(collate.operand());
+      case Expression.Subscript subscript -> isNamedByPlaceholder(subscript.operand());
+      case Expression.Case choice -> isNamedByPlaceholder(choice.otherwise());
+      case null, default -> false;
+    };
+  }
+
   /** A column with a placeholder keeps its name as a result, whatever it is called later. */
   @Override
   public List<TargetItem> targets(TargetItem written) {
     var targets = new ArrayList<TargetItem>();
     for (TargetItem each : noted.targets(written)) {
-      boolean isRenamable =
-          each.alias() == null
-              && each.expression() instanceof Expression.ColumnRef column
-              && !column.star()
-              && !column(column).names().getLast().equals(column.names().getLast());
+      boolean isRenamable = each.alias() == null && isNamedByPlaceholder(each.expression());
       targets.add(
           isRenamable ? new TargetItem(each.expression(), ColumnNames.of(each), NOWHERE) : each);
     }
