@@ -1,6 +1,7 @@
 package org.orrery.sql.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
@@ -216,11 +217,9 @@ public class PgParserTest {
   }
 
   @Test
-  void whatIsKnownButNotModelledIsUnsupportedAtItsPlace() {
-    Statement statement = PgParser.parse("SELECT 1; ALTER TRANSFORM p").getLast().statement();
-
-    assertThat(statement)
-        .isEqualTo(new UtilityStatement.UnsupportedStatement("ALTER TRANSFORM", 10));
+  void anObjectThatCannotBeAlteredIsASyntaxError() {
+    assertThatThrownBy(() -> PgParser.parse("SELECT 1; ALTER TRANSFORM p"))
+        .hasMessageContaining("syntax error at or near \"TRANSFORM\"");
   }
 
   private static Statement statement(String sql) {
