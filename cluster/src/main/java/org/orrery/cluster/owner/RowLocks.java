@@ -110,8 +110,7 @@ final class RowLocks {
       throw OrreryException.of(SqlState.OUT_OF_MEMORY, "out of shared memory")
           .withHint("A chunk has at most " + ROW_LOCKS_MAX + " locks on rows.");
     }
-    // Not for the first lock: a look takes a lock of the JVM's, and most statements lock one row.
-    if ((count + 1) % LOCKS_A_LOOK == 0) {
+    if (count % LOCKS_A_LOOK == 0) {
       HeapGuard.require(LOCKS_A_LOOK * LOCK_BYTES);
     }
     grants.add(new Grant(transactionId, sub, lock));
