@@ -237,7 +237,7 @@ class CommandRightsIT {
   @Test
   void everySortOfStatementIsTried() {
     var missing = new TreeSet<>(StatementSorts.all());
-    statements().forEach(sql -> missing.removeAll(StatementSorts.in(sql)));
+    statements().forEach(sql -> missing.removeAll(StatementSorts.ifParsed(sql)));
 
     assertThat(missing).as("no line in rights/*.sql says who may run these").isEmpty();
   }

@@ -13,7 +13,6 @@ import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.AstNode;
 import org.orrery.sql.parser.ast.ObjectKind;
 import org.orrery.sql.parser.ast.Statement;
-import org.orrery.sql.parser.ast.UtilityStatement.UnsupportedStatement;
 
 /**
  * All sorts of statements that the parser knows, by the names of their classes; where a statement
@@ -40,8 +39,7 @@ public final class StatementSorts {
 
   private StatementSorts() {}
 
-  /** The sorts that occur in a text. */
-  public static Set<String> in(String sql) {
+  private static Set<String> in(String sql) {
     var sorts = new TreeSet<String>();
     for (ParsedStatement parsed : PgParser.parse(sql)) {
       Statement statement = parsed.statement();
@@ -68,11 +66,10 @@ public final class StatementSorts {
     return sorts;
   }
 
-  private static Set<String> ifParsed(String sql) {
+  /** The sorts that occur in a text; none if it is no valid syntax. */
+  public static Set<String> ifParsed(String sql) {
     try {
-      return PgParser.parse(sql).getFirst().statement() instanceof UnsupportedStatement
-          ? Set.of()
-          : in(sql);
+      return in(sql);
     } catch (OrreryException _) {
       return Set.of();
     }

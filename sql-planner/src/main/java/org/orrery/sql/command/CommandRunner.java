@@ -317,7 +317,6 @@ public final class CommandRunner {
         yield new ReindexCommand(session).run(reindex, isBlock);
       }
       case UtilityStatement.Load other -> load(other.file());
-      case UtilityStatement.UnsupportedStatement other -> throw other.unsupported(other.feature());
       default -> throw statement.unsupported("this statement");
     };
   }

@@ -158,12 +158,7 @@ final class DdlParser {
         cursor.reset(cursor.mark() - 1);
         throw cursor.syntaxError();
       }
-      default -> {
-        if (cursor.isEnd() || cursor.is(';')) {
-          throw cursor.syntaxError();
-        }
-        yield parser.objects.unsupported("CREATE " + kind.sql(), position);
-      }
+      default -> throw cursor.syntaxError();
     };
   }
 

@@ -23,7 +23,6 @@ import org.orrery.sql.parser.ast.RoleStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.parser.ast.TypeName;
-import org.orrery.sql.parser.ast.UtilityStatement.UnsupportedStatement;
 import org.orrery.sql.parser.lexer.PgKeyword;
 import org.orrery.sql.parser.lexer.TokenBuffer;
 import org.orrery.sql.parser.lexer.TokenCursor;
@@ -422,6 +421,9 @@ final class ObjectParser {
 
   Statement comment(int position) {
     cursor.expect(COMMENT, ON);
+    if (cursor.isAhead(1, MAPPING) && cursor.is(PgKeyword.USER)) {
+      throw cursor.syntaxError();
+    }
     ObjectKind kind = kind();
 
     ObjectReference object;
@@ -506,27 +508,5 @@ final class ObjectParser {
       list.add(roleName());
     } while (cursor.accept(','));
     return List.copyOf(list);
-  }
-
-  // ---- the long tail
-
-  /** Reads over the rest of a statement that is known and not modelled. */
-  Statement unsupported(String feature, int position) {
-    int depth = 0;
-    while (!cursor.isEnd() && (depth > 0 || !cursor.is(';'))) {
-      if (cursor.is('(')) {
-        depth++;
-      } else if (cursor.is(')')) {
-        if (depth == 0) {
-          throw cursor.syntaxError();
-        }
-        depth--;
-      }
-      cursor.advance();
-    }
-    if (depth > 0) {
-      throw cursor.syntaxError();
-    }
-    return new UnsupportedStatement(feature, position);
   }
 }

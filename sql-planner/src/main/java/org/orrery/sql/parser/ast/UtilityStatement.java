@@ -216,11 +216,4 @@ public sealed interface UtilityStatement extends Statement {
 
   /** LOAD. */
   record Load(String file, int position) implements UtilityStatement {}
-
-  /**
-   * A statement PostgreSQL knows and Orrery does not: execution answers 0A000.
-   *
-   * @param feature the command's words, as in a command tag: {@code CREATE PUBLICATION}
-   */
-  record UnsupportedStatement(String feature, int position) implements UtilityStatement {}
 }
