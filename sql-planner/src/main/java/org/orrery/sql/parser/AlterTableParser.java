@@ -77,14 +77,9 @@ final class AlterTableParser {
     };
   }
 
-  /** Types and domains have few of the sub-commands of relations. */
+  /** Types have few of the sub-commands of relations. */
   private boolean startsCommandOf(ObjectKind kind) {
-    boolean isAddOrDrop = cursor.is(ADD) || cursor.is(DROP);
-    return switch (kind) {
-      case TYPE -> isAddOrDrop || cursor.is(ALTER);
-      case DOMAIN -> isAddOrDrop || cursor.is(PgKeyword.VALIDATE);
-      default -> true;
-    };
+    return kind != ObjectKind.TYPE || cursor.is(ADD) || cursor.is(DROP) || cursor.is(ALTER);
   }
 
   // ---- ADD and DROP
