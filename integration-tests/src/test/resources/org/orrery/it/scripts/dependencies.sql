@@ -202,6 +202,7 @@ create table kinds (id int primary key, code text unique, name text);
 create table things (id int references kinds, code text references kinds (code));
 create view named as select id, name from kinds group by 1;
 create view counts as select id, count(name) from kinds group by id;
+create view by_alias as select id, name as label from kinds group by id, label;
 drop index kinds_pkey;
 --> ERROR | 2BP01 | cannot drop index kinds_pkey because constraint kinds_pkey on table kinds requires it
 --> hint: You can drop constraint kinds_pkey on table kinds instead.
@@ -215,12 +216,12 @@ alter table kinds drop column code;
 --> hint: Use DROP ... CASCADE to drop the dependent objects too.
 drop table kinds;
 --> ERROR | 2BP01 | cannot drop table kinds because other objects depend on it
---> detail: constraint things_id_fkey on table things depends on table kinds¶constraint things_code_fkey on table things depends on table kinds¶view named depends on table kinds¶view counts depends on table kinds
+--> detail: constraint things_id_fkey on table things depends on table kinds¶constraint things_code_fkey on table things depends on table kinds¶view named depends on table kinds¶view counts depends on table kinds¶view by_alias depends on table kinds
 --> hint: Use DROP ... CASCADE to drop the dependent objects too.
 alter table kinds drop constraint kinds_pkey cascade;
 --> NOTICE | 00000 | drop cascades to 2 other objects | drop cascades to constraint things_id_fkey on table things¶drop cascades to view named
 drop table kinds cascade;
---> NOTICE | 00000 | drop cascades to 2 other objects | drop cascades to constraint things_code_fkey on table things¶drop cascades to view counts
+--> NOTICE | 00000 | drop cascades to 3 other objects | drop cascades to constraint things_code_fkey on table things¶drop cascades to view counts¶drop cascades to view by_alias
 
 -- Partitions and children.
 create table whole (id int primary key, v int) partition by range (id);

@@ -369,3 +369,14 @@ do $$ begin raise sqlstate '57P01'; end $$;
 --> context: PL/pgSQL function inline_code_block line 1 at RAISE
 do $$ begin raise connection_failure; exception when connection_exception then raise notice '%', sqlstate; end $$;
 --> NOTICE | 00000 | 08006
+-- A cursor reads whatever gives rows.
+prepare with_rows as select 1 as z;
+create procedure gives_five(inout a int) language sql as 'select 5';
+create procedure gives_nothing() language sql as 'select 5';
+do $$ declare c refcursor; r record; begin open c for execute 'execute with_rows'; fetch c into r; raise notice '%', r; end $$;
+--> NOTICE | 00000 | (1)
+do $$ declare c refcursor; r record; begin open c for execute 'call gives_five($1)' using 1; fetch c into r; raise notice '%', r; end $$;
+--> NOTICE | 00000 | (5)
+do $$ declare c refcursor; begin open c for execute 'call gives_nothing()'; end $$;
+--> ERROR | 42P11 | cannot open CALL query as cursor
+--> context: PL/pgSQL function inline_code_block line 1 at OPEN

@@ -316,14 +316,7 @@ public final class TextReferences {
     int first = ungrouped.size();
     for (QueryBody.GroupingElement element : Objects.requireNonNull(select.groupBy()).elements()) {
       for (Expression key : Operands.of(element)) {
-        boolean isPlace =
-            key instanceof Expression.IntegerLiteral place
-                && place.value() <= select.targets().size();
-        visit(
-            isPlace
-                ? select.targets().get(((Expression.IntegerLiteral) key).value() - 1).expression()
-                : key,
-            scope);
+        visit(grouped(key, select.targets(), scope), scope);
       }
     }
     Set<ObjectAddress> grouped = new HashSet<>(ungrouped.subList(first, ungrouped.size()));
@@ -337,6 +330,21 @@ public final class TextReferences {
         }
       }
     }
+  }
+
+  /** What a key of GROUP BY stands for: it may give the place or the name of a result. */
+  private Expression grouped(Expression key, List<TargetItem> targets, Scope scope) {
+    if (key instanceof Expression.IntegerLiteral place && place.value() <= targets.size()) {
+      return targets.get(place.value() - 1).expression();
+    }
+    if (key instanceof Expression.ColumnRef column && meant(column.names(), scope).isEmpty()) {
+      for (TargetItem target : targets) {
+        if (column.names().equals(List.of(ColumnNames.of(target)))) {
+          return target.expression();
+        }
+      }
+    }
+    return key;
   }
 
   private List<TextColumn> targets(List<TargetItem> targets, Scope scope) {

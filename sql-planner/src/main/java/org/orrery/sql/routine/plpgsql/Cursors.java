@@ -93,20 +93,19 @@ final class Cursors {
 
   private static boolean givesRowsWithoutPlan(Statement statement) {
     return statement instanceof UtilityStatement.Explain
-        || statement instanceof UtilityStatement.ShowVariable;
+        || statement instanceof UtilityStatement.ShowVariable
+        || statement instanceof UtilityStatement.Execute
+        || statement instanceof UtilityStatement.Call;
   }
 
   private String open(Opening how, String sql, Queries.Result result) {
+    if (result.columns() == null) {
+      throw Queries.noCursor(result.command());
+    }
     return frame
         .session()
         .runner()
-        .openCursor(
-            how.name(),
-            sql,
-            Objects.requireNonNull(result.columns()),
-            result.rows(),
-            how.scroll(),
-            how.isHeld());
+        .openCursor(how.name(), sql, result.columns(), result.rows(), how.scroll(), how.isHeld());
   }
 
   private String open(
