@@ -54,6 +54,7 @@ class TransactionsIT {
   Stream<DynamicContainer> sessionsMeetAsInPostgres() {
     return Stream.of(
             "relations",
+            "waits",
             "rows",
             "locks",
             "sessions",

@@ -122,10 +122,7 @@ public final class CopyCommand {
     QualifiedName name = Objects.requireNonNull(copy.table());
     Relation relation = found;
     if (relation instanceof TableEntry named) {
-      for (TableEntry each : TableTree.all(session.catalog(), named)) {
-        session.lock(each, LockMode.ROW_EXCLUSIVE);
-        session.settle(each);
-      }
+      session.lockTree(named, LockMode.ROW_EXCLUSIVE).forEach(session::settle);
       relation = Names.relation(session, name);
     } else if (relation instanceof ChunkRelation && session.settle(relation)) {
       relation = Names.relation(session, name);

@@ -85,6 +85,11 @@ public final class TableTree {
     return all;
   }
 
+  /** The same by the table's OID; none if there is no such table. */
+  public static List<TableEntry> all(Catalog catalog, int oid) {
+    return catalog.relation(oid) instanceof TableEntry root ? all(catalog, root) : List.of();
+  }
+
   /** The tables of {@link #all} that have rows. */
   public static List<TableEntry> withRows(Catalog catalog, TableEntry root) {
     return all(catalog, root).stream().filter(each -> !isPartitioned(catalog, each)).toList();

@@ -444,7 +444,8 @@ final class RunningSession implements SessionAccess {
     List<@Nullable SqlType> types = typesOr(parameterTypes);
     if (reader.equals(RowReader.SERVER)) {
       // Indexes are made of materialized views before these have rows.
-      return locked(() -> planner().plan(query, types, planning().as(reader).ofCatalog()), false);
+      return planLocks.locked(
+          () -> planner().plan(query, types, planning().as(reader).ofCatalog()));
     }
     Variables names = parameterTypes.isEmpty() ? given.names() : null;
     return locked(() -> planner().plan(query, types, planning().as(reader).with(names)));
@@ -469,14 +470,13 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public PlannedStatement planView(SelectStatement query) {
-    return locked(
+    return planLocks.locked(
         () ->
             planner()
                 .plan(
                     query,
                     typesOr(List.of()),
-                    planning().as(RowReader.SERVER).with(given.names()).forDefinition()),
-        false);
+                    planning().as(RowReader.SERVER).with(given.names()).forDefinition()));
   }
 
   private List<@Nullable SqlType> typesOr(List<@Nullable SqlType> parameterTypes) {
@@ -485,20 +485,9 @@ final class RunningSession implements SessionAccess {
 
   /** A plan whose relations are locked and have not changed since it was made. */
   PlannedStatement locked(Supplier<PlannedStatement> plans) {
-    return locked(plans, true);
-  }
-
-  private PlannedStatement locked(Supplier<PlannedStatement> plans, boolean needsRows) {
-    while (true) {
-      CatalogValue known = catalog();
-      PlannedStatement plan = plans.get();
-      if (planLocks.hold(plan, known)) {
-        if (needsRows) {
-          planLocks.requirePopulated(plan);
-        }
-        return plan;
-      }
-    }
+    PlannedStatement plan = planLocks.locked(plans);
+    planLocks.requirePopulated(plan);
+    return plan;
   }
 
   /**

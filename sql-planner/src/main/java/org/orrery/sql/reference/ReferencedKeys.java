@@ -29,7 +29,6 @@ import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.ReferencedParts;
-import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.Snapshot;
@@ -72,9 +71,7 @@ final class ReferencedKeys {
   ForeignKey locked(ForeignKeyEntry entry) {
     ForeignKey key = ForeignKey.of(entry, session.catalog());
     for (TableEntry table : List.of(key.table(), key.referenced())) {
-      session.lock(table, LockMode.ROW_SHARE);
-      TableTree.withRows(session.catalog(), table)
-          .forEach(each -> session.lock(each, LockMode.ROW_SHARE));
+      session.lockTree(table, LockMode.ROW_SHARE);
     }
     return ForeignKey.of(entry, session.catalog());
   }

@@ -61,7 +61,7 @@ final class RoutinePlan {
             .planner()
             .plan(statement, List.copyOf(parameterTypes), isOfCatalog ? now.ofCatalog() : now);
     plan = made;
-    catalog = session.catalog();
+    catalog = now.catalog();
     basis = session.planBasis();
     return made;
   }

@@ -1,5 +1,9 @@
 package org.orrery.sql.session;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.catalog.CatalogChange;
@@ -8,7 +12,9 @@ import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.DefinitionLocks;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.UniqueName;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.TableAccess;
@@ -110,6 +116,37 @@ public interface TransactionAccess extends SessionInfo {
    */
   default void lock(Relation relation, LockMode mode) {
     locks().acquire(lockTag(relation.oid()), mode, Scope.TRANSACTION, true);
+  }
+
+  /**
+   * Locks the relations that a catalog lists, in their order. They are listed again whenever the
+   * catalog has moved at a lock, since others may have changed the list meanwhile.
+   *
+   * @return the list of a catalog in which all were locked
+   */
+  @SuppressWarnings("ReferenceEquality") // Versions of the catalog are told apart by identity.
+  default <R extends Relation> List<R> lockAll(
+      Function<CatalogValue, List<R>> listing, LockMode mode) {
+    Set<Integer> locked = new HashSet<>();
+    while (true) {
+      CatalogValue known = catalog();
+      List<R> listed = listing.apply(known);
+      boolean isCurrent = true;
+      for (int i = 0; isCurrent && i < listed.size(); i++) {
+        if (locked.add(listed.get(i).oid())) {
+          lock(listed.get(i), mode);
+          isCurrent = catalog() == known;
+        }
+      }
+      if (isCurrent) {
+        return listed;
+      }
+    }
+  }
+
+  /** A table and its descendants, locked by {@link #lockAll}; none if it has been dropped. */
+  default List<TableEntry> lockTree(TableEntry root, LockMode mode) {
+    return lockAll(catalog -> TableTree.all(catalog, root.oid()), mode);
   }
 
   /**

@@ -77,9 +77,11 @@ public final class TypeChange {
    *     again
    */
   public boolean prepare(Supplier<CatalogChange> change) {
-    Set<TableEntry> tables = users().isEmpty() ? Set.of() : outdated(change.get());
+    List<TableEntry> tables =
+        session.lockAll(
+            _ -> users().isEmpty() ? List.of() : List.copyOf(outdated(change.get())),
+            LockMode.ACCESS_EXCLUSIVE);
     for (TableEntry table : tables) {
-      session.lock(table, LockMode.ACCESS_EXCLUSIVE);
       storeMissingValues(TableTree.table(session.catalog(), table.oid()));
     }
     return !tables.isEmpty();

@@ -59,9 +59,10 @@ public final class LockCommand {
       if (relation instanceof ViewEntry view) {
         lockRead(view, mode, lock.noWait());
       } else if (relation instanceof TableEntry table && !target.only()) {
-        for (TableEntry part : TableTree.all(session.catalog(), table)) {
-          lock(part, mode, lock.noWait());
+        if (lock.noWait()) {
+          TableTree.all(session.catalog(), table).forEach(part -> lockNow(part, mode));
         }
+        session.lockTree(table, mode);
       }
     }
     return "LOCK TABLE";

@@ -2,6 +2,7 @@ package org.orrery.sql.command.maintenance;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.cagg.AggregateChanges;
 import org.orrery.sql.catalog.CatalogChange;
+import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.ForeignKeyEntry;
 import org.orrery.sql.catalog.ForeignTableEntry;
@@ -68,8 +70,7 @@ public final class TruncateCommand {
       TableEntry table = truncated(relation, target.name());
       checkNotOnly(table, target);
       for (TableEntry each :
-          target.only() ? List.of(table) : TableTree.all(session.catalog(), table)) {
-        session.lock(each, LockMode.ACCESS_EXCLUSIVE);
+          target.only() ? List.of(table) : session.lockTree(table, LockMode.ACCESS_EXCLUSIVE)) {
         ForeignTableEntry.requireLocal(session.catalog(), each);
         PendingWork.requireNone(session, each, "TRUNCATE");
         oids.add(each.oid());
@@ -172,23 +173,31 @@ public final class TruncateCommand {
 
   /** Adds the tables that reference those given, and so on. */
   private void addReferencing(Set<Integer> oids) {
+    for (TableEntry table :
+        session.lockAll(catalog -> referencing(catalog, oids), LockMode.ACCESS_EXCLUSIVE)) {
+      session.notice(Notice.notice("truncate cascades to table \"" + table.name() + "\""));
+      requireTruncate(table);
+      oids.add(table.oid());
+    }
+  }
+
+  private static List<TableEntry> referencing(CatalogValue catalog, Set<Integer> oids) {
+    var found = new ArrayList<TableEntry>();
+    var seen = new HashSet<>(oids);
     var open = new ArrayDeque<>(oids);
     while (!open.isEmpty()) {
-      for (ForeignKeyEntry key : session.catalog().referencing(open.remove())) {
-        TableEntry root = TableTree.table(session.catalog(), key.tableOid());
+      for (ForeignKeyEntry key : catalog.referencing(open.remove())) {
+        TableEntry root = TableTree.table(catalog, key.tableOid());
         for (TableEntry table :
-            TableTree.isPartitioned(session.catalog(), root)
-                ? TableTree.all(session.catalog(), root)
-                : List.of(root)) {
-          if (oids.add(table.oid())) {
-            session.notice(Notice.notice("truncate cascades to table \"" + table.name() + "\""));
-            session.lock(table, LockMode.ACCESS_EXCLUSIVE);
-            requireTruncate(table);
+            TableTree.isPartitioned(catalog, root) ? TableTree.all(catalog, root) : List.of(root)) {
+          if (seen.add(table.oid())) {
+            found.add(table);
             open.add(table.oid());
           }
         }
       }
     }
+    return found;
   }
 
   private void checkUnreferenced(TableEntry table, Set<Integer> truncated) {

@@ -92,9 +92,8 @@ public final class TriggerCommands {
         || !TableTree.isPartitioned(session.catalog(), parent)) {
       return List.of();
     }
-    TableTree.children(session.catalog(), parent)
-        .forEach(each -> session.lock(each, LockMode.SHARE_ROW_EXCLUSIVE));
-    return TableTree.children(session.catalog(), parent);
+    return session.lockAll(
+        catalog -> TableTree.children(catalog, parent), LockMode.SHARE_ROW_EXCLUSIVE);
   }
 
   private static TriggerEntry copy(TriggerEntry trigger, TableEntry parent, TableEntry partition) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -86,27 +87,27 @@ final class Alteration {
 
   /** The tables that inherit from a table directly, locked. */
   List<TableEntry> children(TableEntry table) {
-    return locked(TableTree.children(session.catalog(), table));
+    return locked(catalog -> TableTree.children(catalog, table));
   }
 
   /** The table and, without ONLY, all tables below it, locked. */
   List<TableEntry> tree() {
-    return isOnly ? List.of(table()) : locked(TableTree.all(session.catalog(), table()));
+    return isOnly ? List.of(table()) : locked(catalog -> TableTree.all(catalog, tableOid));
+  }
+
+  private List<TableEntry> locked(Function<CatalogValue, List<TableEntry>> listing) {
+    return session.lockAll(listing.andThen(this::alterable), mode);
   }
 
   /** The role must own the tables below the named one too. */
-  private List<TableEntry> locked(List<TableEntry> tables) {
+  private List<TableEntry> alterable(List<TableEntry> tables) {
     for (TableEntry each : tables) {
       if (each.oid() != tableOid) {
         session.permissions().requireOwner(each);
         PendingWork.requireNone(session, each, "ALTER TABLE");
       }
-      session.lock(each, mode);
     }
-    return tables.stream()
-        .filter(each -> session.catalog().relation(each.oid()) != null)
-        .map(this::current)
-        .toList();
+    return tables;
   }
 
   /** Whether ONLY leaves out partitions of the table. */

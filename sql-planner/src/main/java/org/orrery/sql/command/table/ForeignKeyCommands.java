@@ -103,8 +103,7 @@ public final class ForeignKeyCommands {
    */
   private void lockPartitions(TableEntry table) {
     if (TableTree.isPartitioned(session.catalog(), table)) {
-      TableTree.all(session.catalog(), table)
-          .forEach(each -> session.lock(each, LockMode.SHARE_ROW_EXCLUSIVE));
+      session.lockTree(table, LockMode.SHARE_ROW_EXCLUSIVE);
     }
   }
 

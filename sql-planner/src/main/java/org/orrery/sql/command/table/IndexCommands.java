@@ -89,8 +89,7 @@ public final class IndexCommands {
     if (!TableTree.isPartitioned(session.catalog(), table)) {
       return;
     }
-    for (TableEntry partition : TableTree.children(session.catalog(), table)) {
-      session.lock(partition, mode);
+    for (TableEntry partition : session.lockAll(in -> TableTree.children(in, table), mode)) {
       awaitTurn(partition);
       lockPartitions(partition, mode);
     }

@@ -205,8 +205,7 @@ final class InheritanceCommands {
   private void checkDefault(TableEntry parent, int added) {
     for (InheritanceEntry each : session.catalog().children(parent.oid())) {
       if (each.bound() instanceof PartitionBound.Default && each.oid() != added) {
-        for (TableEntry table : TableTree.withRows(session.catalog(), table(each.oid()))) {
-          session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+        for (TableEntry table : session.lockTree(table(each.oid()), LockMode.ACCESS_EXCLUSIVE)) {
           checkRows(
               table,
               "updated partition constraint for default partition \""
@@ -219,7 +218,9 @@ final class InheritanceCommands {
 
   private void checkRows(TableEntry table, String message) {
     String condition = Partitions.condition(session.catalog(), table);
-    if (condition != null && new RowChecks(session).breaks(table, condition)) {
+    if (condition != null
+        && !TableTree.isPartitioned(session.catalog(), table)
+        && new RowChecks(session).breaks(table, condition)) {
       throw OrreryException.of(SqlState.CHECK_VIOLATION, "%s", message)
           .about(
               ErrorSubject.table(
@@ -251,11 +252,8 @@ final class InheritanceCommands {
       if (isChild) {
         throw duplicate(parent);
       }
-      if (TableTree.all(catalog, table).stream().anyMatch(each -> each.oid() == parent.oid())) {
-        throw OrreryException.of(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed")
-            .withDetail(
-                "\"" + parent.name() + "\" is already a child of \"" + table.name() + "\".");
-      }
+      // Who gives one of these tables a child takes the same lock.
+      requireOutside(parent, session.lockTree(table, LockMode.SHARE_UPDATE_EXCLUSIVE));
       adopt(parent, table, null);
     } else if (entry != null && isChild) {
       put(entry.withoutParent(parent.oid()), List.of(parent));
@@ -265,6 +263,16 @@ final class InheritanceCommands {
           "relation \"%s\" is not a parent of relation \"%s\"",
           parent.name(),
           table.name());
+    }
+  }
+
+  /** Refuses a parent that is in the tree of its new child. */
+  private static void requireOutside(TableEntry parent, List<TableEntry> tree) {
+    if (tree.stream().anyMatch(each -> each.oid() == parent.oid())) {
+      throw OrreryException.of(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed")
+          .withDetail(
+              "\"%s\" is already a child of \"%s\"."
+                  .formatted(parent.name(), tree.getFirst().name()));
     }
   }
 
@@ -378,10 +386,7 @@ final class InheritanceCommands {
     if (table.hypertable() != null) {
       throw OrreryException.notSupported("hypertables cannot be partitions");
     }
-    if (TableTree.all(catalog, table).stream().anyMatch(each -> each.oid() == parent.oid())) {
-      throw OrreryException.of(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed")
-          .withDetail("\"" + parent.name() + "\" is already a child of \"" + table.name() + "\".");
-    }
+    requireOutside(parent, session.lockTree(table, LockMode.ACCESS_EXCLUSIVE));
     requireAlike(parent, table.schemaOid(), "attach");
     for (ColumnEntry column : table.columns()) {
       if (parent.column(column.name()) == null) {
@@ -396,8 +401,7 @@ final class InheritanceCommands {
     }
     PartitionBound bound = new PartitionBounds(session).read(parent, command.bound(), table.name());
     adopt(parent, table, bound);
-    for (TableEntry each : TableTree.withRows(session.catalog(), table(table.oid()))) {
-      session.lock(each, LockMode.ACCESS_EXCLUSIVE);
+    for (TableEntry each : TableTree.all(session.catalog(), table.oid())) {
       checkRows(
           each, "partition constraint of relation \"" + each.name() + "\" is violated by some row");
     }

@@ -214,11 +214,11 @@ public final class MemberRenaming {
       AlterStatement.RenameMember rename,
       String noun,
       Predicate<TableEntry> hasMember) {
-    List<TableEntry> tree = TableTree.all(session.catalog(), root);
+    List<TableEntry> tree =
+        session.lockAll(
+            catalog -> owned(TableTree.all(catalog, root.oid())), LockMode.ACCESS_EXCLUSIVE);
     Set<Integer> oids = tree.stream().map(TableEntry::oid).collect(Collectors.toSet());
     for (TableEntry each : tree) {
-      session.permissions().requireOwner(each);
-      session.lock(each, LockMode.ACCESS_EXCLUSIVE);
       for (TableEntry parent : TableTree.parents(session.catalog(), each)) {
         if (!oids.contains(parent.oid()) && hasMember.test(parent)) {
           throw OrreryException.of(
@@ -230,6 +230,11 @@ public final class MemberRenaming {
       }
     }
     return tree;
+  }
+
+  private List<TableEntry> owned(List<TableEntry> tables) {
+    tables.forEach(session.permissions()::requireOwner);
+    return tables;
   }
 
   private TableEntry current(TableEntry table) {

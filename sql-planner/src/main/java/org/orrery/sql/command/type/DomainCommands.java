@@ -316,6 +316,12 @@ public final class DomainCommands {
   /** Looks at all columns of the domain, and of domains over it. */
   private void checkRows(TypeEntry type, String condition, boolean isCheck) {
     var rows = new RowChecks(session);
+    session.lockAll(
+        catalog ->
+            catalog.dependencies().columnsOfType(type.oid()).stream()
+                .map(Dependencies.StoredColumn::table)
+                .toList(),
+        LockMode.SHARE);
     for (Dependencies.StoredColumn use :
         session.catalog().dependencies().columnsOfType(type.oid())) {
       ColumnEntry column = use.column();
@@ -325,7 +331,6 @@ public final class DomainCommands {
             type.name(), use.table().name(), column.name());
       }
       Relation table = use.table();
-      session.lock(table, LockMode.SHARE);
       if (rows.breaks(use.table(), column, VALUE, condition)) {
         OrreryException error =
             isCheck

@@ -2,6 +2,8 @@ package org.orrery.sql.node.transaction;
 
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -43,6 +45,32 @@ public final class PlanLocks {
   public PlanLocks(TransactionAccess session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
+  }
+
+  /**
+   * A plan that was made in a catalog at least as new as its locks. A plan holds more than its
+   * relations' entries: the rules of domains, the bounds of other partitions, bodies of functions.
+   * So any commit between planning and locking makes it void. Whoever changes what rows must
+   * satisfy locks their tables, so commits do not matter once the locks were held from the start.
+   */
+  public PlannedStatement locked(Supplier<PlannedStatement> plans) {
+    PlannedStatement former = null;
+    while (true) {
+      CatalogValue known = session.catalog();
+      PlannedStatement plan = plans.get();
+      if (hold(plan, known)
+          && (session.catalog() == known
+              || (former != null && Set.copyOf(locks(former)).containsAll(locks(plan))))) {
+        return plan;
+      }
+      former = plan;
+    }
+  }
+
+  private List<HeldLock> locks(PlannedStatement plan) {
+    return plan.dependencies().stream()
+        .map(each -> new HeldLock(session.lockTag(each.relation().oid()), each.mode()))
+        .toList();
   }
 
   /**
@@ -101,11 +129,7 @@ public final class PlanLocks {
         groups.clear();
         catalog = now;
       }
-      List<HeldLock> locks =
-          plan.dependencies().stream()
-              .map(each -> new HeldLock(session.lockTag(each.relation().oid()), each.mode()))
-              .toList();
-      groups.put(plan, new LockGroup(locks));
+      groups.put(plan, new LockGroup(locks(plan)));
     }
   }
 

@@ -351,6 +351,7 @@ final class SqlFragment {
   private Planned newPlan(Frame frame) {
     SessionAccess session = frame.session();
     var names = new FrameNames(frame, scope);
+    Catalog known = session.catalog();
     PlannedStatement plan = newPlan(session, names);
     int width = plan.columns() == null ? 0 : plan.columns().size();
     if (kind == Kind.ASSIGNMENT && width != 1) {
@@ -375,7 +376,7 @@ final class SqlFragment {
     return new Planned(
         plan,
         names,
-        session.catalog(),
+        known,
         session.planBasis(),
         expression,
         isPure[0],
