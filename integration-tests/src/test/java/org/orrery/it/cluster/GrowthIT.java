@@ -46,10 +46,10 @@ class GrowthIT {
   private static void grow(OrreryCluster cluster) throws SQLException {
     assertRefused(cluster, "SELECT orrery.add_nodes('b')", "22023", "name=host:port");
     assertRefused(cluster, cluster.addition("b"), "55000", "at least 3");
-    cluster.join("b", NAMES);
+    joinMarkingFirst(cluster, "b");
     // On a busy machine the error may name b as well.
     assertRefused(cluster, cluster.addition("b", "c"), "08001", cluster.peer("c"));
-    cluster.join("c", NAMES);
+    joinMarkingFirst(cluster, "c");
 
     try (Connection connection = cluster.connect("a");
         Statement open = connection.createStatement()) {
@@ -61,6 +61,12 @@ class GrowthIT {
     assertThat(cluster.ask("c", "SELECT node || ' ' || role FROM orrery.cluster ORDER BY 1"))
         .containsExactly("a leader", "b follower", "c follower");
     assertThat(cluster.ask("b", "TABLE across")).containsExactly("1");
+  }
+
+  /** No statement can clear such a mark, and it must not keep node a from being removed. */
+  private static void joinMarkingFirst(OrreryCluster cluster, String name) {
+    Map<String, String> mark = Map.of("ORRERY_ORRERY_UNAVAILABLE_NODES", "a");
+    cluster.start(name, cluster.home().resolve(name), mark, cluster.options(name, NAMES));
   }
 
   private static void showItself(OrreryCluster cluster) throws Exception {

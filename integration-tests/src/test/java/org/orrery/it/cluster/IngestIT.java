@@ -342,10 +342,16 @@ class IngestIT {
   private static void followersSealAndMerge(OrreryCluster cluster, String leader, String follower)
       throws SQLException {
     String sum = "SELECT sum(n) || ' ' || count(DISTINCT note) FROM readings";
+    // Equally busy followers take turns, so the marked one would get one of the load's orders.
+    String availability = "SELECT alter_data_node('" + follower + "', available => %s)";
+    var _ = cluster.ask(leader, availability.formatted(false));
+    double before = cluster.metric(follower, WRITTEN);
     untilOrdered(cluster, leader, () -> loadPending(cluster, leader, follower));
+    assertThat(cluster.metric(follower, WRITTEN)).isEqualTo(before);
     assertThat(cluster.ask(follower, sum)).containsExactly("499999500000 97");
 
     var _ = cluster.ask(leader, "ALTER TABLE readings SET (timescaledb.compress)");
+    var _ = cluster.ask(leader, availability.formatted(true));
     untilOrdered(
         cluster,
         leader,

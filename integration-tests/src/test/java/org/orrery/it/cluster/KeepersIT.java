@@ -193,9 +193,11 @@ class KeepersIT {
   private List<String> removeFollower() throws SQLException {
     String leader = cluster.leader();
     String removed = cluster.others(leader).getLast();
+    var _ = cluster.ask(leader, "SELECT alter_data_node('" + removed + "', available => false)");
 
     var _ = cluster.ask(leader, "SELECT orrery.remove_node('" + removed + "')");
 
+    assertThat(cluster.ask(leader, "SHOW orrery.unavailable_nodes")).containsExactly("");
     cluster.forget(removed);
     return cluster.names();
   }

@@ -356,7 +356,7 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   @Override
   public void removeNode(String name, Runnable checkCancel) {
     changes(name, checkCancel).remove(name);
-    new UnavailableNodes(setup.settings()).set(name, false);
+    new UnavailableNodes(setup.settings()).forget(name);
   }
 
   @Override

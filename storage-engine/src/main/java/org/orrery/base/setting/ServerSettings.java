@@ -121,12 +121,12 @@ public final class ServerSettings implements SettingView {
    * @throws OrreryException {@code 55P02} when the environment or the command line overrules it
    */
   public synchronized void alterNow(String name, UnaryOperator<String> change) {
-    SettingValue old = value(name);
-    String text = change.apply(old.text());
-    if (text.equals(old.text())) {
+    String old = value(name).text();
+    String text = change.apply(old);
+    if (text.equals(old)) {
       return;
     }
-    if (old.source().compareTo(SettingSource.SYSTEM_FILE) > 0) {
+    if (isSetAtStart(name)) {
       throw OrreryException.of(
               SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"%s\" cannot be changed now", name)
           .withDetail("It was set when the server was started.");
@@ -137,6 +137,11 @@ public final class ServerSettings implements SettingView {
         reload(
             layers.getOrDefault(SettingSource.FILE, Map.of()),
             afterAlterSystem(layers.getOrDefault(SettingSource.SYSTEM_FILE, Map.of()), name, text));
+  }
+
+  /** Whether the environment or the command line has set a value, so that no file changes it. */
+  public boolean isSetAtStart(String name) {
+    return value(name).source().compareTo(SettingSource.SYSTEM_FILE) > 0;
   }
 
   /** Values of the environment under the names of settings; variables of other names are left. */

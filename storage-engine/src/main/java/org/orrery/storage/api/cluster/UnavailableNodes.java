@@ -31,6 +31,13 @@ public final class UnavailableNodes {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Clears the mark of a node that has left the cluster, unless the server was started with it. */
+  public void forget(String node) {
+    if (!settings.isSetAtStart(SETTING)) {
+      set(node, false);
+    }
+  }
+
   /** Takes a node out of use, or back. Not transactional. */
   public void set(String node, boolean isUnavailable) {
     settings.alterNow(
