@@ -9,6 +9,8 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.ForeignKeyEntry;
+import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
 import org.orrery.sql.function.collation.Collation;
@@ -32,6 +34,17 @@ final class ComparedKeys {
         types.set(i, BuiltinTypes.BYTEA);
       }
     }
+  }
+
+  /** The types that tell referencing values apart: case counts unless the key is a citext too. */
+  static List<SqlType> ofReferencing(ForeignKeyEntry key, TableEntry table, TableEntry referenced) {
+    var types = new ArrayList<SqlType>();
+    for (int i = 0; i < key.columns().size(); i++) {
+      SqlType own = table.column(key.columns().get(i)).type();
+      SqlType wanted = referenced.column(key.referencedColumns().get(i)).type();
+      types.add(own == BuiltinTypes.CITEXT && wanted != own ? BuiltinTypes.TEXT : own);
+    }
+    return types;
   }
 
   /** The types of what {@link #of} gives. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -25,25 +24,29 @@ final class ReferenceSql {
   private static final int FEW = 64;
 
   private final ForeignKey key;
+  private final boolean isReferenced;
   private final TableEntry table;
   private final List<ColumnEntry> columns;
+  private final List<SqlType> types;
   private final int keyCount;
 
-  /** Statements for as many keys. */
-  ReferenceSql(ForeignKey key, int keyCount) {
-    this(key, key.table(), key.columns(), keyCount);
+  /** Statements for as many keys of the same types. */
+  ReferenceSql(ForeignKey key, KeySet keys) {
+    this(key, false, keys.types(), keys.size());
   }
 
-  private ReferenceSql(ForeignKey key, TableEntry table, List<ColumnEntry> columns, int keyCount) {
+  private ReferenceSql(ForeignKey key, boolean isReferenced, List<SqlType> types, int keyCount) {
     this.key = key;
-    this.table = table;
-    this.columns = columns;
+    this.isReferenced = isReferenced;
+    this.table = isReferenced ? key.referenced() : key.table();
+    this.columns = isReferenced ? key.referencedColumns() : key.columns();
+    this.types = types;
     this.keyCount = keyCount;
   }
 
   /** The texts for queries over the rows that are referenced. */
-  static ReferenceSql ofReferenced(ForeignKey key, int keyCount) {
-    return new ReferenceSql(key, key.referenced(), key.referencedColumns(), keyCount);
+  static ReferenceSql ofReferenced(ForeignKey key, KeySet keys) {
+    return new ReferenceSql(key, true, keys.types(), keys.size());
   }
 
   private static String identifier(ColumnEntry column) {
@@ -65,13 +68,20 @@ final class ReferenceSql {
         : IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(separator));
   }
 
+  /**
+   * A column as it is compared with the keys. A referencing one takes their type, since the
+   * operator for two types may be that of a third: text keeps the blanks that char(n) ignores.
+   */
   private String column(int index) {
     ColumnEntry column = columns.get(index);
-    // Keys compare as the referenced type does: text would keep the blanks that char(n) ignores.
-    boolean isPadded =
-        key.referencedColumns().get(index).type() == BuiltinTypes.BPCHAR
-            && column.type() != BuiltinTypes.BPCHAR;
-    return "c." + identifier(column) + (isPadded ? "::pg_catalog.bpchar" : "");
+    String name = "c." + identifier(column);
+    return isReferenced || ReferencedKeys.isOfOneFamily(column.type(), types.get(index))
+        ? name
+        : name + cast(index);
+  }
+
+  private String cast(int index) {
+    return "::" + CatalogValue.storedName(types.get(index).oid());
   }
 
   private int width() {
@@ -113,19 +123,19 @@ final class ReferenceSql {
     return -1;
   }
 
-  /** All distinct keys of the table. */
-  String allKeys() {
-    return "SELECT DISTINCT " + list(width(), ", ", this::column) + " FROM " + table() + " AS c";
+  /** All distinct keys of the referencing table, as values of these types. */
+  static String allKeys(ForeignKey key, List<SqlType> types) {
+    return new ReferenceSql(key, false, types, 0).distinctKeys();
   }
 
-  /** The keys that rows reference, as values of these types. */
-  String referencedKeys(List<SqlType> types) {
-    return "SELECT DISTINCT "
-        + list(width(), ", ", i -> column(i) + "::" + CatalogValue.storedName(types.get(i).oid()))
-        + " FROM "
-        + table()
-        + " AS c WHERE "
-        + condition();
+  /** Those of the keys that rows have. */
+  String referencedKeys() {
+    return distinctKeys() + " WHERE " + condition();
+  }
+
+  private String distinctKeys() {
+    String keys = list(width(), ", ", i -> "c." + identifier(columns.get(i)) + cast(i));
+    return "SELECT DISTINCT " + keys + " FROM " + table() + " AS c";
   }
 
   /** The table that a row which references a key is in. */

@@ -287,7 +287,17 @@ final class ReferencedKeys {
     return from == to
         || (INTEGERS.contains(from) && INTEGERS.contains(to))
         || (isText(from) && isText(to))
-        || (isFloat(from) && isFloat(to));
+        || (isFloat(from) && isFloat(to))
+        || (isAddress(from) && isAddress(to));
+  }
+
+  /** Whether two types are compared without a conversion of either, as in one operator family. */
+  static boolean isOfOneFamily(SqlType left, SqlType right) {
+    return isStoredAlike(left, right) || (TIMES.contains(left) && TIMES.contains(right));
+  }
+
+  private static boolean isAddress(SqlType type) {
+    return type == BuiltinTypes.INET || type == BuiltinTypes.CIDR;
   }
 
   private static boolean isText(SqlType type) {

@@ -3,7 +3,7 @@ package org.orrery.sql.reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -34,21 +34,24 @@ final class ReferencingRows {
 
   /** For each key whether a row references it now. */
   boolean[] areReferenced(ForeignKey key, KeySet keys) {
-    return found(key, size -> new ReferenceSql(key, size), keys, session.transaction()::newest);
+    return found(key, part -> new ReferenceSql(key, part), keys, session.transaction()::newest);
   }
 
   /** For each key whether a snapshot sees a referenced row with it. */
   boolean[] areThere(ForeignKey key, KeySet keys, Snapshot snapshot) {
-    return found(key, size -> ReferenceSql.ofReferenced(key, size), keys, () -> snapshot);
+    return found(key, part -> ReferenceSql.ofReferenced(key, part), keys, () -> snapshot);
   }
 
   private boolean[] found(
-      ForeignKey key, IntFunction<ReferenceSql> sql, KeySet keys, Supplier<Snapshot> snapshot) {
+      ForeignKey key,
+      Function<KeySet, ReferenceSql> sql,
+      KeySet keys,
+      Supplier<Snapshot> snapshot) {
     var compared = new ComparedKeys(key, keys.types());
     var referenced = new KeyTable(compared.types());
     int[] numbers = new int[Batch.ROWS_MAX];
     run(
-        size -> sql.apply(size).referencedKeys(keys.types()),
+        part -> sql.apply(part).referencedKeys(),
         keys,
         null,
         snapshot,
@@ -56,8 +59,7 @@ final class ReferencingRows {
     boolean[] found = new boolean[keys.size()];
     for (int from = 0; from < found.length && referenced.count() > 0; from += Batch.ROWS_MAX) {
       int count = Math.min(Batch.ROWS_MAX, found.length - from);
-      Batch part = keys.batch(from, from + count);
-      referenced.find(compared.of(part), null, count, numbers);
+      referenced.find(compared.of(keys.batch(from, from + count)), null, count, numbers);
       for (int i = 0; i < count; i++) {
         found[from + i] = numbers[i] >= 0;
       }
@@ -67,10 +69,11 @@ final class ReferencingRows {
 
   /** All distinct keys that rows reference or would, were they not NULL in part. */
   RowStore allKeys(ForeignKey key, Snapshot snapshot) {
-    var keys = new KeyTable(key.columns().stream().map(ColumnEntry::type).toList());
+    List<SqlType> types = ComparedKeys.ofReferencing(key.entry(), key.table(), key.referenced());
+    var keys = new KeyTable(types);
     int[] numbers = new int[Batch.ROWS_MAX];
     run(
-        new ReferenceSql(key, 0).allKeys(),
+        ReferenceSql.allKeys(key, types),
         List.of(),
         List.of(),
         () -> snapshot,
@@ -85,7 +88,7 @@ final class ReferencingRows {
     }
     var chunk = new @Nullable ChunkRelation[1];
     run(
-        size -> new ReferenceSql(key, size).tableOfRow(),
+        part -> new ReferenceSql(key, part).tableOfRow(),
         keys,
         null,
         session.transaction()::newest,
@@ -103,7 +106,7 @@ final class ReferencingRows {
     boolean[] isLocked = {false};
     settle(key);
     run(
-        size -> new ReferenceSql(key, size).lockRow(),
+        part -> new ReferenceSql(key, part).lockRow(),
         keys,
         null,
         session.transaction()::newest,
@@ -113,10 +116,10 @@ final class ReferencingRows {
 
   /** CASCADE of a DELETE. */
   void delete(ForeignKey key, KeySet keys) {
-    var sql = new ReferenceSql(key, keys.size());
+    var sql = new ReferenceSql(key, keys);
     change(
         key,
-        size -> new ReferenceSql(key, size).delete(),
+        part -> new ReferenceSql(key, part).delete(),
         keys,
         null,
         () -> sql.context(List.of(), "", true));
@@ -128,10 +131,10 @@ final class ReferencingRows {
    * @param after the new keys, beside the old
    */
   void follow(ForeignKey key, KeySet keys, RowStore after) {
-    var sql = new ReferenceSql(key, keys.size());
+    var sql = new ReferenceSql(key, keys);
     change(
         key,
-        size -> new ReferenceSql(key, size).change(),
+        part -> new ReferenceSql(key, part).change(),
         keys,
         after,
         () -> sql.context(key.columns(), "", false));
@@ -140,10 +143,10 @@ final class ReferencingRows {
   /** SET NULL and SET DEFAULT. */
   void set(ForeignKey key, KeySet keys, List<ColumnEntry> columns, Action action) {
     String value = action == Action.SET_NULL ? "NULL" : "DEFAULT";
-    var sql = new ReferenceSql(key, keys.size());
+    var sql = new ReferenceSql(key, keys);
     change(
         key,
-        size -> new ReferenceSql(key, size).set(columns, value),
+        part -> new ReferenceSql(key, part).set(columns, value),
         keys,
         null,
         () -> sql.context(columns, value, false));
@@ -152,7 +155,7 @@ final class ReferencingRows {
   /** Changes rows in the name of the owner of their table, as its triggers see it. */
   private void change(
       ForeignKey key,
-      IntFunction<String> sql,
+      Function<KeySet, String> sql,
       KeySet keys,
       @Nullable RowStore after,
       Supplier<String> context) {
@@ -179,12 +182,12 @@ final class ReferencingRows {
 
   /** Runs a statement over keys; its text depends on their number. */
   private void run(
-      IntFunction<String> sql,
+      Function<KeySet, String> sql,
       KeySet keys,
       @Nullable RowStore after,
       Supplier<Snapshot> snapshot,
       Consumer<Batch> output) {
-    keys.parts().forEach(part -> runOnce(sql.apply(part.size()), part, after, snapshot, output));
+    keys.parts().forEach(part -> runOnce(sql.apply(part), part, after, snapshot, output));
   }
 
   private void runOnce(

@@ -353,7 +353,7 @@ public final class ReferentialIntegrity implements KeyListener {
         throw OrreryException.of(
                 SqlState.SERIALIZATION_FAILURE,
                 "could not serialize access due to concurrent update")
-            .withContext(ReferenceSql.ofReferenced(key, 1).lookupContext());
+            .withContext(ReferenceSql.ofReferenced(key, keys).lookupContext());
       }
     }
     return seen;

@@ -3,6 +3,7 @@ package org.orrery.sql.reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkIndexes;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -12,6 +13,7 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify.Kind;
 import org.orrery.sql.exec.plan.WatchedKey;
 import org.orrery.sql.inheritance.ReferencedParts;
+import org.orrery.sql.inheritance.TableTree;
 
 /** Says which keys a statement may change that are checked once it has written. */
 public final class WatchedKeys {
@@ -38,7 +40,7 @@ public final class WatchedKeys {
           || kind == Kind.MERGE
           || columns.stream().anyMatch(changed::contains)) {
         if (!columns.isEmpty()) {
-          watched.add(new WatchedKey(index.oid(), false, false, columns));
+          watched.add(new WatchedKey(index.oid(), false, false, columns, types(table, columns)));
         }
       }
     }
@@ -47,7 +49,9 @@ public final class WatchedKeys {
       boolean isWritten =
           kind == Kind.INSERT || kind == Kind.MERGE || columns.stream().anyMatch(changed::contains);
       if (isWritten && !ReferencedParts.isPart(catalog, key)) {
-        watched.add(new WatchedKey(key.oid(), false, false, columns));
+        var referenced = TableTree.table(catalog, key.referencedOid());
+        List<SqlType> types = ComparedKeys.ofReferencing(key, table, referenced);
+        watched.add(new WatchedKey(key.oid(), false, false, columns, types));
       }
     }
     for (ForeignKeyEntry key : catalog.referencing(table.oid())) {
@@ -55,10 +59,20 @@ public final class WatchedKeys {
       boolean isWritten =
           kind == Kind.DELETE || kind == Kind.MERGE || columns.stream().anyMatch(changed::contains);
       if (isWritten && !ReferencedParts.isInherited(catalog, key)) {
-        watched.add(new WatchedKey(key.oid(), true, ReferencedParts.isPart(catalog, key), columns));
+        watched.add(
+            new WatchedKey(
+                key.oid(),
+                true,
+                ReferencedParts.isPart(catalog, key),
+                columns,
+                types(table, columns)));
       }
     }
     return watched;
+  }
+
+  private static List<SqlType> types(TableEntry table, List<Integer> positions) {
+    return positions.stream().map(each -> table.columns().get(each).type()).toList();
   }
 
   private static List<Integer> positions(TableEntry table, List<Integer> numbers) {

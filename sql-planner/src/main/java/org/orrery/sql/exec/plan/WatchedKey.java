@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.plan;
 
 import java.util.List;
+import org.orrery.data.type.SqlType;
 
 /**
  * Columns of a written table that a constraint over several rows is about.
@@ -9,10 +10,16 @@ import java.util.List;
  * @param isReferenced whether the table is the one that a foreign key references
  * @param isPart whether a partition is referenced as a part of its partitioned table
  * @param columns positions in the table's schema, in the constraint's order
+ * @param types by which the columns' values are told apart
  */
 public record WatchedKey(
-    int constraintOid, boolean isReferenced, boolean isPart, List<Integer> columns) {
+    int constraintOid,
+    boolean isReferenced,
+    boolean isPart,
+    List<Integer> columns,
+    List<SqlType> types) {
   public WatchedKey {
+    types = List.copyOf(types);
     columns = List.copyOf(columns);
   }
 }

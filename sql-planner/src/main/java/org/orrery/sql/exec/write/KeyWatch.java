@@ -28,12 +28,11 @@ final class KeyWatch implements AutoCloseable {
    * Watches what a statement does to a table.
    *
    * @param watched the keys to watch, in the order of the foreign keys
-   * @param types the types of the table's columns
    */
-  KeyWatch(List<WatchedKey> watched, List<SqlType> types, ExecutionContext context) {
+  KeyWatch(List<WatchedKey> watched, ExecutionContext context) {
     this.memory = context.memory().share("A foreign key");
     for (int i = 0; i < watched.size(); i++) {
-      watchers.add(new Watcher(watched.get(i), types));
+      watchers.add(new Watcher(watched.get(i)));
     }
   }
 
@@ -115,10 +114,9 @@ final class KeyWatch implements AutoCloseable {
     private final RowStore after;
     private int[] numbers = {};
 
-    Watcher(WatchedKey key, List<SqlType> tableTypes) {
+    Watcher(WatchedKey key) {
       this.key = key;
-      this.types = new ArrayList<>(key.columns().size());
-      key.columns().forEach(column -> types.add(tableTypes.get(column)));
+      this.types = key.types();
       this.added = key.isReferenced() ? null : new KeyTable(types);
       this.removed = new RowStore(types);
       this.before = new RowStore(types);

@@ -74,7 +74,7 @@ final class TableWriter implements AutoCloseable {
     this.width = target.columnTypes().size();
     this.layout = layout;
     this.triggers = write.triggersOf(target);
-    this.keys = new KeyWatch(target.watched(), target.columnTypes(), context);
+    this.keys = new KeyWatch(target.watched(), context);
     this.ranges = new RangeWatch(schema.tableOid(), target.tracked(), context);
     this.counters = context.session(TransactionCounters.class).table(schema.tableOid());
     this.upsert =

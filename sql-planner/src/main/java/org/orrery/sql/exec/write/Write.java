@@ -566,7 +566,7 @@ public final class Write implements AutoCloseable {
   void move(Batch former, Batch rows) {
     if (movedKeys == null) {
       List<WatchedKey> keys = target.watched().stream().filter(WatchedKey::isReferenced).toList();
-      movedKeys = new KeyWatch(keys, target.columnTypes(), context);
+      movedKeys = new KeyWatch(keys, context);
     }
     movedKeys.updated(former, rows);
     if (namedTriggers != null && namedTriggers.hasTransitions(movedAs(Kind.DELETE))) {
