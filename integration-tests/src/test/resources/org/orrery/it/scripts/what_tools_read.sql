@@ -80,3 +80,21 @@ create view called as select named(n) as of_domain, named(n + 1) as of_base from
 select pg_get_viewdef('called');
 --> (pg_get_viewdef text)
 --> « SELECT named(counted.n) AS of_domain,¶    named(((counted.n)::integer + 1)) AS of_base¶   FROM counted;»
+
+-- Drivers take the columns of a table in the order in which a join gives them.
+create table mixed(n int8, t text default 'x', f float8, b bool default true, d date);
+create function listed(query text) returns text language plpgsql as $$
+declare r record; names text := '';
+begin for r in execute query loop names := names || r.attname; end loop; return names; end $$;
+select listed($$select attname, atttypid from pg_class c join pg_attribute a on c.oid = attrelid
+  join pg_type t on atttypid = t.oid where attnum >= 0 and c.oid = 'mixed'::regclass$$);
+--> (listed text)
+--> ntfbd
+select listed($$select attname, typname from pg_class c, pg_attribute, pg_type t
+  where t.oid = atttypid and attrelid = c.oid and relname = 'mixed' and attnum > 0$$);
+--> (listed text)
+--> ntfbd
+select listed($$select attname, typname, adbin from pg_attribute join pg_type t on t.oid = atttypid
+  left join pg_attrdef on (adrelid, adnum) = (attrelid, attnum) where attrelid = 'mixed'::regclass and attnum > 0$$);
+--> (listed text)
+--> ntfbd

@@ -26,7 +26,8 @@ public final class Planner {
    */
   public PhysicalPlan plan(RelNode bound, Catalog catalog) {
     var context = new PlanContext(catalog, bound.getCluster().getRexBuilder(), statistics);
-    return new PlanLowering(context).lower(LogicalOptimizer.optimized(bound, context));
+    PhysicalPlan plan = new PlanLowering(context).lower(LogicalOptimizer.optimized(bound, context));
+    return new ColumnOrder(context).kept(plan);
   }
 
   /** Rows that a node of a plan may give, roughly. */
