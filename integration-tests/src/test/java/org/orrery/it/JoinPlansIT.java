@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How joins without an equality are run, where PostgreSQL's plans are no measure. */
 class JoinPlansIT extends HypertableSession {
@@ -29,10 +31,6 @@ class JoinPlansIT extends HypertableSession {
     String on = " events b ON b.id = ANY (a.near) AND b.kind ";
     assertThat(rows("EXPLAIN SELECT * FROM events a JOIN" + on + "= a.kind").toString())
         .contains("Hash Join", "ProjectSet");
-    assertThat(rows("EXPLAIN SELECT * FROM events a LEFT JOIN" + on + "= a.kind").toString())
-        .doesNotContain("Hash");
-    assertThat(rows("EXPLAIN SELECT * FROM events a LEFT JOIN" + on + "< a.kind").toString())
-        .doesNotContain("Hash");
     assertThat(
             rows("EXPLAIN SELECT * FROM events a JOIN" + on + "= a.kind WHERE a.id = 7").toString())
         .contains("Index Cond: (id = ANY");
@@ -47,13 +45,36 @@ class JoinPlansIT extends HypertableSession {
     String join = "EXPLAIN SELECT * FROM lists l JOIN events e ON ";
     assertThat(rows(join + "l.kind = e.kind AND l.id IN (e.id, e.near[2])").toString())
         .containsPattern("Hash Cond: .* OR ");
-    assertThat(rows(join + "l.kind = e.kind AND l.ids && e.near").toString())
+    assertThat(rows(join + "l.kind = e.kind AND l.ids && e.near AND e.id = 7").toString())
         .contains("lists_ids_idx");
-    assertThat(rows(join + "(l.id = e.id OR l.id = ANY (e.near)) AND l.kind < e.id").toString())
+    assertThat(
+            rows(join + "(l.id = e.id OR l.id = ANY (e.near)) AND l.kind < e.id AND e.id = 7")
+                .toString())
         .contains("lists_id_idx");
     assertThat(rows(join + "l.id > e.id OR l.id < e.kind").toString()).doesNotContain("_idx");
-    assertThat(rows(join + "l.ids @> coalesce(e.near, ARRAY[e.near[1]])").toString())
+    assertThat(rows(join + "l.ids @> coalesce(e.near, ARRAY[e.near[1]]) AND e.id = 7").toString())
         .contains("lists_ids_idx");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "b.id = ANY (a.near) AND b.kind = a.kind",
+        "b.id = ANY (a.near) AND b.kind < a.kind",
+        "b.kind = a.kind AND b.id = ANY (a.near::text::int[])",
+        "b.kind = a.kind AND (b.id = ANY (a.near) OR b.id = a.id + 4)",
+        "b.id BETWEEN a.id AND a.id + 1 OR b.id + 9 BETWEEN a.id AND a.id + 1",
+        "b.kind = a.kind AND b.near && a.near",
+        "b.near @> ARRAY[a.id]",
+        "to_jsonb(b.near) @> to_jsonb(a.near)"
+      })
+  void fewPairsAreTested(String condition) throws SQLException {
+    execute(
+        "DROP SEQUENCE IF EXISTS pairs",
+        "CREATE SEQUENCE pairs CACHE 10000",
+        "SELECT count(b.id) FROM events a LEFT JOIN events b"
+            + (" ON nextval('pairs') + a.id <> -b.id AND (" + condition + ")"));
+    assertThat(rows("SELECT currval('pairs') < 10000").toString()).containsAnyOf("[t]", "[true]");
   }
 
   @Test

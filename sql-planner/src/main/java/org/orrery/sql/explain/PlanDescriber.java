@@ -159,7 +159,7 @@ final class PlanDescriber {
       case PhysicalPlan.HashAggregate aggregate when !aggregate.keys().isEmpty() ->
           details.put("Group Key", keys(aggregate.keys(), columnNames(aggregate.input())));
       case PhysicalPlan.HashJoin join when join.alternatives().getFirst().left().isEmpty() ->
-          details.put("Partners", "from a sorted band");
+          details.put("Partners", "from an index made for the join");
       case PhysicalPlan.HashJoin join -> {
         List<String> left = columnNames(join.left());
         List<String> right = columnNames(join.right());

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.join.FewRows;
-import org.orrery.sql.exec.plan.Band;
-import org.orrery.sql.exec.plan.ElementKey;
+import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -43,10 +42,7 @@ final class JoinLowering {
   /** Keys that leave a smaller share of all pairs may well be rarer than the terms of an index. */
   private static final double KEY_SHARE_OF_TERMS_MIN = 1.0 / 200;
 
-  /** The share of all pairs that a band is taken to leave. */
-  private static final double BAND_SHARE = 0.01;
-
-  /** How many rows pass through a band or a hash table in the time of one look-up by an index. */
+  /** How many rows pass through a hash join in the time of one look-up by an index. */
   private static final double ROWS_A_LOOKUP = 300;
 
   /** With so many left rows for each row of a LATERAL, its keys are worth finding them by. */
@@ -141,14 +137,7 @@ final class JoinLowering {
           && isIndexed(values, any.value())) {
         found = ofLoop(kind, left, right, condition.conjunctsBehind(any), loops::byList);
       }
-      if (found == null && areWeak) {
-        found = unnested(kind, left, right, condition, any);
-      }
-      if (found == null && areWeak && isRarer) {
-        found =
-            ofLoop(kind, left, right, condition.conjunctsBehind(any), JoinLowering::ifByElements);
-      }
-      return found;
+      return found == null && areWeak ? unnested(kind, left, right, condition, any) : found;
     }
     if (!others.branches().isEmpty()) {
       return areWeak && 2 * share(left, right, others.branches()) < keyShare
@@ -162,7 +151,7 @@ final class JoinLowering {
             left,
             right,
             condition.conjuncts(),
-            all -> loops.byTerms(all, PAIRS_A_LOOKUP / keyShare));
+            all -> isClueBest(all) ? null : loops.byTerms(all, PAIRS_A_LOOKUP / keyShare));
   }
 
   /** The share of all pairs that are equal in one of some sets of keys. */
@@ -187,10 +176,6 @@ final class JoinLowering {
     PhysicalPlan plan =
         better.apply(new PhysicalPlan.NestedLoop(kind, left.plan(), right.plan(), -1, when));
     return plan == null ? null : new Lowered(plan, kind.givesPairs() ? columns : left.columns());
-  }
-
-  private static @Nullable PhysicalPlan ifByElements(PhysicalPlan.NestedLoop loop) {
-    return ElementKey.of(loop.condition(), loop.left().types().size()) == null ? null : loop;
   }
 
   /** Whether an expression over a plan is a table's column that leads an index. */
@@ -273,56 +258,41 @@ final class JoinLowering {
             condition.residual(),
             new Lowered(leftPlan, columns),
             isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan));
-    PhysicalPlan plan =
-        !condition.hasKeys()
-            ? loop(kind, leftPlan, rightPlan, residual, condition.isUnguarded())
-            : FirstOfKeys.of(
-                new PhysicalPlan.HashJoin(
-                    isSwapped ? swapped(kind) : kind,
-                    isSwapped ? rightPlan : leftPlan,
-                    isSwapped ? leftPlan : rightPlan,
-                    Arrays.asList(alternatives),
-                    condition.nullsMatch(),
-                    residual));
-    if (!condition.hasKeys()
-        && residual != null
-        && isBandBetter(plan, leftPlan, rightPlan, residual)) {
-      return join(kind, left, right, condition.withEmptyKey());
+    PhysicalPlan plan;
+    if (condition.hasKeys()) {
+      plan =
+          FirstOfKeys.of(
+              new PhysicalPlan.HashJoin(
+                  isSwapped ? swapped(kind) : kind,
+                  isSwapped ? rightPlan : leftPlan,
+                  isSwapped ? leftPlan : rightPlan,
+                  Arrays.asList(alternatives),
+                  condition.nullsMatch(),
+                  residual));
+    } else {
+      var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
+      plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
+      if (plan.equals(all) && areMany(rows(left), rows(right)) && clue(all) != null) {
+        // A hash join keeps the smaller side, and threads share the other.
+        return join(kind, left, right, condition.withEmptyKey());
+      }
     }
     return new Lowered(plan, kind.givesPairs() ? columns : left.columns());
   }
 
-  /** A nested loop, which keeps its right rows where they are found by many arrays' elements. */
-  private PhysicalPlan loop(
-      JoinKind kind,
-      PhysicalPlan left,
-      PhysicalPlan right,
-      @Nullable Expr when,
-      boolean isUnguarded) {
-    return ElementKey.of(when, left.types().size()) != null
-            && areElementsMany(context.estimates().rows(left), context.estimates().rows(right))
-        ? new PhysicalPlan.NestedLoop(kind, left, right, -1, when)
-        : loops.of(new PhysicalPlan.NestedLoop(kind, left, right, -1, when), isUnguarded);
-  }
-
-  /** Whether sorting the smaller side by what a condition compares costs less than a loop. */
-  private boolean isBandBetter(
-      PhysicalPlan loop, PhysicalPlan left, PhysicalPlan right, Expr when) {
-    Band band = Band.of(when, left.types().size());
-    if (band == null) {
+  /** Whether an index of the smaller side, made for the join, costs less than any look-ups. */
+  private boolean isClueBest(PhysicalPlan.NestedLoop all) {
+    double left = context.estimates().rows(all.left());
+    double right = context.estimates().rows(all.right());
+    if (!areMany(left, right) || Math.min(left, right) * ROWS_A_LOOKUP < Math.max(left, right)) {
       return false;
     }
-    double fewer = Math.min(context.estimates().rows(left), context.estimates().rows(right));
-    double more = Math.max(context.estimates().rows(left), context.estimates().rows(right));
-    if (!(loop instanceof PhysicalPlan.NestedLoop all && all.correlation() < 0)) {
-      // A band with one limit leaves half of all pairs.
-      boolean isClosed = band.below() != null && band.above() != null;
-      return isClosed && areMany(fewer, more) && fewer * ROWS_A_LOOKUP >= more;
-    }
-    ElementKey key = ElementKey.of(when, left.types().size());
-    Expr value = key == null ? null : new Expr.Input(key.column(), right.types().get(key.column()));
-    return areMany(fewer, more)
-        && (value == null || context.estimates().valueShare(right, value) > BAND_SHARE);
+    Clue clue = clue(all);
+    return clue != null && clue.isSharp();
+  }
+
+  private static @Nullable Clue clue(PhysicalPlan.NestedLoop all) {
+    return Clue.of(all.condition(), all.left().types().size());
   }
 
   /** Places of the columns of two inputs whose columns begin at these places in a pair. */

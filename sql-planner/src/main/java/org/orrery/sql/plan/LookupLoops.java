@@ -224,9 +224,12 @@ final class LookupLoops {
             .anyMatch(
                 each -> each instanceof Expr.Quantified any && Exprs.inputs(any.array()).isEmpty());
     List<Expr> plain = conditions.stream().filter(each -> !(each instanceof Expr.Or)).toList();
-    PhysicalPlan looked =
-        lookedUp(plan, plain, isOnce || hasArray, hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN);
-    return looked == null && mayBranch ? byBranches(plan, conditions) : looked;
+    int rowsMin = hasArray ? ROWS_MIN_OF_ARRAYS : ROWS_MIN;
+    PhysicalPlan looked = lookedUp(plan, plain, hasArray, rowsMin);
+    if (looked == null && mayBranch) {
+      looked = byBranches(plan, conditions);
+    }
+    return looked == null && isOnce ? lookedUp(plan, plain, true, rowsMin) : looked;
   }
 
   /** A scan as one look-up for each branch of an OR; null when no OR has an index for each. */

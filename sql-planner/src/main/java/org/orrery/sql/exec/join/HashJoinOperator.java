@@ -2,7 +2,6 @@ package org.orrery.sql.exec.join;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -33,7 +32,7 @@ public final class HashJoinOperator implements Operator {
   private final List<JoinTable> tables;
   private final JoinTable.Finder[] finders;
   private final int[] foundCounts;
-  private final BandIndex.@Nullable Search band;
+  private final JoinCandidates.@Nullable Cursor candidates;
   private final JoinPairs pairs;
   private final @Nullable SinglePartners single;
   private final JoinPairs.RightCursor unmatched = new JoinPairs.RightCursor();
@@ -60,10 +59,8 @@ public final class HashJoinOperator implements Operator {
   private int partnersTried;
   private boolean hasMorePartners;
 
-  /** The candidates in the band that are left for the current left row. */
-  private int candidate;
-
-  private int candidatesEnd;
+  /** Whether {@link #candidates} may have more rows for the current left row. */
+  private boolean hasCandidates;
 
   /** All right rows before this one have a partner. */
   private int firstUnmatched;
@@ -96,20 +93,19 @@ public final class HashJoinOperator implements Operator {
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
     this.decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
-    BandIndex sorted = build.band();
-    if (!decidesRight || residual == null || tables.size() > 1) {
-      this.undecided = null;
-    } else {
-      this.undecided =
-          sorted == null
-              ? UndecidedRows.of(tables.getFirst(), pairs.rightMatched(), build.rows().rowCount())
-              : UndecidedRows.of(sorted, pairs.rightMatched());
-    }
+    JoinCandidates narrowed = build.candidates();
+    this.undecided =
+        decidesRight && residual != null && tables.size() == 1 && narrowed == null
+            ? UndecidedRows.of(tables.getFirst(), pairs.rightMatched(), build.rows().rowCount())
+            : null;
     this.single =
         tables.size() == 1 && ((isOneEnough && residual == null) || tables.getFirst().isUnique())
             ? new SinglePartners(build, residual, read, pairs.rightMatched())
             : null;
-    this.band = sorted == null ? null : sorted.new Search(factory.expressions());
+    this.candidates =
+        narrowed == null
+            ? null
+            : narrowed.cursor(factory.expressions(), decidesRight ? pairs.rightMatched() : null);
     build.beginProbe();
   }
 
@@ -173,13 +169,13 @@ public final class HashJoinOperator implements Operator {
       for (int i = 0; i < firstTable + tablesAReading; i++) {
         foundCounts[i] = finders[i].find(batch);
       }
-      if (band != null) {
-        band.begin(batch, finders[0].positions(), foundCounts[0]);
+      if (candidates != null) {
+        candidates.begin(batch, finders[0].positions(), foundCounts[0]);
       }
       pairs.startLeft();
       beginPass(0, isOneEnough ? FIRST_PARTNERS : Integer.MAX_VALUE);
     }
-    boolean isDone = band == null ? collect(batch) : collect(batch, band);
+    boolean isDone = candidates == null ? collect(batch) : collect(batch, candidates);
     Batch output = pairs.flush();
     if (isDone && partnersTried == FIRST_PARTNERS && hasMorePartners) {
       beginPass(FIRST_PARTNERS, Integer.MAX_VALUE);
@@ -239,40 +235,33 @@ public final class HashJoinOperator implements Operator {
     return undecided == null ? row : undecided.from(row);
   }
 
-  /** Collects pairs for a join with a band, which has one table. */
-  private boolean collect(Batch batch, BandIndex.Search search) {
+  /** Collects pairs for a join with candidates, which has one table. */
+  private boolean collect(Batch batch, JoinCandidates.Cursor cursor) {
     JoinTable.Finder finder = finders[0];
-    BandIndex sorted = Objects.requireNonNull(build.band());
-    while (true) {
-      for (; hasCandidate() && !pairs.isDecided(finder.positions()[index]); candidate++) {
+    while (hasCandidates || ++index < foundCounts[0]) {
+      int position = finder.positions()[index];
+      if (!hasCandidates && !pairs.isDecided(position)) {
+        cursor.start(position, finder.key(index));
+        hasCandidates = true;
+        partner = 0;
+      }
+      while (!pairs.isDecided(position)) {
         if (pairs.isFull()) {
           return false;
         }
-        pairs.add(batch, finder.positions()[index], build.rows(), sorted.row(candidate));
+        int row = cursor.next();
+        if (row == JoinTable.NONE || partner == partnersTried) {
+          hasMorePartners |= row != JoinTable.NONE;
+          break;
+        }
+        if (partner++ >= partnersSkipped) {
+          pairs.add(batch, position, build.rows(), row);
+        }
       }
-      candidatesEnd = 0;
-      if (index + 1 == foundCounts[0]) {
-        return true;
-      }
-      index++;
-      int position = finder.positions()[index];
-      if (!pairs.isDecided(position)) {
-        int from = search.from(position, finder.key(index));
-        int to = search.to(position, finder.key(index));
-        candidate = from + partnersSkipped;
-        candidatesEnd = from + Math.min(to - from, partnersTried);
-        hasMorePartners |= candidatesEnd < to;
-      }
+      hasCandidates = false;
     }
-  }
-
-  /** Moves on to a candidate that a partner could still change; false when none is left. */
-  private boolean hasCandidate() {
-    if (candidate < candidatesEnd) {
-      int open = open(candidate);
-      candidate = open == JoinTable.NONE ? candidatesEnd : open;
-    }
-    return candidate < candidatesEnd;
+    index--;
+    return true;
   }
 
   /** Whether an earlier table has found a right row for the same left one. */

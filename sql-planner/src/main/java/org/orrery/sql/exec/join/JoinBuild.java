@@ -28,7 +28,7 @@ public final class JoinBuild implements AutoCloseable {
   private final List<JoinTable> tables = new ArrayList<>();
   private final List<PagedColumn> columns = new ArrayList<>();
   private RowStore rows;
-  private @Nullable BandIndex band;
+  private @Nullable JoinCandidates candidates;
 
   /** Guards all fields below. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -128,11 +128,9 @@ public final class JoinBuild implements AutoCloseable {
       tables.add(new JoinTable(join, keys, rows, context::checkCancelled));
       bytes += tables.getLast().retainedBytes();
     }
-    band =
-        tables.size() > 1
-            ? null
-            : BandIndex.of(join, tables.getFirst(), rows, factory.expressions());
-    memory.set(bytes + (band == null ? 0 : band.retainedBytes()));
+    candidates =
+        tables.size() > 1 ? null : JoinCandidates.of(join, tables.getFirst(), rows, factory);
+    memory.set(bytes + (candidates == null ? 0 : candidates.retainedBytes()));
     for (int column = 0; column < rows.types().size(); column++) {
       columns.add(rows.paged(column));
     }
@@ -156,15 +154,15 @@ public final class JoinBuild implements AutoCloseable {
     return columns;
   }
 
-  /** The rows in the order that the join's condition compares them by; null when there is none. */
-  @Nullable BandIndex band() {
-    return band;
+  /** What narrows the rows of a key by the join's further condition; null when nothing does. */
+  @Nullable JoinCandidates candidates() {
+    return candidates;
   }
 
   /** Whether it holds nothing of one run of the join: no marks of rows, no values of outer rows. */
   public boolean servesSeveralRuns() {
     return partitioned == null
-        && band == null
+        && (candidates == null || candidates.isFixed())
         && switch (join.kind()) {
           case INNER, LEFT, SEMI, ANTI -> true;
           case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;

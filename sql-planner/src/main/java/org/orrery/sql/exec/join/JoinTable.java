@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
@@ -66,8 +65,8 @@ public final class JoinTable {
         (nullsMatch || columns.right().isEmpty()) ? null : PackedKeys.of(rows, columns.right());
     this.longs = packing == null ? null : packing.keys();
     this.others = packing == null ? keyTable(checkCancelled) : null;
-    this.firstRow = ints(keyCount());
-    this.keyOfRow = join.alternatives().size() > 1 ? ints(rows.rowCount()) : null;
+    this.firstRow = RightRows.ints(keyCount());
+    this.keyOfRow = join.alternatives().size() > 1 ? RightRows.ints(rows.rowCount()) : null;
     chain(checkCancelled);
   }
 
@@ -83,10 +82,6 @@ public final class JoinTable {
       }
     }
     return bytes;
-  }
-
-  private static int[] ints(int length) {
-    return HeapGuard.allocate(4L * length, () -> new int[length]);
   }
 
   private KeyTable keyTable(Runnable checkCancelled) {
@@ -117,7 +112,7 @@ public final class JoinTable {
   private void link(int row, int key) {
     if (firstRow[key] != 0) {
       if (nextRow == null) {
-        nextRow = ints(rows.rowCount());
+        nextRow = RightRows.ints(rows.rowCount());
       }
       nextRow[row] = firstRow[key];
     }
@@ -149,6 +144,18 @@ public final class JoinTable {
   /** The next right row with the same key, or {@link #NONE}. */
   int next(int row) {
     return nextRow == null ? NONE : nextRow[row] - 1;
+  }
+
+  /** The number of each row's key; {@link #NONE} for a row that equals no other. */
+  int[] keysOfRows() {
+    int[] keys = RightRows.ints(rows.rowCount());
+    Arrays.fill(keys, NONE);
+    for (int key = 0; key < firstRow.length; key++) {
+      for (int row = first(key); row != NONE; row = next(row)) {
+        keys[row] = key;
+      }
+    }
+    return keys;
   }
 
   /** What the keys say of the columns of the left rows that have partners. */

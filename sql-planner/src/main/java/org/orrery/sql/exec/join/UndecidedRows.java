@@ -35,12 +35,12 @@ final class UndecidedRows {
     return new UndecidedRows(rowCount, matched::get, table::next);
   }
 
-  /** For a band, whose indexes are the places of one chain. */
-  static UndecidedRows of(BandIndex band, BitSet matched) {
-    int count = band.rowCount();
+  /** For an array of rows, whose indexes are the places of one chain. */
+  static UndecidedRows of(int[] rows, BitSet matched) {
+    int count = rows.length;
     return new UndecidedRows(
         count,
-        index -> matched.get(band.row(index)),
+        index -> matched.get(rows[index]),
         index -> index + 1 == count ? JoinTable.NONE : index + 1);
   }
 

@@ -6,10 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
-import org.orrery.sql.exec.join.ElementPartners;
+import org.orrery.sql.exec.join.JoinCandidates;
 import org.orrery.sql.exec.join.JoinPairs;
 import org.orrery.sql.exec.join.RowsByKey;
-import org.orrery.sql.exec.plan.ElementKey;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Reruns;
@@ -27,6 +26,11 @@ final class NestedLoopOperator implements Operator {
   /** Few runs are not worth finding out whether they may be shared. */
   private static final int RUNS_BEFORE_REMEMBERING = 32;
 
+  /** With fewer left rows, or fewer pairs, an index of the right rows costs more than it saves. */
+  private static final int LEFT_ROWS_BEFORE_INDEX = 4;
+
+  private static final int PAIRS_BEFORE_INDEX = 2_000;
+
   private final PhysicalPlan.NestedLoop join;
   private final OperatorFactory factory;
   private final Operator left;
@@ -41,13 +45,11 @@ final class NestedLoopOperator implements Operator {
   /** The same where each left row has at most one, the first of its keys. */
   private final @Nullable LateralFirstRows firstRows;
 
-  /** What independent right rows are found by, if the condition compares them with elements. */
-  private final @Nullable ElementKey elementKey;
+  /** What narrows independent right rows, once that pays and if the condition has a clue. */
+  private JoinCandidates.@Nullable Cursor candidates;
 
-  private @Nullable ElementPartners byElements;
-
-  /** How many right rows the current left row is paired with. */
-  private int partnerCount;
+  private boolean hasLookedForClue;
+  private long leftRowCount;
 
   private int @Nullable [] keys;
   private @Nullable RowStore right;
@@ -84,9 +86,7 @@ final class NestedLoopOperator implements Operator {
             ? factory.keyed(keyed)
             : null;
     this.firstRows = isCorrelated() ? LateralFirstRows.of(join, factory) : null;
-    this.elementKey =
-        isCorrelated() ? null : ElementKey.of(join.condition(), join.left().types().size());
-    Expr condition = elementKey == null ? join.condition() : elementKey.rest();
+    Expr condition = join.condition();
     this.pairs =
         new JoinPairs(
             join.kind(),
@@ -138,10 +138,6 @@ final class NestedLoopOperator implements Operator {
   private RowStore independentRight() {
     if (right == null) {
       right = SpoolOperator.readAll(factory, join.right(), memory);
-      if (elementKey != null && right.rowCount() > 0) {
-        byElements = new ElementPartners(elementKey, right, factory);
-        memory.set(right.retainedBytes() + byElements.retainedBytes());
-      }
     }
     return right;
   }
@@ -182,22 +178,62 @@ final class NestedLoopOperator implements Operator {
   /** Collects pairs until they fill a batch or the left batch ends; true at the end. */
   private boolean collect(Batch batch) {
     RowStore rows = independentRight();
-    if (byElements != null && leftIndex == 0 && rightRow == 0) {
-      byElements.begin(batch);
+    if (leftIndex == 0 && rightRow == 0) {
+      begin(batch, rows);
+    }
+    if (candidates != null) {
+      return collect(batch, rows, candidates);
     }
     while (leftIndex < batch.size()) {
       int position = batch.position(leftIndex);
       factory.context().checkCancelled();
-      if (rightRow == 0) {
-        partnerCount = byElements == null ? rows.rowCount() : byElements.find(position);
-      }
-      for (; rightRow < partnerCount && !pairs.isDecided(position); rightRow++) {
+      for (; rightRow < rows.rowCount() && !pairs.isDecided(position); rightRow++) {
         if (pairs.isFull()) {
           return false;
         }
-        pairs.add(batch, position, rows, byElements == null ? rightRow : byElements.row(rightRow));
+        pairs.add(batch, position, rows, rightRow);
       }
       leftIndex++;
+      rightRow = 0;
+    }
+    return true;
+  }
+
+  private void begin(Batch batch, RowStore rows) {
+    leftRowCount += batch.size();
+    if (!hasLookedForClue
+        && leftRowCount >= LEFT_ROWS_BEFORE_INDEX
+        && leftRowCount * rows.rowCount() >= PAIRS_BEFORE_INDEX) {
+      hasLookedForClue = true;
+      JoinCandidates index = JoinCandidates.of(join, rows, factory);
+      if (index != null) {
+        memory.set(rows.retainedBytes() + index.retainedBytes());
+        candidates = index.cursor(factory.expressions(), null);
+      }
+    }
+    if (candidates != null) {
+      candidates.begin(batch, batch.selection(), batch.size());
+    }
+  }
+
+  /** Like {@link #collect(Batch)}; {@link #rightRow} is 1 once a left row is begun. */
+  private boolean collect(Batch batch, RowStore rows, JoinCandidates.Cursor cursor) {
+    for (; leftIndex < batch.size(); leftIndex++) {
+      int position = batch.position(leftIndex);
+      if (rightRow == 0) {
+        cursor.start(position, 0);
+        rightRow = 1;
+      }
+      while (!pairs.isDecided(position)) {
+        if (pairs.isFull()) {
+          return false;
+        }
+        int row = cursor.next();
+        if (row < 0) {
+          break;
+        }
+        pairs.add(batch, position, rows, row);
+      }
       rightRow = 0;
     }
     return true;

@@ -17,7 +17,7 @@ import org.orrery.data.type.TypeOrder;
  * @param below a value of the right row that is at most a value of the left row
  * @param above a value of the right row that is at least a value of the left row
  */
-public record Band(@Nullable Limit below, @Nullable Limit above) {
+public record Band(@Nullable Limit below, @Nullable Limit above) implements Clue {
   /** Built-in comparisons whose order ranks keep; the group is "l" or "g". */
   private static final Pattern COMPARISON =
       Pattern.compile(
@@ -39,7 +39,7 @@ public record Band(@Nullable Limit below, @Nullable Limit above) {
   private record Ordered(Expr lesser, Expr greater, char family) {}
 
   /** The band of a condition over a pair with so many left columns; null when it has none. */
-  public static @Nullable Band of(Expr condition, int leftWidth) {
+  static @Nullable Band of(Expr condition, int leftWidth) {
     var all = new ArrayList<Ordered>();
     for (Expr conjunct : Exprs.conjuncts(condition)) {
       List<Ordered> said = ordered(conjunct);
@@ -61,6 +61,17 @@ public record Band(@Nullable Limit below, @Nullable Limit above) {
         ? null
         : between(
             lows.isEmpty() ? null : lows.getFirst(), highs.isEmpty() ? null : highs.getFirst());
+  }
+
+  /** One limit alone leaves half of all pairs. */
+  @Override
+  public boolean isSharp() {
+    return below != null && above != null;
+  }
+
+  /** Whether a condition is an OR that gives a band one of its limits. */
+  static boolean isOpenEnded(Expr condition) {
+    return condition instanceof Expr.Or && !ordered(condition).isEmpty();
   }
 
   private static Band between(@Nullable Ordered low, @Nullable Ordered high) {
