@@ -10,6 +10,7 @@ import static org.orrery.it.harness.OrreryCluster.eventually;
 
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -202,6 +203,42 @@ class DumpIT {
     try (Connection next = connect("unannounced")) {
       String waiting = "SELECT tablename FROM pg_tables WHERE schemaname = '_timescaledb_cache'";
       assertThat(RowSet.of(next, waiting).rows()).isEmpty();
+    }
+  }
+
+  @Test
+  void aggregatesLearnOfWritesThatFollowALoadAtOnce() throws Exception {
+    subject().execute("CREATE DATABASE followed", "CREATE DATABASE followed_copy");
+    try (Connection connection = connect("followed");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE grown (at timestamptz) WITH (tsdb.hypertable);
+          CREATE TABLE emptied (at timestamptz) WITH (tsdb.hypertable);
+          CREATE TABLE marks (at timestamptz);
+          INSERT INTO grown VALUES ('2020-01-01Z');
+          INSERT INTO emptied TABLE grown;
+          INSERT INTO marks TABLE grown;
+          CREATE MATERIALIZED VIEW more WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at), count(*) FROM marks JOIN grown USING (at) GROUP BY 1;
+          CREATE MATERIALIZED VIEW fewer WITH (tsdb.continuous) AS
+            SELECT time_bucket('1 day', at), count(*) FROM emptied GROUP BY 1;
+          """);
+    }
+    Path dump = dump(subject().port(), "followed", "followed.sql");
+    String writes = "INSERT INTO public.grown VALUES ('2020-01-01Z'); DELETE FROM public.emptied;";
+    Files.writeString(dump, Files.readString(dump) + writes);
+
+    String _ = load(subject().port(), "followed_copy", dump);
+
+    try (Connection connection = connect("followed_copy");
+        Statement statement = connection.createStatement()) {
+      statement.execute("CALL refresh_continuous_aggregate('more', NULL, NULL)");
+      statement.execute("CALL refresh_continuous_aggregate('fewer', NULL, NULL)");
+      assertThat(
+              RowSet.of(connection, "SELECT count, (SELECT count(*) FROM fewer) FROM more").rows())
+          .containsExactly(List.of("2", "0"));
     }
   }
 

@@ -70,7 +70,7 @@ final class AggregateQuery {
     }
     this.bucketCall = found;
     this.timeArgument = timeArgument(found);
-    checkTimeColumn();
+    checkTimeColumn(sourceOid == 0);
   }
 
   /**
@@ -383,12 +383,13 @@ final class AggregateQuery {
     return 1;
   }
 
-  private void checkTimeColumn() {
+  /** Only a new query must name the source: a dump spells a column of USING by the left table. */
+  private void checkTimeColumn(boolean isNew) {
     boolean isTime =
         timeArgument < bucketCall.arguments().size()
             && bucketCall.arguments().get(timeArgument).value()
                 instanceof Expression.ColumnRef column
-            && sources.isTimeColumn(column.names());
+            && (!isNew || sources.isTimeColumn(column.names()));
     if (!isTime) {
       throw notOfTime();
     }

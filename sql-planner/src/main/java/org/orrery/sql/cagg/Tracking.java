@@ -25,6 +25,11 @@ public final class Tracking {
     if (table.hypertable() == null || catalog.aggregatesOver(table.oid()).isEmpty()) {
       return null;
     }
+    return of(table, changed);
+  }
+
+  /** The same for a hypertable whose aggregates may come later in the transaction. */
+  public static TrackedTime of(TableEntry table, Set<Integer> changed) {
     int position = table.columns().indexOf(table.column(hypertable(table).timeColumn()));
     return new TrackedTime(position, chunkWidth(table), changed.contains(position));
   }

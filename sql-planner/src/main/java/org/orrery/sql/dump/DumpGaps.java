@@ -13,7 +13,10 @@ import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.job.JobStore;
+import org.orrery.sql.log.SessionLog;
 import org.orrery.sql.session.SessionAccess;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a dump's catalog describes and the database cannot have. pg_dump writes all rows of the
@@ -22,6 +25,8 @@ import org.orrery.sql.session.SessionAccess;
  * instead would meet every later query, since each tries to end the load.
  */
 record DumpGaps(SessionAccess session, LoadedCatalog loaded) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DumpGaps.class);
 
   /** The classes of errors that come of what was loaded, and so would come again. */
   private static final List<String> LASTING = List.of("0A", "22", "23", "2B", "3F", "42", "TS");
@@ -54,7 +59,7 @@ record DumpGaps(SessionAccess session, LoadedCatalog loaded) {
           || LASTING.stream().noneMatch(e.code()::startsWith)) {
         throw e;
       }
-      session.notice(Notice.warning(SqlState.WARNING, what + " was not restored: " + e.message()));
+      warn(what + " was not restored: " + e.message());
     } finally {
       session.runner().end(isDone);
     }
@@ -133,11 +138,17 @@ record DumpGaps(SessionAccess session, LoadedCatalog loaded) {
   private void warnOf(DumpedCatalog relation, Predicate<LoadedRow> isStray) {
     long count = LoadedCatalog.rows(session, relation, "id").stream().filter(isStray).count();
     if (count > 0) {
-      session.notice(
-          Notice.warning(
-              SqlState.WARNING,
-              "rows of \"" + relation.relation() + "\" were not restored: " + count));
+      warn("rows of \"" + relation.relation() + "\" were not restored: " + count);
     }
+  }
+
+  /** Also to the server's log: a load that ends with its last session has no client to warn. */
+  private void warn(String message) {
+    LOG.warn(
+        "dump.incomplete database={} message={}",
+        SessionLog.value(session.catalog().database().name()),
+        SessionLog.value(message));
+    session.notice(Notice.warning(SqlState.WARNING, message));
   }
 
   /** Deletes the jobs of hypertables that are not there: a later table could get the number. */

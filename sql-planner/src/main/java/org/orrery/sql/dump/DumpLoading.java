@@ -13,6 +13,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.sql.cagg.AggregateAdoption;
+import org.orrery.sql.cagg.Tracking;
 import org.orrery.sql.catalog.AttachedTablespaceEntry;
 import org.orrery.sql.catalog.CatalogChange;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -63,6 +64,10 @@ public final class DumpLoading {
   private static final long LEAVING_NANOS_MAX = 250_000_000;
 
   private static final long LOOK_NANOS = 10_000_000;
+
+  /** The privileges of statements that look for rows, with or without a condition. */
+  private static final int READING =
+      Privilege.SELECT.bit() | Privilege.UPDATE.bit() | Privilege.DELETE.bit();
 
   private final EvaluationContext context;
   private final SessionAccess session;
@@ -256,7 +261,9 @@ public final class DumpLoading {
     for (RelationAccess access : privileges.relations()) {
       Relation relation = session.catalog().relation(access.relationOid());
       boolean isRead =
-          (access.privileges() & Privilege.SELECT.bit()) != 0 || !access.selected().isEmpty();
+          (access.privileges() & READING) != 0
+              || !access.selected().isEmpty()
+              || !access.updated().isEmpty();
       if (isRead
           && relation != null
           && relation.schemaOid() != SystemSchemas.PG_CATALOG
@@ -455,7 +462,7 @@ public final class DumpLoading {
     chunks.place(hypertable, table.oid());
     if (hasOwnRows && session.catalog().relation(table.oid()) instanceof TableEntry made) {
       Relation own = session.catalog().relation(SystemSchemas.TIMESCALEDB_CACHE, "own_rows");
-      TableRows.copy(session, Objects.requireNonNull(own), made);
+      TableRows.copy(session, Objects.requireNonNull(own), made, Tracking.of(made, Set.of()));
       statements.run("DROP TABLE _timescaledb_cache.own_rows");
     }
     chunks.freeze(hypertable);

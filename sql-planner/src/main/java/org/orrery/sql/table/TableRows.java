@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
@@ -20,6 +21,7 @@ import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.ShownRow;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.plan.TrackedTime;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
@@ -142,6 +144,12 @@ public final class TableRows {
    * they are: no trigger fires, and only unique keys are checked.
    */
   public static void copy(SessionAccess session, Relation from, TableEntry to) {
+    copy(session, from, to, null);
+  }
+
+  /** The same for rows that are new to the continuous aggregates of the table. */
+  public static void copy(
+      SessionAccess session, Relation from, TableEntry to, @Nullable TrackedTime tracked) {
     String columns =
         to.columns().stream()
             .map(column -> Deparser.identifier(column.name()))
@@ -149,7 +157,8 @@ public final class TableRows {
     String source = SqlNames.qualified(session.catalog(), from.schemaOid(), from.name());
     PlannedStatement rows =
         new InternalStatements(session).plan("SELECT " + columns + " FROM ONLY " + source);
-    long _ = insert(session.executionOnNewest(), target(session, to), rows.plan());
+    long _ =
+        insert(session.executionOnNewest(), target(session, to).tracking(tracked), rows.plan());
   }
 
   private static long run(ExecutionContext context, PhysicalPlan.Modify modify) {

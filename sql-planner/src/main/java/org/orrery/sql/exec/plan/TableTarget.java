@@ -87,6 +87,23 @@ public record TableTarget(
         shown);
   }
 
+  /** The same table for a write that reports the times of its rows, or none for null. */
+  public TableTarget tracking(@Nullable TrackedTime time) {
+    return new TableTarget(
+        schema,
+        relationName,
+        columnNames,
+        columnTypes,
+        computed,
+        checks,
+        keepsKeys,
+        watched,
+        time,
+        triggered,
+        tree,
+        shown);
+  }
+
   /** Whether it is a view whose triggers write instead of the statement. */
   public boolean isWrittenByTriggers() {
     return triggered != null && triggered.isInstead();
