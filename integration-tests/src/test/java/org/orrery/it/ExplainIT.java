@@ -69,6 +69,21 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void columnsKeepTheirNamesAboveJoinsAndAggregates() throws SQLException {
+    String plan =
+        explain(
+            "SELECT name FROM metrics JOIN devices ON id = device WHERE value > 1 GROUP BY name"
+                + " HAVING count(*) FILTER (WHERE value > id) > 1"
+                + " ORDER BY max(value), array_agg(value ORDER BY value DESC)");
+
+    assertThat(plan)
+        .contains("Group Key: name\n")
+        .contains(
+            "Filter: (count(*) FILTER (WHERE ((value > (id)::double precision) IS TRUE)) > 1)")
+        .contains("Sort Key: max(value), array_agg(value ORDER BY value DESC)\n");
+  }
+
+  @Test
   void whatDoesNotRunIsSaidToBeNeverExecuted() throws SQLException {
     assertThat(explain("(ANALYZE, COSTS off) SELECT * FROM metrics LIMIT 0"))
         .contains("Limit (actual time=")

@@ -2,6 +2,7 @@ package org.orrery.sql.explain;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.orrery.sql.exec.CurrentRow;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.group.BlockSummaries;
 import org.orrery.sql.exec.operator.OperatorFactory;
+import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -38,6 +40,9 @@ final class PlanDescriber {
 
   /** Results whose plans are described already, below the first that reads them. */
   private final Set<Integer> results = new HashSet<>();
+
+  /** Each node asks for the names of all below it. */
+  private final IdentityHashMap<PhysicalPlan, List<String>> knownNames = new IdentityHashMap<>();
 
   private int subplanCount;
 
@@ -270,6 +275,15 @@ final class PlanDescriber {
 
   /** Names of a node's output columns as far as they are known. */
   private List<String> columnNames(PhysicalPlan plan) {
+    List<String> names = knownNames.get(plan);
+    if (names == null) {
+      names = findNames(plan);
+      knownNames.put(plan, names);
+    }
+    return names;
+  }
+
+  private List<String> findNames(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.TableScan scan ->
           scan.columns().stream()
@@ -291,15 +305,46 @@ final class PlanDescriber {
         List<String> names = columnNames(aggregate.input());
         var all = new ArrayList<String>();
         aggregate.keys().forEach(key -> all.add(name(names, key)));
+        aggregate.calls().forEach(call -> all.add(callText(call, names)));
         yield all;
       }
+      case PhysicalPlan.HashJoin join -> joinedNames(join.kind(), join.left(), join.right());
+      case PhysicalPlan.NestedLoop join -> joinedNames(join.kind(), join.left(), join.right());
       case PhysicalPlan.Filter _,
           PhysicalPlan.Sort _,
           PhysicalPlan.Limit _,
           PhysicalPlan.LockRows _,
+          PhysicalPlan.Spool _,
+          PhysicalPlan.KeyedRows _,
           PhysicalPlan.DistinctOn _ ->
           columnNames(Plans.inputs(plan).getFirst());
       default -> List.of();
     };
+  }
+
+  private List<String> joinedNames(
+      PhysicalPlan.JoinKind kind, PhysicalPlan left, PhysicalPlan right) {
+    if (!kind.givesPairs()) {
+      return columnNames(kind.keepsRight() ? right : left);
+    }
+    var all = new ArrayList<>(columnNames(left));
+    for (int unknown = all.size(), width = left.types().size(); unknown < width; unknown++) {
+      all.add(name(all, unknown));
+    }
+    all.addAll(columnNames(right));
+    return all;
+  }
+
+  private static String callText(AggregateCall call, List<String> names) {
+    String arguments =
+        call.arguments().isEmpty() ? "*" : String.join(", ", keys(call.arguments(), names));
+    String order = String.join(", ", sortKeys(call.order(), names));
+    return "%s(%s%s%s)%s"
+        .formatted(
+            call.function().name(),
+            call.isDistinct() ? "DISTINCT " : "",
+            arguments,
+            order.isEmpty() ? "" : " ORDER BY " + order,
+            call.filter() < 0 ? "" : " FILTER (WHERE " + name(names, call.filter()) + ")");
   }
 }
