@@ -63,3 +63,15 @@ FROM (SELECT '{red,Blue,Red,NULL}'::text[] COLLATE caseless UNION ALL SELECT NUL
 --> 1 | {1,3} | 4 | {Blue,NULL} | {x,Blue,x,NULL} | t | f | t | t
 --> NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL
 --> NULL | {} | NULL | {} | {} | f | t | f | t
+-- EXCLUDE compares by the collation of its key
+CREATE TABLE excluding (x text, y text COLLATE caseless, EXCLUDE (x COLLATE caseless WITH =), EXCLUDE (y COLLATE "C" WITH =));
+INSERT INTO excluding (y) VALUES ('a'), ('A');
+--> 2 rows
+INSERT INTO excluding (x) VALUES ('a');
+--> 1 row
+INSERT INTO excluding (x) VALUES ('A');
+--> ERROR | 23P01 | conflicting key value violates exclusion constraint "excluding_x_excl"
+--> detail: Key (x)=(A) conflicts with existing key (x)=(a).
+--> schema: equal_by_collation
+--> table: excluding
+--> constraint: excluding_x_excl

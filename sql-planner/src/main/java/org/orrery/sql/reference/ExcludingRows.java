@@ -26,13 +26,17 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ChunkNames;
 import org.orrery.sql.catalog.ChunkRelation;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TypeEquality;
 import org.orrery.sql.exec.ReadableColumns;
+import org.orrery.sql.exec.rows.KeyHash;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.function.collation.Collation;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.ExpressionText;
 import org.orrery.sql.pgcatalog.text.IndexText;
@@ -111,7 +115,7 @@ final class ExcludingRows {
           + list(
               index.keys().size(),
               ", ",
-              i -> IndexText.column(catalog, index, index.keys().get(i)) + " AS k" + i)
+              i -> IndexText.compared(catalog, index, index.keys().get(i)) + " AS k" + i)
           + ", "
           + list(
               columns.size(),
@@ -130,6 +134,10 @@ final class ExcludingRows {
           + (index.nullsNotDistinct() ? " IS NOT DISTINCT FROM " : " " + operator + " ")
           + "b.k"
           + key;
+    }
+
+    Collation collation(int key) {
+      return ColumnCollations.of(catalog, index.keys().get(key).collationOid(catalog, table));
     }
 
     /** Whether rows are in each other's way that are equal in all keys. */
@@ -341,7 +349,7 @@ final class ExcludingRows {
     for (int key = 0; key < index.keys().size(); key++) {
       int column = index.keys().get(key).column();
       sql.add(
-          Deparser.identifier(constraint.table.column(column).name())
+          IndexText.compared(constraint.catalog, index, index.keys().get(key))
               + " "
               + constraint.exclusion.operators().get(key)
               + " $"
@@ -537,12 +545,18 @@ final class ExcludingRows {
   private void lock(Constraint constraint, List<Integer> columns, RowStore written) {
     Set<Integer> hashes = new TreeSet<>();
     for (int row = 0; row < written.rowCount() && hashes.size() <= LOCKED_MAX; row++) {
-      int hash = 1;
-      for (int key = 0; key < constraint.index.keys().size(); key++) {
-        int column = constraint.equal(key, columns);
-        hash = 31 * hash + (column < 0 ? 0 : hash(written, row, column));
+      if (mayConflict(constraint, columns, written, row)) {
+        int hash = 1;
+        for (int key = 0; key < constraint.index.keys().size(); key++) {
+          int column = constraint.equal(key, columns);
+          hash =
+              31 * hash + (column < 0 ? 0 : hash(constraint.collation(key), written, row, column));
+        }
+        hashes.add(hash);
       }
-      hashes.add(hash);
+    }
+    if (hashes.isEmpty()) {
+      return;
     }
     boolean areMany = hashes.size() > LOCKED_MAX;
     acquire(constraint, 0, ALL_LOCK_FORM, areMany ? LockMode.EXCLUSIVE : LockMode.ROW_EXCLUSIVE);
@@ -557,19 +571,25 @@ final class ExcludingRows {
     session.locks().acquire(tag, mode, Scope.TRANSACTION, true);
   }
 
-  /** A hash that equal values share; 0 for types whose equal values may differ in their bytes. */
-  private static int hash(RowStore rows, int row, int column) {
-    Vector values = rows.columnOf(row, column);
+  /** A hash that equal values share; 0 where equality is not that of a hash join. */
+  private static int hash(Collation collation, RowStore rows, int row, int column) {
+    Vector[] values = {rows.columnOf(row, column)};
     int position = RowStore.positionOf(row);
-    SqlType type = rows.types().get(column);
-    if (values.isNull(position)) {
+    SqlType type = rows.types().get(column).base();
+    SqlType element =
+        Objects.requireNonNullElse(type.isArray() ? type.element() : null, type).base();
+    if (values[0].isNull(position) || !TypeEquality.exists(type) || element.isRow()) {
       return 0;
     }
-    if (values instanceof LongVector longs) {
+    if (values[0] instanceof LongVector longs) {
+      // Serial numbers never share a lock.
       return Long.hashCode(longs.getLong(position));
     }
-    boolean isPlain =
-        type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR || type == BuiltinTypes.UUID;
-    return isPlain && values.get(position) instanceof byte[] bytes ? Arrays.hashCode(bytes) : 0;
+    if (collation.isDeterministic() || element == BuiltinTypes.CITEXT) {
+      return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
+    }
+    byte[] key =
+        SortKeys.of(collation, type, (byte[]) Objects.requireNonNull(values[0].get(position)));
+    return Arrays.hashCode(key);
   }
 }

@@ -147,10 +147,7 @@ public final class RowChecks {
     var keys = new ArrayList<String>();
     for (IndexEntry.Key key : index.keys()) {
       names.add(IndexText.column(session.catalog(), index, key));
-      List<String> collation = key.collationName();
-      keys.add(
-          names.getLast()
-              + (collation == null ? "" : " COLLATE " + Deparser.qualifiedName(collation)));
+      keys.add(IndexText.compared(session.catalog(), index, key));
     }
     var conditions = new ArrayList<String>();
     for (String name : index.nullsNotDistinct() ? List.<String>of() : names) {

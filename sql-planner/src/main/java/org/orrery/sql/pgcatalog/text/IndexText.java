@@ -210,6 +210,13 @@ public final class IndexText {
     return column(catalog, index, key.column());
   }
 
+  /** A key as the server's own statements compare it: under the collation that it asks for. */
+  public static String compared(Catalog catalog, IndexEntry index, IndexEntry.Key key) {
+    List<String> collation = key.collationName();
+    return column(catalog, index, key)
+        + (collation == null ? "" : " COLLATE " + Deparser.qualifiedName(collation));
+  }
+
   /** The name of a column of the index's table. */
   public static String column(Catalog catalog, IndexEntry index, int number) {
     ColumnEntry column = table(catalog, index).columnNumbered(number);
