@@ -90,3 +90,21 @@ SELECT * FROM pair ORDER BY c;
 --> (a serial, b bigserial, c int4)
 --> 5 | 4 | 5
 --> 6 | 6 | 6
+
+-- A view's column can own a sequence.
+create view owning as select 1 as a;
+create sequence of_view owned by owning.a;
+select pg_get_serial_sequence('owning', 'a');
+--> (pg_get_serial_sequence text)
+--> rules_and_sequences.of_view
+alter view owning owner to pg_monitor;
+select relowner::regrole from pg_class where oid = 'of_view'::regclass;
+--> (relowner regrole)
+--> pg_monitor
+alter sequence of_view owner to pg_read_all_data;
+--> ERROR | 0A000 | cannot change owner of sequence "of_view"
+--> detail: Sequence "of_view" is linked to table "owning".
+drop view owning;
+select to_regclass('of_view');
+--> (to_regclass regclass)
+--> NULL

@@ -122,7 +122,7 @@ public final class Ownership {
       return;
     }
     if (entry instanceof SequenceEntry sequence
-        && session.catalog().relation(sequence.tableOid()) instanceof TableEntry table) {
+        && session.catalog().relation(sequence.tableOid()) instanceof Relation table) {
       throw OrreryException.notSupported("cannot change owner of sequence \"%s\"", entry.name())
           .withDetail(
               "Sequence \"" + entry.name() + "\" is linked to table \"" + table.name() + "\".");
@@ -177,9 +177,7 @@ public final class Ownership {
   static void give(CatalogValue catalog, CatalogChange change, CatalogEntry entry, int owner) {
     for (CatalogEntry part : parts(catalog, entry)) {
       put(catalog, change, part, owner);
-      if (part instanceof TableEntry table) {
-        catalog.ownedSequences(table.oid()).forEach(each -> put(catalog, change, each, owner));
-      }
+      catalog.ownedSequences(part.oid()).forEach(each -> put(catalog, change, each, owner));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.orrery.sql.command.table;
 
+import org.orrery.sql.role.SecuredObject;
+import org.orrery.sql.catalog.ViewEntry;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Objects;
@@ -97,7 +99,7 @@ public final class SequenceCommands {
   /** The detail of errors about a sequence that a column owns. */
   static String linked(Catalog catalog, SequenceEntry sequence) {
     return "Sequence \"%s\" is linked to table \"%s\"."
-        .formatted(sequence.name(), TableTree.table(catalog, sequence.tableOid()).name());
+        .formatted(sequence.name(), Objects.requireNonNull(catalog.relation(sequence.tableOid())).name());
   }
 
   /**
@@ -316,8 +318,8 @@ public final class SequenceCommands {
       throw RelationKind.SEQUENCE.refusal(
           "sequence cannot be owned by relation \"" + relation.name() + "\"");
     }
-    TableEntry table = Names.table(session, tableName);
-    if (table.ownerOid() != sequence.ownerOid()) {
+    Relation table = relation instanceof ViewEntry ? relation : Names.table(session, tableName);
+    if (SecuredObject.of(session.catalog(), table).owner() != sequence.ownerOid()) {
       throw OrreryException.of(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "sequence must have same owner as table it is linked to");
