@@ -23,3 +23,12 @@ insert into t values (1) on conflict (a) do update set b = 2;
 select a, b from t;
 --> (a int4, b int4)
 --> 1 | 2
+
+create table listed (a int primary key, b int, c int);
+create publication narrow for table listed (a, b) where (a > 1);
+select relid::regclass, attrs, pg_get_expr(qual, relid) from pg_get_publication_tables('narrow');
+--> (relid regclass, attrs int2vector, pg_get_expr text)
+--> listed | 1 2 | (a > 1)
+select * from pg_get_publication_tables('missing');
+--> ERROR | 42704 | publication "missing" does not exist
+drop publication narrow;

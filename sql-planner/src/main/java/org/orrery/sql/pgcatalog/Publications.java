@@ -61,6 +61,15 @@ public final class Publications {
         PublishedTableEntry.class, table.oid(), Integer.toUnsignedString(publication.oid()));
   }
 
+  /** The entry whose columns and filter count for a table: none if its whole schema is published. */
+  public static @Nullable PublishedTableEntry narrowing(
+      Catalog catalog, PublicationEntry publication, TableEntry table) {
+    boolean isWhole =
+        catalog.all(PublishedSchemaEntry.class, publication.oid()).stream()
+            .anyMatch(each -> each.schemaOid() == table.schemaOid());
+    return isWhole ? null : member(catalog, publication, table);
+  }
+
   /**
    * The highest table that brings a table into a publication: the table itself or one that it is a
    * partition of. Null when the table is not published.

@@ -117,11 +117,7 @@ final class PublicationRows {
     for (PublicationEntry publication : catalog.all(PublicationEntry.class)) {
       for (TableEntry table :
           Publications.tables(catalog, publication, VisibleChunks.all(context))) {
-        boolean isWhole =
-            catalog.all(PublishedSchemaEntry.class, publication.oid()).stream()
-                .anyMatch(each -> each.schemaOid() == table.schemaOid());
-        PublishedTableEntry member =
-            isWhole ? null : Publications.member(catalog, publication, table);
+        PublishedTableEntry member = Publications.narrowing(catalog, publication, table);
         List<Integer> listed = member == null ? List.of() : member.columns();
         List<String> names =
             table.columns().stream()
