@@ -137,3 +137,12 @@ select pg_get_statisticsobjdef(oid) from pg_statistic_ext where stxrelid = 'span
 --> (pg_get_statisticsobjdef text)
 --> CREATE STATISTICS extended_statistics.of_ends ON a, (now() + span) FROM spans
 --> CREATE STATISTICS extended_statistics.of_row ON (ROW(a)) FROM spans
+
+-- The parts take neither an operator class nor an order.
+create table unordered (a int, b int);
+create statistics classed on a int4_ops, b from unordered;
+--> ERROR | 42601 | syntax error at or near "int4_ops"
+--> position: 32
+create statistics descending on (a + 1) desc, b from unordered;
+--> ERROR | 42601 | syntax error at or near "desc"
+--> position: 41

@@ -176,7 +176,7 @@ final class DdlParser {
     cursor.expect(ON);
     var parts = new ArrayList<IndexElement>();
     do {
-      parts.add(parser.indexElements.element());
+      parts.add(parser.indexElements.bareElement());
     } while (cursor.accept(','));
     cursor.expect(FROM);
     TableRef table = parser.tables.tableRef();
