@@ -95,3 +95,11 @@ select * from middle order by i;
 --> (i int4)
 --> 2
 --> 3
+
+-- An outer query's anonymous row keeps its fields through a subquery in FROM.
+with w as (select row(1, 2) c) select (select (c).f2 from (select c) z) from w;
+--> (f2 int4)
+--> 2
+select (k).key from (select json_each('{"a":1}') j) s, lateral (select j as k) l;
+--> (key text)
+--> a

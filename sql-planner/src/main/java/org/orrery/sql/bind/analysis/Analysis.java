@@ -150,8 +150,8 @@ public final class Analysis {
   private int numbers;
   private int inlined;
 
-  /** How a message names an outer reference, where it stands, and its fields if it is a record. */
-  public record OuterReference(String display, int position, List<OutputColumn> fields) {}
+  /** How a message names an outer reference, and where it stands. */
+  public record OuterReference(String display, int position) {}
 
   /**
    * Begins the analysis of a statement or of a text of the catalog.

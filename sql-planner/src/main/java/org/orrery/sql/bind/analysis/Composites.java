@@ -130,9 +130,7 @@ public final class Composites {
           "type %s is not composite",
           TypeNames.format(record.type(), -1));
     }
-    Analysis.OuterReference outer = analysis.outerReferences.get(value.rex());
-    List<OutputColumn> shape =
-        outer == null ? shape(value.rex(), analysis.collations) : outer.fields();
+    List<OutputColumn> shape = shape(value.rex(), analysis.collations);
     for (int i = 0; i < shape.size(); i++) {
       SqlType type = shape.get(i).type();
       RexNode rex =

@@ -327,11 +327,13 @@ public final class Scope {
                               owner.correlationVariable(), reference.getIndex());
                       analysis.outerReferences.put(
                           field,
-                          new Analysis.OuterReference(
-                              item.display(column), position, column.fields()));
+                          new Analysis.OuterReference(item.display(column), position));
                       return field;
                     }
                   });
+      if (!column.fields().isEmpty() && Composites.isAnonymous(column.type())) {
+        rex = analysis.form(new PgForm.Shaped(column.fields()), column.type(), List.of(rex));
+      }
     }
     analysis.collations.column(rex, column.collation(), position);
     return new Bound.Value(rex, column.type(), column.typmod(), position).as(column.declared());
