@@ -98,3 +98,18 @@ DROP OPERATOR FAMILY IF EXISTS missing.loose USING hash;
 --> NOTICE | 00000 | schema "missing" does not exist, skipping
 DROP OPERATOR FAMILY IF EXISTS loose USING missing;
 --> ERROR | 42704 | access method "missing" does not exist
+
+-- Groups of a base type that is stored as a number.
+set client_min_messages = warning;
+create type tally;
+create function tally_in(cstring) returns tally strict immutable language internal as 'int8in';
+create function tally_out(tally) returns cstring strict immutable language internal as 'int8out';
+create type tally (input = tally_in, output = tally_out, like = int8);
+create function tally_eq(tally, tally) returns bool strict immutable language internal as 'int8eq';
+create function tally_hash(tally) returns int strict immutable language internal as 'hashint8';
+create operator = (leftarg = tally, rightarg = tally, function = tally_eq, hashes);
+create operator class tally_ops default for type tally using hash as operator 1 =, function 1 tally_hash(tally);
+select a, count(*) from (values ('10'::tally), ('-2'), ('10')) v(a) group by a order by 2;
+--> (a tally, count int8)
+--> -2 | 1
+--> 10 | 2

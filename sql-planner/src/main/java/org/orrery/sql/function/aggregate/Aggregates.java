@@ -91,11 +91,11 @@ public final class Aggregates {
     ExtremeAccumulator.RowOrder of(SqlType type);
   }
 
-  /** {@code min} or {@code max} of values that are kept as bytes, by an order of their own. */
+  /** {@code min} or {@code max} by an order of their own. */
   public static AggregateFunction ofOrder(boolean isMax, Ordering ordering) {
     return (_, types, _) ->
         new ExtremeAccumulator.OfRows(
-            isMax, PhysicalKind.BYTES, ordering.of(types.getFirst().base()));
+            isMax, types.getFirst().kind(), ordering.of(types.getFirst().base()));
   }
 
   private static void bindRegressions(Bindings to) {
