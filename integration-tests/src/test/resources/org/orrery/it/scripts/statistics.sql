@@ -162,3 +162,13 @@ SELECT locktype, relation::regclass, mode FROM pg_locks WHERE pid = pg_backend_p
 --> virtualxid | NULL | ExclusiveLock
 COMMIT;
 DROP TABLE locked;
+
+select pg_stat_reset_shared('archiver');
+--> (pg_stat_reset_shared void)
+--> «»
+select a.stats_reset > w.stats_reset from pg_stat_archiver a, pg_stat_wal w;
+--> (?column? bool)
+--> t
+select pg_stat_reset_shared('other');
+--> ERROR | 22023 | unrecognized reset target: "other"
+--> hint: Target must be "archiver", "bgwriter", "recovery_prefetch", or "wal".

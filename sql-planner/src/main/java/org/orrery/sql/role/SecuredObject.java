@@ -94,6 +94,7 @@ public record SecuredObject(
           Map.entry("pg_show_replication_origin_status", 0),
           Map.entry("pg_stat_file", 0),
           Map.entry("pg_stat_reset", 0),
+          Map.entry("pg_stat_reset_shared", 0),
           Map.entry("pg_stat_reset_single_table_counters", 0),
           Map.entry("pg_stat_reset_single_function_counters", 0),
           Map.entry("pg_stat_statements_reset", 0),

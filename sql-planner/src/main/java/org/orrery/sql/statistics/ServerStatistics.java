@@ -17,6 +17,8 @@ public final class ServerStatistics {
   private final StatementLatencies latencies = new StatementLatencies();
   private final LongAdder checkpoints = new LongAdder();
 
+  private final Map<String, Long> resetMicros = new ConcurrentHashMap<>();
+
   /** Counts from now on, as wall µs since 1970. */
   public ServerStatistics(long startMicros) {
     this.startMicros = startMicros;
@@ -26,6 +28,19 @@ public final class ServerStatistics {
   /** When the server started, as wall µs since 1970. */
   public long startMicros() {
     return startMicros;
+  }
+
+  /** Lets the counts of a part of the server, such as {@code bgwriter}, begin anew. */
+  public void reset(String part, long nowMicros) {
+    resetMicros.put(part, nowMicros);
+    if (part.equals("bgwriter")) {
+      checkpoints.reset();
+    }
+  }
+
+  /** Since when a part of the server counts, as wall µs since 1970. */
+  public long resetMicros(String part) {
+    return resetMicros.getOrDefault(part, startMicros);
   }
 
   /** The counters of statements. */

@@ -42,6 +42,7 @@ SELECT pg_read_file('missing', 0, 1, true);
 SELECT pg_read_binary_file('missing', 0, 1, true);
 SELECT pg_ls_archive_statusdir();
 SELECT pg_stat_reset();
+SELECT pg_stat_reset_shared('wal');
 SELECT pg_stat_reset_single_function_counters(0);
 SELECT pg_stat_reset_single_table_counters('device'::regclass);
 

@@ -58,7 +58,9 @@ final class StatisticsRows {
     to.pg("pg_stat_database_conflicts", StatisticsRows::conflicts);
     to.session("pg_catalog.pg_stat_archiver", StatisticsRows::archiver);
     to.session("pg_catalog.pg_stat_bgwriter", StatisticsRows::writer);
-    to.session("pg_catalog.pg_stat_wal", StatisticsRows::uncounted);
+    for (String part : List.of("wal", "recovery_prefetch")) {
+      to.session("pg_catalog.pg_stat_" + part, (context, rows) -> uncounted(context, part, rows));
+    }
     for (String whose : List.of("all", "user")) {
       to.session("pg_catalog.pg_stat_" + whose + "_indexes", StatisticsRows::indexes);
       to.describedChunks("pg_stat_" + whose + "_indexes", StatisticsRows::chunkIndexes, INDEX_KEYS);
@@ -152,7 +154,7 @@ final class StatisticsRows {
     rows.row()
         .set("archived_count", 0L)
         .set("failed_count", 0L)
-        .set("stats_reset", context.session(ServerStatistics.class).startMicros());
+        .set("stats_reset", context.session(ServerStatistics.class).resetMicros("archiver"));
   }
 
   /** Nobody writes what others have changed; checkpoints of its own the server does not count. */
@@ -163,7 +165,7 @@ final class StatisticsRows {
         .set("checkpoints_req", statistics.checkpoints())
         .set("checkpoint_write_time", 0.0)
         .set("checkpoint_sync_time", 0.0)
-        .set("stats_reset", statistics.startMicros());
+        .set("stats_reset", statistics.resetMicros("bgwriter"));
     for (String buffers : List.of("checkpoint", "clean", "backend", "backend_fsync", "alloc")) {
       rows.set("buffers_" + buffers, 0L);
     }
@@ -171,8 +173,8 @@ final class StatisticsRows {
   }
 
   /** One row without counts. */
-  private static void uncounted(EvaluationContext context, RowWriter rows) {
-    rows.row().set("stats_reset", context.session(ServerStatistics.class).startMicros());
+  private static void uncounted(EvaluationContext context, String part, RowWriter rows) {
+    rows.row().set("stats_reset", context.session(ServerStatistics.class).resetMicros(part));
   }
 
   /** Large objects are in tables of the server's own. */
