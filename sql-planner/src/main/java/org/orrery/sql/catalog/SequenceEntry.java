@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.List;
+import java.util.Objects;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.storage.api.SequenceStore;
@@ -82,6 +83,12 @@ public record SequenceEntry(
     var copy = new Copy();
     copy.storageId = newStorageId;
     return copy.build();
+  }
+
+  /** The detail of errors about a sequence that a column owns. */
+  public String linkDetail(Catalog catalog) {
+    return "Sequence \"%s\" is linked to table \"%s\"."
+        .formatted(name, Objects.requireNonNull(catalog.relation(tableOid)).name());
   }
 
   /** A copy with another owner. */

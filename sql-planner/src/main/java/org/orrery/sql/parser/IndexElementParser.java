@@ -39,14 +39,14 @@ final class IndexElementParser {
       }
     }
     return new IndexElement(
-bare.column(),
-bare.expression(),
+        bare.column(),
+        bare.expression(),
         collation,
         operatorClass,
         options,
         parser.selects.direction(),
         parser.selects.nulls(),
-bare.position());
+        bare.position());
   }
 
   /** The column or expression of an element, without the words that may follow it. */
@@ -62,6 +62,14 @@ bare.position());
     } else {
       expression = parser.tables.functionExpression();
     }
-    return new IndexElement(column, expression, null, null, List.of(), SortItem.Direction.DEFAULT, SortItem.Nulls.DEFAULT, position);
+    return new IndexElement(
+        column,
+        expression,
+        null,
+        null,
+        List.of(),
+        SortItem.Direction.DEFAULT,
+        SortItem.Nulls.DEFAULT,
+        position);
   }
 }

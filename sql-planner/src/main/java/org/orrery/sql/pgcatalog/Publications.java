@@ -61,7 +61,9 @@ public final class Publications {
         PublishedTableEntry.class, table.oid(), Integer.toUnsignedString(publication.oid()));
   }
 
-  /** The entry whose columns and filter count for a table: none if its whole schema is published. */
+  /**
+   * The entry whose columns and filter count for a table: none if its whole schema is published.
+   */
   public static @Nullable PublishedTableEntry narrowing(
       Catalog catalog, PublicationEntry publication, TableEntry table) {
     boolean isWhole =

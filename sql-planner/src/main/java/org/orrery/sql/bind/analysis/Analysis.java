@@ -36,7 +36,6 @@ import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionRegistry;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.QueryBody;

@@ -326,8 +326,7 @@ public final class Scope {
                           analysis.rex.makeFieldAccess(
                               owner.correlationVariable(), reference.getIndex());
                       analysis.outerReferences.put(
-                          field,
-                          new Analysis.OuterReference(item.display(column), position));
+                          field, new Analysis.OuterReference(item.display(column), position));
                       return field;
                     }
                   });

@@ -121,11 +121,9 @@ public final class Ownership {
     if (owner.oid() == object.owner()) {
       return;
     }
-    if (entry instanceof SequenceEntry sequence
-        && session.catalog().relation(sequence.tableOid()) instanceof Relation table) {
+    if (entry instanceof SequenceEntry sequence && sequence.tableOid() != 0) {
       throw OrreryException.notSupported("cannot change owner of sequence \"%s\"", entry.name())
-          .withDetail(
-              "Sequence \"" + entry.name() + "\" is linked to table \"" + table.name() + "\".");
+          .withDetail(sequence.linkDetail(session.catalog()));
     }
     int schemaOid =
         switch (entry) {

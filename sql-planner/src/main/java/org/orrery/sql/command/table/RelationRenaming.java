@@ -154,7 +154,7 @@ public final class RelationRenaming {
     CatalogValue catalog = session.catalog();
     if (relation instanceof SequenceEntry sequence && sequence.tableOid() != 0) {
       throw OrreryException.notSupported("cannot move an owned sequence into another schema")
-          .withDetail(SequenceCommands.linked(catalog, sequence));
+          .withDetail(sequence.linkDetail(catalog));
     }
     SchemaEntry schema = TemporaryTables.moveSchema(session, relation.schemaOid(), set.newSchema());
     if (schema.oid() != relation.schemaOid()) {

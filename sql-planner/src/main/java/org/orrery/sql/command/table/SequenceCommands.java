@@ -1,7 +1,5 @@
 package org.orrery.sql.command.table;
 
-import org.orrery.sql.role.SecuredObject;
-import org.orrery.sql.catalog.ViewEntry;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.Objects;
@@ -23,15 +21,15 @@ import org.orrery.sql.catalog.RelationKind;
 import org.orrery.sql.catalog.RelationStorageEntry;
 import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
-import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.kernel.Errors;
-import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Option;
 import org.orrery.sql.parser.ast.Persistence;
 import org.orrery.sql.parser.ast.QualifiedName;
 import org.orrery.sql.parser.ast.SequenceOptions;
+import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.session.TemporaryTables;
@@ -94,12 +92,6 @@ public final class SequenceCommands {
         : !isLogged) {
       change.put(new RelationStorageEntry(sequence.oid(), true, Map.of(), 0));
     }
-  }
-
-  /** The detail of errors about a sequence that a column owns. */
-  static String linked(Catalog catalog, SequenceEntry sequence) {
-    return "Sequence \"%s\" is linked to table \"%s\"."
-        .formatted(sequence.name(), Objects.requireNonNull(catalog.relation(sequence.tableOid())).name());
   }
 
   /**
@@ -352,7 +344,7 @@ public final class SequenceCommands {
     QualifiedName owner = alter.options().ownedBy();
     if (owner != null && sequence.isIdentity()) {
       throw OrreryException.notSupported("cannot change ownership of identity sequence")
-          .withDetail(linked(session.catalog(), sequence));
+          .withDetail(sequence.linkDetail(session.catalog()));
     }
     var change = new CatalogChange(session.catalog());
     apply(change, sequence, owned(with(sequence, alter.options(), false), owner));

@@ -1,34 +1,34 @@
 package org.orrery.sql.pgcatalog.function;
 
-import org.orrery.sql.pgcatalog.text.ViewText;
-import org.orrery.sql.catalog.PublishedTableEntry;
-import org.orrery.sql.pgcatalog.VisibleChunks;
-import org.orrery.sql.pgcatalog.Publications;
-import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.pgcatalog.RowsOf;
-import org.orrery.base.error.SqlState;
-import org.orrery.base.error.OrreryException;
-import org.orrery.sql.catalog.PublicationEntry;
-import org.orrery.sql.pgcatalog.SessionInfo;
-import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.function.EvaluationContext;
-import org.orrery.sql.function.kernel.Kernels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.catalog.Catalog;
+import org.orrery.sql.catalog.PublicationEntry;
+import org.orrery.sql.catalog.PublishedTableEntry;
 import org.orrery.sql.catalog.Resources;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionContribution;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.FunctionDef.OutputColumn;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.SetFunction;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.Contributions;
+import org.orrery.sql.pgcatalog.Publications;
+import org.orrery.sql.pgcatalog.RowsOf;
+import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.VisibleChunks;
+import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.PreparedTransactions;
 import org.orrery.storage.api.TableAccess;
@@ -81,19 +81,30 @@ final class RowFunctions {
         (context, _, _) ->
             Contributions.rows(
                 prepared(context.session(TableAccess.class).prepared()), PREPARED_TYPES));
-    to.set("pg_get_publication_tables(text)", (context, arguments, _) -> published(context, Kernels.text(arguments[0])));
+    to.set(
+        "pg_get_publication_tables(text)",
+        (context, arguments, _) -> published(context, Kernels.text(arguments[0])));
     to.add(new FunctionContribution.Own(expandArray()));
   }
 
   private static SetFunction.Rows published(EvaluationContext context, String name) {
     Catalog catalog = SessionInfo.of(context).catalog();
-    PublicationEntry publication = catalog.all(PublicationEntry.class).stream().filter(each -> each.name().equals(name)).findAny()
-        .orElseThrow(() -> OrreryException.of(SqlState.UNDEFINED_OBJECT, "publication \"%s\" does not exist", name));
-    var rows = new RowsOf(List.of(BuiltinTypes.OID, BuiltinTypes.INT2VECTOR, BuiltinTypes.PG_NODE_TREE));
+    PublicationEntry publication =
+        catalog.all(PublicationEntry.class).stream()
+            .filter(each -> each.name().equals(name))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    OrreryException.of(
+                        SqlState.UNDEFINED_OBJECT, "publication \"%s\" does not exist", name));
+    var rows =
+        new RowsOf(List.of(BuiltinTypes.OID, BuiltinTypes.INT2VECTOR, BuiltinTypes.PG_NODE_TREE));
     for (TableEntry table : Publications.tables(catalog, publication, VisibleChunks.all(context))) {
       PublishedTableEntry member = Publications.narrowing(catalog, publication, table);
       String filter = member == null ? null : member.filterQuery();
-      rows.add(table.oid(), member == null || member.columns().isEmpty() ? null : member.columns(),
+      rows.add(
+          table.oid(),
+          member == null || member.columns().isEmpty() ? null : member.columns(),
           filter == null ? null : ViewText.condition(context, filter));
     }
     return rows.rows();

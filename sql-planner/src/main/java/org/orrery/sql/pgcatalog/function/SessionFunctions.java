@@ -76,7 +76,9 @@ final class SessionFunctions {
           context.session(DatabaseCounters.class).reset(context.clock().wallMicros());
           return VOID;
         });
-    to.count("pg_stat_reset_shared(text)", (context, a, row) -> resetShared(context, Kernels.textAt(a, 0, row)));
+    to.count(
+        "pg_stat_reset_shared(text)",
+        (context, a, row) -> resetShared(context, Kernels.textAt(a, 0, row)));
     to.count(
         "pg_stat_reset_single_function_counters(oid)",
         (context, a, row) -> {
@@ -97,8 +99,10 @@ final class SessionFunctions {
 
   private static long resetShared(EvaluationContext context, String part) {
     if (!Set.of("archiver", "bgwriter", "recovery_prefetch", "wal").contains(part)) {
-      throw OrreryException.of(SqlState.INVALID_PARAMETER_VALUE, "unrecognized reset target: \"%s\"", part)
-          .withHint("Target must be \"archiver\", \"bgwriter\", \"recovery_prefetch\", or \"wal\".");
+      throw OrreryException.of(
+              SqlState.INVALID_PARAMETER_VALUE, "unrecognized reset target: \"%s\"", part)
+          .withHint(
+              "Target must be \"archiver\", \"bgwriter\", \"recovery_prefetch\", or \"wal\".");
     }
     context.session(ServerStatistics.class).reset(part, context.clock().wallMicros());
     return VOID;
