@@ -285,3 +285,16 @@ select a from a group by i;
 select a.* from a group by a;
 --> ERROR | 42803 | column "a.i" must appear in the GROUP BY clause or be used in an aggregate function
 --> position: 8
+
+-- The children of a row come in the order in which they were written, also when they are the smaller side.
+create table owners(id int primary key);
+create table pets(owner int references owners, n int);
+insert into owners values (1), (2), (3), (4), (5), (6), (7);
+--> 7 rows
+insert into pets values (1, 0), (2, 5), (1, 1), (3, 7), (1, 2), (2, 6);
+--> 6 rows
+select id, array_agg(n) from owners join pets on owner = id group by id order by id;
+--> (id int4, array_agg _int4)
+--> 1 | {0,1,2}
+--> 2 | {5,6}
+--> 3 | {7}

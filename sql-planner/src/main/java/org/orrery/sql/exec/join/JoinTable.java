@@ -23,6 +23,10 @@ import org.orrery.sql.exec.scan.KeyFilter;
  *
  * <p>Keys of integers and times are packed into one long and kept as {@link LongKeys}. All other
  * keys are in a {@link KeyTable}.
+ *
+ * <p>The rows of a key stay in their order. SQL does not promise that, but applications expect a
+ * row's children in the order in which they were written, as PostgreSQL gives them for small
+ * tables.
  */
 public final class JoinTable {
 
@@ -40,10 +44,10 @@ public final class JoinTable {
   private final @Nullable LongKeys longs;
   private final @Nullable KeyTable others;
 
-  /** For each key its last row, counted from 1; 0 for a key with NULL. */
+  /** For each key its first row, counted from 1; 0 for a key with NULL. */
   private final int[] firstRow;
 
-  /** For each row the row before with the same key, counted from 1; null when no key repeats. */
+  /** For each row the next one with the same key, counted from 1; null when no key repeats. */
   private int @Nullable [] nextRow;
 
   /** The number of each row's key, counted from 1; kept only for {@link Finder#isPartner}. */
@@ -107,18 +111,34 @@ public final class JoinTable {
       }
       first += page.size();
     }
+    if (nextRow != null) {
+      openRings(nextRow);
+    }
   }
 
+  /** Until all rows are linked, a key names its last row, and that row leads back to the first. */
   private void link(int row, int key) {
-    if (firstRow[key] != 0) {
+    int last = firstRow[key] - 1;
+    if (last != NONE) {
       if (nextRow == null) {
         nextRow = RightRows.ints(rows.rowCount());
       }
-      nextRow[row] = firstRow[key];
+      nextRow[row] = nextRow[last] == 0 ? last + 1 : nextRow[last];
+      nextRow[last] = row + 1;
     }
     firstRow[key] = row + 1;
     if (keyOfRow != null) {
       keyOfRow[row] = key + 1;
+    }
+  }
+
+  private void openRings(int[] next) {
+    for (int key = 0; key < firstRow.length; key++) {
+      int last = firstRow[key] - 1;
+      if (last != NONE && next[last] != 0) {
+        firstRow[key] = next[last];
+        next[last] = 0;
+      }
     }
   }
 
