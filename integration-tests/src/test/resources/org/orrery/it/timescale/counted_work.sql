@@ -98,3 +98,44 @@ SELECT answer, rows_read < 100 AS few FROM work_of('SELECT (SELECT parent FROM c
   FROM parents p WHERE id < 3 ORDER BY id', 'children');
 --> (answer text, few bool)
 --> {(1),(2)} | t
+
+-- The newest row that passes a filter, for some devices, of which some have stopped and one has no row.
+CREATE TABLE beats (time int NOT NULL, device int, name text, value int);
+INSERT INTO beats SELECT t, d, 'd' || d, t + d FROM generate_series(0, 599) t, generate_series(1, 100) d WHERE d > 3 OR t < d * 150;
+--> 59100 rows
+CREATE TABLE chunked_beats (LIKE beats);
+SELECT created FROM create_hypertable('chunked_beats', 'time', chunk_time_interval => 40);
+--> (created bool)
+--> t
+INSERT INTO chunked_beats TABLE beats;
+--> 59100 rows
+CREATE INDEX ON beats (device, time);
+CREATE INDEX ON chunked_beats (device, time);
+CHECKPOINT;
+SELECT t, answer, rows_read < 20000 AS few FROM unnest('{beats,chunked_beats}'::name[]) t, work_of(format('SELECT sum(time) FROM unnest(ARRAY[0, 4, 5, 6, 7]) d,
+  LATERAL (SELECT time FROM %I WHERE device = d AND value %% 3 = 1 ORDER BY time DESC LIMIT 1) r', t), t);
+--> (t name, answer text, few bool)
+--> beats | {(2391)} | t
+--> chunked_beats | {(2391)} | t
+SELECT answer, rows_read < 20000 AS few FROM work_of('SELECT sum((SELECT time FROM chunked_beats
+  WHERE device = d AND value % 3 = 1 ORDER BY time DESC LIMIT 1)) FROM generate_series(0, 9) d', 'chunked_beats');
+--> (answer text, few bool)
+--> {(4482)} | t
+-- The scan for the last keys of a batch leaves nothing behind for the keys of later batches.
+SELECT DISTINCT d.name, r.time FROM (SELECT 'd' || CASE WHEN g < 1100 THEN 1 ELSE g % 5 END AS name FROM generate_series(1, 1200) g) d
+  LEFT JOIN LATERAL (SELECT time FROM chunked_beats b WHERE b.name = d.name AND value % 3 = 1 ORDER BY time DESC LIMIT 1) r ON true ORDER BY 1;
+--> (name text, time int4)
+--> d0 | null
+--> d1 | 147
+--> d2 | 299
+--> d3 | 448
+--> d4 | 597
+
+-- min() stops trying an index in whose order the rows of a key lie far apart.
+CREATE TABLE alarms AS SELECT g AS at, g % 1500 AS device FROM generate_series(1, 4500) g;
+--> 4500 rows
+CREATE INDEX ON alarms (at);
+CREATE INDEX ON alarms (device);
+SELECT answer, scans < 300 AS few FROM work_of('SELECT sum((SELECT min(b.at) FROM alarms b WHERE b.device = g AND b.at > g)) FROM generate_series(1, 200) g', 'alarms');
+--> (answer text, few bool)
+--> {(320100)} | t

@@ -137,10 +137,14 @@ public record FewRows(TableAccess tables, List<PhysicalPlan> ignored) {
 
   /** Whether a column leads an index. In a hypertable only a time stands for few rows. */
   public static boolean isIndexed(TableSchema table, int column) {
+    return table.partitioning() == null
+        ? leadsOrder(table, column)
+        : table.partitioning().timeColumnId() == table.columns().get(column).columnId();
+  }
+
+  /** Whether a column is the first of an index, or of the order of sealed rows. */
+  public static boolean leadsOrder(TableSchema table, int column) {
     int id = table.columns().get(column).columnId();
-    if (table.partitioning() != null) {
-      return table.partitioning().timeColumnId() == id;
-    }
     return (!table.sortColumnIds().isEmpty() && table.sortColumnIds().getFirst() == id)
         || table.indexes().stream().anyMatch(index -> index.getFirst() == id);
   }

@@ -49,7 +49,7 @@ final class EdgeRows implements Operator {
     }
     List<Operator> orders = new ArrayList<>();
     for (PhysicalPlan.Sort sort : sorts) {
-      Operator order = OrderedScanOperator.first(sort, 1, factory, () -> factory.topOfAll(sort, 1));
+      Operator order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));
       if (order == null && hasShortCut(sort, factory, isSummarised)) {
         order = factory.topOfAll(sort, 1);
       }

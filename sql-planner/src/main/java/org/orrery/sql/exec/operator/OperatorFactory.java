@@ -466,19 +466,28 @@ public final class OperatorFactory implements Operators {
     if (nearest != null) {
       return nearest;
     }
+    Supplier<Operator> unordered = () -> TopByKeys.of(sort, rows, this);
+    Operator ordered = firstInOrder(sort, rows, unordered);
+    return ordered == null ? unordered.get() : ordered;
+  }
+
+  /** {@link OrderedScanOperator#first}; also null where that has given up in the last runs. */
+  @Nullable Operator firstInOrder(PhysicalPlan.Sort sort, int rows, Supplier<Operator> unordered) {
     int misses = missesInOrder.getOrDefault(sort, 0);
-    Supplier<Operator> unordered =
-        () -> {
-          missesInOrder.put(sort, misses + 1);
-          return TopByKeys.of(sort, rows, this);
-        };
     // After each miss in a row, twice as many runs go without the index.
     if (Integer.bitCount(misses) > 1) {
-      return unordered.get();
+      missesInOrder.put(sort, misses + 1);
+      return null;
     }
     missesInOrder.remove(sort);
-    Operator ordered = OrderedScanOperator.first(sort, rows, this, unordered);
-    return ordered == null ? TopByKeys.of(sort, rows, this) : ordered;
+    return OrderedScanOperator.first(
+        sort,
+        rows,
+        this,
+        () -> {
+          missesInOrder.put(sort, misses + 1);
+          return unordered.get();
+        });
   }
 
   /** The first rows of a sort, found without an index. */

@@ -138,6 +138,11 @@ public final class ScanSplits {
     this.isEnough = isEnough;
   }
 
+  /** Whether splits are left after the reader has been given none. */
+  public synchronized boolean isPaused() {
+    return nextIndex < ordered.size();
+  }
+
   public @Nullable ScanRequest request() {
     return request;
   }

@@ -1,7 +1,9 @@
 package org.orrery.sql.exec.top;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
@@ -11,22 +13,34 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
+import org.orrery.storage.api.ScanRequest;
 
 /**
  * The first row of each key that the reader asks for. In the order of a hypertable's time, chunks
- * are read only until every key that was asked for has a row. Used by one thread.
+ * are read only until every key that was asked for has a row. The last few keys, which may have
+ * none at all, get a scan of their own. Used by one thread.
  */
 public final class AskedFirstRows {
+
+  /** Missing keys are few when so many times as many keys have been met. */
+  private static final int KNOWN_A_MISSING_KEY = 8;
+
+  /** Without an index each scan for few keys reads the table, which one scan does for all. */
+  private static final int NARROW_SCANS_MAX = 4;
 
   private final PhysicalPlan.TableScan scan;
   private final ScanSplits splits;
   private final Operators factory;
   private final QueryMemory.Share memory;
   private final boolean isByTime;
+
+  /** The scan's column of the first key. */
+  private final int keyColumn;
 
   /** The scan's column for each kept one: the wanted columns, the keys, then the sort columns. */
   private final List<Integer> sources = new ArrayList<>();
@@ -36,6 +50,8 @@ public final class AskedFirstRows {
 
   private @Nullable FirstRowByKey first;
   private boolean hasNewRows;
+  private int narrowScansLeft;
+  private long rowsLeft;
 
   /**
    * The columns that a caller wants of each row.
@@ -49,6 +65,7 @@ public final class AskedFirstRows {
    *
    * @param keys columns of the scan
    * @param order by columns of the scan
+   * @param rowsMax it gives up after so many rows
    */
   AskedFirstRows(
       PhysicalPlan.TableScan scan,
@@ -56,13 +73,18 @@ public final class AskedFirstRows {
       List<Integer> keys,
       List<SortKey> order,
       Wanted wanted,
+      long rowsMax,
       Operators factory) {
+    this.rowsLeft = rowsMax;
     this.scan = scan;
     this.splits = splits;
     this.factory = factory;
     this.memory = factory.context().shareOfExecution("A sort");
     TopBound bound = Pipelines.topBound(scan, order.getFirst());
     this.isByTime = bound != null && bound.isTimeColumn();
+    this.keyColumn = keys.getFirst();
+    this.narrowScansLeft =
+        isByTime && KeyFilter.canList(scan.columnTypes().get(keyColumn)) ? NARROW_SCANS_MAX : 0;
     List<SqlType> types = new ArrayList<>(wanted.types());
     for (int column : wanted.columns()) {
       sources.add(column);
@@ -100,7 +122,11 @@ public final class AskedFirstRows {
    */
   public record Found(RowStore rows, int[] numbers) {}
 
-  /** The first rows of the keys in some columns of a batch; null when they do not fit in memory. */
+  boolean hasGivenUp() {
+    return first == null;
+  }
+
+  /** The first rows of the keys in some columns of a batch; null when they are too many. */
   public @Nullable Found find(Batch asking, List<Integer> keyColumns) {
     FirstRowByKey known = first;
     if (known == null) {
@@ -108,8 +134,8 @@ public final class AskedFirstRows {
     }
     Vector[] keys = asking.columns(keyColumns);
     var missing = new Missing(known, keys, asking);
-    splits.pauseWhen(() -> isByTime && missing.isEmpty());
-    if (!read(known)) {
+    splits.pauseWhen(() -> isByTime && (missing.isEmpty() || missing.areFew()));
+    if (!read(known, splits, null) || (splits.isPaused() && !readFew(known, missing))) {
       first = null;
       memory.close();
       return null;
@@ -122,10 +148,34 @@ public final class AskedFirstRows {
     return new Found(known.store(), numbers);
   }
 
-  /** Reads until the splits pause or end; false when memory is tight. */
-  private boolean read(FirstRowByKey target) {
-    try (var input = new TableScanOperator(scan, factory, splits)) {
+  /** Reads the rows of the missing keys alone, from the best chunk on. */
+  private boolean readFew(FirstRowByKey target, Missing missing) {
+    if (missing.isEmpty()) {
+      return true;
+    }
+    narrowScansLeft--;
+    var filter = KeyFilter.ofValues(keyColumn, scan.columnTypes().get(keyColumn), missing.values());
+    ScanSplits few =
+        TableScanOperator.splits(scan, factory, KeyFilter.ranges(List.of(filter), scan));
+    ScanRequest request = few.request();
+    if (request != null && request.firstOf() != null) {
+      few.pauseWhen(missing::isEmpty);
+    }
+    return read(target, few, filter);
+  }
+
+  /**
+   * Reads until some splits pause or end; false when memory is tight or the rows are too many.
+   *
+   * @param only storage may give some rows of other keys too, which need not be their first ones
+   */
+  private boolean read(FirstRowByKey target, ScanSplits from, @Nullable KeyFilter only) {
+    var selection = new int[only == null ? 0 : Batch.ROWS_MAX];
+    try (var input = new TableScanOperator(scan, factory, from)) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
+        if (only != null) {
+          batch.select(selection, only.select(batch, batch.selection(), batch.size(), selection));
+        }
         Vector[] columns = nulls.clone();
         for (int i = 0; i < columns.length; i++) {
           columns[i] = sources.get(i) < 0 ? columns[i] : batch.column(sources.get(i));
@@ -135,7 +185,8 @@ public final class AskedFirstRows {
         target.add(kept);
         hasNewRows = true;
         memory.set(target.retainedBytes());
-        if (memory.isTight()) {
+        rowsLeft -= batch.size();
+        if (memory.isTight() || rowsLeft < 0) {
           return false;
         }
       }
@@ -186,6 +237,17 @@ public final class AskedFirstRows {
         }
       }
       return count == 0;
+    }
+
+    boolean areFew() {
+      return narrowScansLeft > 0 && count <= known.keyCount() / KNOWN_A_MISSING_KEY;
+    }
+
+    /** Their values of the first key. */
+    List<Object> values() {
+      return Arrays.stream(positions, 0, count)
+          .mapToObj(row -> Objects.requireNonNull(keys[0].get(row)))
+          .toList();
     }
   }
 }

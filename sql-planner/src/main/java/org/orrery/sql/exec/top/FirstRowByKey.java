@@ -186,6 +186,10 @@ public final class FirstRowByKey {
     }
   }
 
+  int keyCount() {
+    return table.count();
+  }
+
   /** The first rows and some that were replaced; valid until rows are added. */
   RowStore store() {
     return rows;

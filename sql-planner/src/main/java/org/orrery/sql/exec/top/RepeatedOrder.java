@@ -75,7 +75,9 @@ public final class RepeatedOrder {
   /** The start at which storage is next asked for the first rows of all keys. */
   private long startOfAsking = STARTS_MIN_KNOWN;
 
-  private boolean hasAskedFirsts;
+  /** The same for {@link #firsts}. */
+  private long startOfFirsts = STARTS_MIN_KNOWN;
+
   private @Nullable AskedFirstRows firsts;
   private @Nullable Run current;
   private @Nullable Groups groups;
@@ -214,6 +216,12 @@ public final class RepeatedOrder {
             .stream().anyMatch(each -> FewRows.isIndexed(scan.table(), each.column()));
   }
 
+  /** Whether each chunk finds a key's rows, and storage may not know which ones pass the filter. */
+  private boolean isFilteredLookup() {
+    return alone().filter() != null
+        && keyBounds.stream().anyMatch(each -> FewRows.leadsOrder(scan.table(), each.column()));
+  }
+
   /**
    * Reads the first rows of the keys, if they are enough and storage knows them. Where an index
    * serves each start, they must not cost more than the starts so far; it then tries again later.
@@ -221,7 +229,7 @@ public final class RepeatedOrder {
   private void readKnown() {
     if (groups == null && starts >= startOfAsking) {
       ScanSplits known = isFirstEnough() ? firstOfKeys() : null;
-      boolean isBounded = known != null && isLookup();
+      boolean isBounded = known != null && (isLookup() || isFilteredLookup());
       startOfAsking = isBounded ? 4 * starts : Long.MAX_VALUE;
       groups =
           known == null ? null : read(known, isBounded ? starts * KEYS_PER_LOOKUP : Long.MAX_VALUE);
@@ -230,19 +238,23 @@ public final class RepeatedOrder {
 
   /**
    * The first rows of keys, for a caller that knows {@link #isFirstEnough}; null when plain runs
-   * are better.
+   * are better. They are bounded as in {@link #readKnown}.
    *
    * @param startCount how many starts the caller is spared
    * @param wanted the same at each call
    */
   public @Nullable AskedFirstRows firsts(int startCount, AskedFirstRows.Wanted wanted) {
-    if (!hasAskedFirsts && !isHopeless && starts + startCount >= STARTS_MIN_KNOWN) {
-      hasAskedFirsts = true;
+    long asked = starts + startCount;
+    if ((firsts == null || firsts.hasGivenUp()) && !isHopeless && asked >= startOfFirsts) {
       ScanSplits known = firstOfKeys();
+      boolean isBounded = known != null && isLookup();
+      startOfFirsts = isBounded ? 4 * asked : Long.MAX_VALUE;
+      long rowsMax = isBounded ? asked * KEYS_PER_LOOKUP : Long.MAX_VALUE;
       firsts =
           known == null
               ? null
-              : new AskedFirstRows(alone(), known, keyColumns, scanOrder(), wanted, factory);
+              : new AskedFirstRows(
+                  told(), known, keyColumns, scanOrder(), wanted, rowsMax, factory);
     }
     return firsts;
   }
@@ -277,12 +289,16 @@ public final class RepeatedOrder {
   }
 
   private @Nullable ScanSplits firstOfKeys() {
-    SortKey key = sort.keys().getFirst();
-    PhysicalPlan told =
-        FirstOfKeys.below(alone(), keyColumns, sortColumn(0), key.isDescending(), key.nullsFirst());
-    ScanSplits splits = TableScanOperator.splits((PhysicalPlan.TableScan) told, factory);
+    ScanSplits splits = TableScanOperator.splits(told(), factory);
     ScanRequest request = splits.request();
     return request == null || request.firstOf() == null ? null : splits;
+  }
+
+  /** The scan {@link #alone}, told that the first row of each key is enough. */
+  private PhysicalPlan.TableScan told() {
+    SortKey key = sort.keys().getFirst();
+    return (PhysicalPlan.TableScan)
+        FirstOfKeys.below(alone(), keyColumns, sortColumn(0), key.isDescending(), key.nullsFirst());
   }
 
   private List<Expr> conditions() {
@@ -398,22 +414,24 @@ public final class RepeatedOrder {
           to = from;
           break;
         }
-        boolean isLow =
-            switch (edges.get(i).comparison()) {
-              case GREATER, GREATER_OR_EQUAL -> true;
-              case LESS, LESS_OR_EQUAL, EQUAL, ANY -> false;
-            };
-        if (edges.get(i).comparison() == Comparison.EQUAL) {
+        Comparison comparison = edges.get(i).comparison();
+        if (comparison == Comparison.EQUAL) {
           continue;
         }
+        boolean isLow =
+            comparison == Comparison.GREATER || comparison == Comparison.GREATER_OR_EQUAL;
+        // As for storage, only a bound of integers or times leaves its own value out.
+        boolean isOpen =
+            value instanceof Long
+                && (comparison == Comparison.GREATER || comparison == Comparison.LESS);
         Vector[] bound = new Vector[scan.columns().size()];
         int column = sortColumn(0);
         bound[column] = Vector.allocate(scan.columnTypes().get(column).kind(), 1);
         bound[column].set(0, value);
         if (isLow == sort.keys().getFirst().isDescending()) {
-          to = place(from, to, bound, true);
+          to = place(from, to, bound, !isOpen);
         } else {
-          from = place(from, to, bound, false);
+          from = place(from, to, bound, isOpen);
         }
       }
       source.begin(from, to, Math.min(fetch, Batch.ROWS_MAX));
