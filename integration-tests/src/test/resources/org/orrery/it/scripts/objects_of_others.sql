@@ -204,5 +204,15 @@ SELECT member::regrole, grantor::regrole FROM pg_auth_members WHERE roleid = 'ot
 --> (member regrole, grantor regrole)
 --> other_ann | postgres
 --> other_bob | other_ann
+-- The sequence of a column belongs to the table's owner, whoever adds it. Dumps add identities so.
+CREATE TABLE numbered (id int NOT NULL);
+ALTER TABLE numbered OWNER TO other_ann;
+ALTER TABLE numbered ALTER id ADD GENERATED ALWAYS AS IDENTITY, ADD n serial;
+SET ROLE other_ann;
+INSERT INTO numbered DEFAULT VALUES RETURNING *;
+--> (id serial, n serial)
+--> 1 | 1
+TRUNCATE numbered RESTART IDENTITY;
+RESET ROLE;
 DROP OWNED BY other_ann, other_bob CASCADE;
 DROP ROLE other_team, other_ann, other_bob;

@@ -146,7 +146,7 @@ public final class Cascade {
       boolean isPiece = (kind == Kind.INTERNAL || kind == Kind.EXTENSION) && !whole.equals(object);
       if (isPiece && way == Way.NAMED) {
         piece =
-            piece != null || named.contains(whole)
+            piece != null || named.contains(whole) || named.contains(whole.whole())
                 ? piece
                 : new Piece(object, partitioned(object, whole));
         return;

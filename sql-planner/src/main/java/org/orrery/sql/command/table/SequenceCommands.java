@@ -23,6 +23,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SequenceEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.kernel.Errors;
+import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.DdlStatement;
 import org.orrery.sql.parser.ast.Option;
@@ -81,12 +82,13 @@ public final class SequenceCommands {
   }
 
   /**
-   * Adds a new sequence of a column to a change; unless {@code isLogged} tells, it is logged if its
-   * table is.
+   * Adds a new sequence for a column of an existing table to a change. It belongs to the table's
+   * owner; unless {@code isLogged} tells, it is logged if its table is.
    */
   static void create(
       Catalog catalog, CatalogChange change, SequenceEntry sequence, @Nullable Boolean isLogged) {
-    change.put(sequence).createStorage(sequence.storageId());
+    int owner = TableTree.table(catalog, sequence.tableOid()).ownerOid();
+    change.put(sequence.withOwner(owner)).createStorage(sequence.storageId());
     if (isLogged == null
         ? RelationStorageEntry.of(catalog, sequence.tableOid()).isUnlogged()
         : !isLogged) {
