@@ -243,6 +243,34 @@ class DumpIT {
   }
 
   @Test
+  void aSchemaAndItsRowsLoadApartWithAllNamesQuoted() throws Exception {
+    subject().execute("CREATE DATABASE quoted", "CREATE DATABASE quoted_copy");
+    try (Connection connection = connect("quoted");
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE EXTENSION timescaledb;
+          CREATE TABLE m (at timestamptz, id int) WITH (tsdb.hypertable, tsdb.segmentby = 'id');
+          INSERT INTO m VALUES ('2020-01-01', 1);
+          SELECT compress_chunk(show_chunks('m'));
+          """);
+    }
+    int port = subject().port();
+    Path schema = dump(port, "quoted", "schema.sql", "--quote-all-identifiers", "-s");
+    Path rows =
+        dump(port, "quoted", "rows.sql", "--quote-all-identifiers", "-a", "--disable-triggers");
+
+    String _ = load(port, "quoted_copy", schema);
+    String _ = load(port, "quoted_copy", rows);
+
+    try (Connection connection = connect("quoted_copy")) {
+      String question =
+          "SELECT id, segmentby FROM m, timescaledb_information.chunk_columnstore_settings";
+      assertThat(RowSet.of(connection, question).rows()).containsExactly(List.of("1", "id"));
+    }
+  }
+
+  @Test
   void whatADumpLeavesOutIsPassedOver() throws Exception {
     subject().execute("CREATE DATABASE whole", "CREATE DATABASE partial");
     try (Connection connection = connect("whole");

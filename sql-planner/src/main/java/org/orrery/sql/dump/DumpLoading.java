@@ -443,7 +443,7 @@ public final class DumpLoading {
             dimensions)
         .make(context);
     for (LoadedRow settings : loaded.settings()) {
-      if (settings.has("relid") && settings.text("relid").equals(name)) {
+      if (settings.names("relid", hypertable)) {
         boolean _ = gaps.restores("the columnstore of " + name, () -> sortRows(settings));
       }
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Relation;
 import org.orrery.sql.catalog.SchemaEntry;
@@ -110,15 +109,11 @@ record LoadedCatalog(
 
   /** The chunk of a table's that an encoded one belongs to; null when the dump does not say it. */
   @Nullable LoadedRow chunkOfEncoded(LoadedRow encoded) {
-    String name = encoded.qualifiedName();
     for (LoadedRow chunk : chunks) {
       boolean isNamed =
           settings.stream()
               .anyMatch(
-                  each ->
-                      each.has("compress_relid")
-                          && each.text("compress_relid").equals(name)
-                          && Objects.equals(each.text("relid"), chunk.qualifiedName()));
+                  each -> each.names("compress_relid", encoded) && each.names("relid", chunk));
       if (isNamed || chunk.number("compressed_chunk_id") == encoded.number("id")) {
         return chunk;
       }

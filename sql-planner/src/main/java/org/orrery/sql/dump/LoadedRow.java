@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.json.JsonParser;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.type.ArrayValue;
@@ -70,9 +71,16 @@ record LoadedRow(Map<String, @Nullable Object> values, Map<String, SqlType> type
     return text(value);
   }
 
-  /** The name of the table that a row is about, as {@code regclass} shows it. */
+  /** The name of the table that a row is about, in SQL. */
   String qualifiedName() {
     return Deparser.qualifiedName(List.of(text("schema_name"), text("table_name")));
+  }
+
+  /** Whether a column of type {@code regclass} names the table of a row, however it is quoted. */
+  boolean names(String column, LoadedRow table) {
+    return has(column)
+        && List.of(table.text("schema_name"), table.text("table_name"))
+            .equals(IdentifierList.splitQualified(text(column)));
   }
 
   static String text(@Nullable Object value) {

@@ -18,6 +18,7 @@ import org.orrery.sql.command.role.Ownership;
 import org.orrery.sql.command.role.PolicyCommands;
 import org.orrery.sql.command.routine.TriggerCommands;
 import org.orrery.sql.command.table.Alteration.Pass;
+import org.orrery.sql.dump.DumpedCatalog;
 import org.orrery.sql.parser.ast.AlterStatement;
 import org.orrery.sql.parser.ast.AlterTableCommand;
 import org.orrery.sql.parser.ast.Constraint;
@@ -48,6 +49,13 @@ public final class AlterTableCommands {
         && session.permissions().mayLock(parent)) {
       session.awaitHolders(parent, LockMode.ACCESS_EXCLUSIVE);
     }
+    if (alter.commands().stream().allMatch(AlterTableCommands::switchesAllTriggers)
+        && Names.find(session, alter.name()) instanceof SystemRelation system
+        && DumpedCatalog.isDumped(system)) {
+      // pg_dump --disable-triggers does this to the extension's catalog, which has no triggers.
+      session.permissions().requireOwner(system);
+      return "ALTER " + alter.kind().sql();
+    }
     NamedRelation target =
         NamedRelation.altered(
             session,
@@ -67,6 +75,10 @@ public final class AlterTableCommands {
       }
     }
     return "ALTER " + alter.kind().sql();
+  }
+
+  private static boolean switchesAllTriggers(AlterTableCommand command) {
+    return command instanceof AlterTableCommand.TriggerState state && state.name() == null;
   }
 
   /** Refuses to change a hypertable without its chunks. */
