@@ -77,6 +77,16 @@ public final class TopBound implements ScanBound {
     isKnown = true;
   }
 
+  /** Whether a key has been {@link #set}. */
+  public boolean isKnown() {
+    return isKnown;
+  }
+
+  /** The best of the keys that were set. */
+  public long worst() {
+    return worst;
+  }
+
   @Override
   public boolean excludes(ChunkInfo chunk) {
     if (!isKnown || !isTimeColumn) {

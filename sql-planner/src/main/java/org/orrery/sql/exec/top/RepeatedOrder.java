@@ -55,6 +55,9 @@ public final class RepeatedOrder {
   /** The same where a start reads an index of a plain table. */
   private static final int ROWS_PER_LOOKUP = 256;
 
+  /** Starts that each scan a chunk, in the time in which one is read and sorted, roughly. */
+  private static final long STARTS_A_CHUNK = 8;
+
   /** First rows of keys that are read and grouped in the time of such a start, roughly. */
   private static final int KEYS_PER_LOOKUP = 64;
 
@@ -185,6 +188,9 @@ public final class RepeatedOrder {
       }
       long opened = opensAllChunks() ? Math.max(1, chunks.size()) : 1;
       startsMin = STARTS_MIN + rows / (isLookup() ? ROWS_PER_LOOKUP : ROWS_PER_START * opened);
+      if (scan.table().partitioning() != null && keyColumns.isEmpty()) {
+        startsMin = Math.min(startsMin, STARTS_MIN + STARTS_A_CHUNK * chunks.size());
+      }
     }
     if (groups == null && startsMin >= 0 && starts >= startsMin) {
       groups = read(TableScanOperator.splits(alone(), factory), Long.MAX_VALUE);

@@ -96,15 +96,14 @@ public final class TopOperator implements Operator {
 
   /** Appends the rows that may be wanted; after a cut the buffer's row n-1 is the worst wanted. */
   private void keep(Batch batch) {
+    int candidates = selectCandidates(batch);
     if (!isCut) {
-      buffer.append(batch);
+      buffer.append(candidates == batch.size() ? batch : batch.at(selection, candidates));
       return;
     }
-    int worst = rowsWanted - 1;
     Vector[] columns = batch.columns();
-    Vector[] worstPage = buffer.pageOf(worst);
-    int worstRow = RowStore.positionOf(worst);
-    int candidates = selectCandidates(batch, worstPage, worstRow);
+    Vector[] worstPage = buffer.pageOf(rowsWanted - 1);
+    int worstRow = RowStore.positionOf(rowsWanted - 1);
     int kept = 0;
     for (int i = 0; i < candidates; i++) {
       int row = selection[i];
@@ -117,21 +116,45 @@ public final class TopOperator implements Operator {
     }
   }
 
-  /** Selects the rows but for those whose first key is a number behind the worst row's. */
-  private int selectCandidates(Batch batch, Vector[] worstPage, int worstRow) {
+  /** Selects the rows but for those whose first key is a number behind the bound. */
+  private int selectCandidates(Batch batch) {
     SortKey key = sort.keys().getFirst();
     int size = batch.size();
     // Where there is a bound, the first key has the order of its longs.
-    if (bound == null
-        || !(batch.column(key.column()) instanceof LongVector keys)
-        || !(worstPage[key.column()] instanceof LongVector worstKeys)
-        || worstKeys.isNull(worstRow)) {
-      for (int i = 0; i < size; i++) {
-        selection[i] = batch.position(i);
+    if (bound != null && batch.column(key.column()) instanceof LongVector keys) {
+      tellOfLastRows(bound, batch, keys, key.isDescending());
+      if (bound.isKnown()) {
+        return selectFrom(bound.worst(), batch, keys, key);
       }
-      return size;
     }
-    long worst = worstKeys.getLong(worstRow);
+    for (int i = 0; i < size; i++) {
+      selection[i] = batch.position(i);
+    }
+    return size;
+  }
+
+  /**
+   * Any {@code n} rows are a bound. A batch's last ones are the best where rows come in the reverse
+   * of the order, as they do when the newest are wanted.
+   */
+  private void tellOfLastRows(TopBound told, Batch batch, LongVector keys, boolean isDescending) {
+    if (rowsWanted == 0 || batch.size() < rowsWanted) {
+      return;
+    }
+    long worst = isDescending ? Long.MAX_VALUE : Long.MIN_VALUE;
+    for (int i = batch.size() - rowsWanted; i < batch.size(); i++) {
+      int row = batch.position(i);
+      if (keys.isNull(row)) {
+        return;
+      }
+      long key = keys.getLong(row);
+      worst = isDescending ? Math.min(worst, key) : Math.max(worst, key);
+    }
+    told.set(worst);
+  }
+
+  private int selectFrom(long worst, Batch batch, LongVector keys, SortKey key) {
+    int size = batch.size();
     long low = key.isDescending() ? worst : Long.MIN_VALUE;
     long high = key.isDescending() ? Long.MAX_VALUE : worst;
     int count = 0;
