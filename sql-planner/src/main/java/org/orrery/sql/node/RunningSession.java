@@ -335,6 +335,11 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
+  public boolean isAlone() {
+    return !transaction.outlastsStatement() && !routines.isRunning();
+  }
+
+  @Override
   public void refuseHandlers(String command) {
     if (!transaction.isBlock() && !routines.isAtomic() && transaction.hasInner()) {
       refuseBlock(command);
@@ -379,6 +384,7 @@ final class RunningSession implements SessionAccess {
     } else {
       transaction.rollback();
     }
+    transaction.races().forgetWritten();
     transaction.ensure(session.statementMicros());
     transaction.markRun();
     refresh();

@@ -71,6 +71,9 @@ public interface TransactionAccess extends SessionInfo {
    */
   boolean mayCommit();
 
+  /** Whether the statement is the client's own, outside a block and the only one of its query. */
+  boolean isAlone();
+
   /**
    * Logs the transaction's changes so far to hypertables that continuous aggregates read, as its
    * commit would.

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -64,7 +65,7 @@ public final class Drops {
    *     objects need one and not {@code isCascade}
    */
   public void drop(Collection<ObjectAddress> named, boolean isCascade) {
-    Cascade cascade = locked(named);
+    Cascade cascade = locked(() -> named);
     var names = new ObjectDescriptions(session);
     Cascade.Piece piece = cascade.piece();
     if (piece != null) {
@@ -78,7 +79,7 @@ public final class Drops {
       throw stillNeeded(named, cascade.needing(), housed, names);
     }
     if (!housed.isEmpty()) {
-      cascade = locked(Stream.concat(named.stream(), chunks.stream()).toList());
+      cascade = locked(() -> Stream.concat(named.stream(), chunks.stream()).toList());
     }
     announce(
         Stream.concat(cascade.needing().stream().map(Cascade.Target::object), chunks.stream())
@@ -88,6 +89,12 @@ public final class Drops {
     remove(cascade, true);
   }
 
+  /** Drops what a question to the catalog finds; it is asked again after a wait for a lock. */
+  public void dropFound(Supplier<Collection<ObjectAddress>> question, boolean isCascade) {
+    Cascade _ = locked(question);
+    drop(question.get(), isCascade);
+  }
+
   /** Drops the objects that entries stand for; throws as {@link #drop}. */
   public void dropEntries(Collection<? extends CatalogEntry> named, boolean isCascade) {
     drop(named.stream().map(ObjectAddress::of).toList(), isCascade);
@@ -95,17 +102,17 @@ public final class Drops {
 
   /** Drops an object with all that needs it, and tells nobody. */
   public void dropSilently(ObjectAddress object) {
-    Cascade cascade = locked(List.of(object));
+    Cascade cascade = locked(() -> List.of(object));
     EventTriggers.of(session).dropping(cascade, List.of());
     remove(cascade, false);
   }
 
   /** What goes with objects. The catalog may move on while a lock is waited for. */
-  private Cascade locked(Collection<ObjectAddress> named) {
+  private Cascade locked(Supplier<Collection<ObjectAddress>> named) {
     Set<Integer> locked = new HashSet<>();
     while (true) {
       CatalogValue catalog = session.catalog();
-      var cascade = new Cascade(catalog, named);
+      var cascade = new Cascade(catalog, named.get());
       boolean isComplete = true;
       for (Relation relation : new Removal(catalog, cascade.objects()).relations()) {
         if (locked.add(relation.oid())) {

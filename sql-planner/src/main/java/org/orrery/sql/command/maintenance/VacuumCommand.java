@@ -22,6 +22,7 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.table.TableRound;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
@@ -48,6 +49,7 @@ public final class VacuumCommand {
     if (options.isVacuum() && isBlock) {
       throw session.notAlone("VACUUM");
     }
+    var round = new TableRound(session);
     var targets = new ArrayList<Target>();
     if (vacuum.targets().isEmpty()) {
       for (Relation relation : session.catalog().relations()) {
@@ -60,6 +62,9 @@ public final class VacuumCommand {
     }
     vacuum.targets().forEach(target -> add(target, options, targets));
     for (Target target : targets) {
+      if (!options.skipsLocked()) {
+        round.approach(target.relation(), LockMode.SHARE_UPDATE_EXCLUSIVE);
+      }
       if (lock(target.relation(), options)) {
         look(target, options);
       }

@@ -71,13 +71,15 @@ final class OwnedObjects {
     List<RoleEntry> roles = roles(drop.roles(), "drop");
     // First, as a policy that goes with its role may need one of the role's objects.
     roles.forEach(role -> leavePolicies(role.oid()));
-    List<ObjectAddress> owned =
-        roles.stream()
-            .flatMap(role -> owned(role).stream())
-            .filter(object -> !SystemClasses.isShared(object.classOid()))
-            .sorted(ObjectAddress.ORDER.reversed())
-            .toList();
-    new Drops(session).drop(owned, drop.cascade());
+    new Drops(session)
+        .dropFound(
+            () ->
+                roles.stream()
+                    .flatMap(role -> owned(role).stream())
+                    .filter(object -> !SystemClasses.isShared(object.classOid()))
+                    .sorted(ObjectAddress.ORDER.reversed())
+                    .toList(),
+            drop.cascade());
     new JobStore(session)
         .delete(job -> roles.stream().anyMatch(role -> role.oid() == job.ownerOid()));
 

@@ -41,6 +41,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRewrite;
+import org.orrery.sql.table.TableRound;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
 
@@ -190,7 +191,9 @@ public final class ReindexCommand {
         tables.add(table);
       }
     }
+    var round = new TableRound(session);
     for (TableEntry table : tables) {
+      round.approach(table, LockMode.SHARE);
       lock(table);
       rebuild(table.oid(), 0);
     }

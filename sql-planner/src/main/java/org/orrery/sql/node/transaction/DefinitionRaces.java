@@ -82,6 +82,13 @@ public final class DefinitionRaces {
     }
   }
 
+  /** The running command has ended a transaction, whose entries need no locks any more. */
+  public void forgetWritten() {
+    if (written != null) {
+      written.clear();
+    }
+  }
+
   private String repeatIfOvertaken(Supplier<String> command) {
     Transaction storage = transaction.storage();
     RerunPoint point = transaction.rerunPoint();
