@@ -108,3 +108,25 @@ drop view owning;
 select to_regclass('of_view');
 --> (to_regclass regclass)
 --> NULL
+
+-- A new table's defaults and checks may name the sequences that are made with it.
+create table twice(id serial, other int default nextval('twice_id_seq'));
+insert into twice default values returning *;
+--> (id serial, other serial)
+--> 1 | 2
+create table before_it(n int default nextval('before_it_id_seq'), id int generated always as identity primary key,
+  check ('before_it_id_seq'::regclass <> 'before_it'::regclass));
+insert into before_it default values returning *;
+--> (n serial, id serial)
+--> 1 | 2
+select pg_get_expr(adbin, adrelid) from pg_attrdef where adrelid = 'twice'::regclass order by adnum;
+--> (pg_get_expr text)
+--> nextval('twice_id_seq'::regclass)
+--> nextval('twice_id_seq'::regclass)
+create table not_made(id serial, other int default nextval('no_such_seq'));
+--> ERROR | 42P01 | relation "no_such_seq" does not exist
+--> position: 60
+drop table twice, before_it;
+select count(*) from pg_class where relname ~ '^(twice|before_it|not_made)';
+--> (count int8)
+--> 0

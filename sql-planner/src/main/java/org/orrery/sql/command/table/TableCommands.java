@@ -161,12 +161,12 @@ public final class TableCommands {
             checks,
             null,
             true);
-    boolean isStored = checkWritten(written, definition.written());
     var sequences = new ArrayList<SequenceEntry>();
     for (TableDefinition.Sequence sequence : definition.sequences()) {
       ColumnEntry column = Objects.requireNonNull(written.column(sequence.column()));
       sequences.add(sequence.entry().ownedBy(oid, column.number()));
     }
+    boolean isStored = checkWritten(written, sequences, definition.written());
     TableEntry table = session.planner().typed(written, definition.written(), session.planning());
     List<CatalogEntry> entries = new ArrayList<>(List.of(table));
     var taken = new HashSet<String>(Set.of(name));
@@ -180,14 +180,8 @@ public final class TableCommands {
       entries.add(index);
     }
     var change = new CatalogChange(session.catalog()).dependOn(schema);
-    if (!isStored) {
-      change.createStorage(storage);
-    }
     entries.forEach(change::put);
-    for (SequenceEntry sequence : sequences) {
-      change.put(sequence).createStorage(sequence.storageId());
-    }
-    session.apply(change);
+    session.apply(isStored ? change : withStorage(change, table, sequences));
     for (int i = 0; i < definition.keys().size(); i++) {
       new Placement(session)
           .created(entries.get(i + 1).oid(), schema.oid(), definition.keys().get(i).tablespace());
@@ -197,12 +191,13 @@ public final class TableCommands {
   }
 
   /**
-   * Checks a new table's defaults and constraints. They may name the table as a {@code regclass},
-   * for which it must be there first.
+   * Checks a new table's defaults and constraints. They may name the table or its sequences as a
+   * {@code regclass}, for which these must be there first.
    *
    * @return whether the table has been made for that, without them
    */
-  private boolean checkWritten(TableEntry table, WrittenExpressions written) {
+  private boolean checkWritten(
+      TableEntry table, List<SequenceEntry> sequences, WrittenExpressions written) {
     try {
       session.planner().checkWritten(table, written, session.planning());
       return false;
@@ -213,12 +208,19 @@ public final class TableCommands {
     }
     List<ColumnEntry> columns =
         table.columns().stream().map(each -> each.asGenerated(null)).toList();
-    session.apply(
-        new CatalogChange(session.catalog())
-            .put(table.with(columns, columns.size(), List.of()))
-            .createStorage(table.storageId()));
+    CatalogChange bare =
+        new CatalogChange(session.catalog()).put(table.with(columns, columns.size(), List.of()));
+    session.apply(withStorage(bare, table, sequences));
     session.planner().checkWritten(table, written, session.planning());
     return true;
+  }
+
+  /** Adds a new table's storage and sequences to a change. */
+  private static CatalogChange withStorage(
+      CatalogChange change, TableEntry table, List<SequenceEntry> sequences) {
+    change.createStorage(table.storageId());
+    sequences.forEach(sequence -> change.put(sequence).createStorage(sequence.storageId()));
+    return change;
   }
 
   /** Looks whether values can be compared as EXCLUDE says, and whether rows are in the way. */
