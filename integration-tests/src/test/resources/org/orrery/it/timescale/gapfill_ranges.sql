@@ -45,7 +45,24 @@ SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m LEFT JOIN de
 SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m WHERE (time >= '2026-01-02' OR value > 1) AND time < '2026-01-04' GROUP BY day;
 --> ERROR | 22023 | missing time_bucket_gapfill argument: could not infer start from WHERE clause
 --> hint: Specify start and finish as arguments or in the WHERE clause.
--- So do conditions on views and common table expressions, but not those within them.
+-- An inner join counts on the kept side of an outer join and beside LATERAL, but not by a subquery that reads its rows.
+SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m JOIN devices ON m.device = devices.device AND time >= '2026-01-02' AND time < '2026-01-04' LEFT JOIN (VALUES (1)) AS one ON true WHERE kind = 'x' GROUP BY day ORDER BY day;
+--> (day timestamptz, sum float8)
+--> 2026-01-02 00:00:00+00 | 2
+--> 2026-01-03 00:00:00+00 | null
+SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM (VALUES (1)) AS one RIGHT JOIN (m JOIN devices ON m.device = devices.device AND time >= '2026-01-02' AND time < '2026-01-04') ON true WHERE kind = 'x' GROUP BY day ORDER BY day;
+--> (day timestamptz, sum float8)
+--> 2026-01-02 00:00:00+00 | 2
+--> 2026-01-03 00:00:00+00 | null
+SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m JOIN devices ON m.device = devices.device AND time >= '2026-01-02' AND time < '2026-01-04', unnest(ARRAY[value]) WHERE kind = 'x' GROUP BY day ORDER BY day;
+--> (day timestamptz, sum float8)
+--> 2026-01-02 00:00:00+00 | 2
+--> 2026-01-03 00:00:00+00 | null
+SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m JOIN devices ON m.device = devices.device AND time >= '2026-01-02' AND time < '2026-01-04' AND time >= (SELECT min(time) FROM m AS own WHERE own.device = m.device) WHERE kind = 'x' GROUP BY day ORDER BY day;
+--> (day timestamptz, sum float8)
+--> 2026-01-02 00:00:00+00 | 2
+--> 2026-01-03 00:00:00+00 | null
+-- Conditions on views and common table expressions count, but not those within them.
 CREATE VIEW seen AS SELECT * FROM m WHERE time >= '2026-01-02';
 SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM seen WHERE time >= '2026-01-01' AND time < '2026-01-03' GROUP BY day ORDER BY day;
 --> (day timestamptz, sum float8)

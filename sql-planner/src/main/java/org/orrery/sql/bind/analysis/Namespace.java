@@ -281,6 +281,15 @@ public final class Namespace {
     }
   }
 
-  /** A bound item of FROM: a node and what its columns are called. */
-  public record Source(RelNode rel, List<Item> items) {}
+  /**
+   * A bound item of FROM: a node and what its columns are called.
+   *
+   * @param conditions the conjuncts of its inner joins that all its rows satisfy
+   */
+  public record Source(RelNode rel, List<Item> items, List<RexNode> conditions) {
+
+    public Source(RelNode rel, List<Item> items) {
+      this(rel, items, List.of());
+    }
+  }
 }

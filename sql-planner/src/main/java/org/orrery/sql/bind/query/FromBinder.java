@@ -45,11 +45,11 @@ public final class FromBinder {
   }
 
   /** Binds a FROM list and makes its names visible in the scope. */
-  RelNode bind(List<TableRef> list) {
-    Source all = source(list, scope);
-    RelNode rel = all == null ? Relations.oneRow(analysis) : all.rel();
-    scope.setItems(all == null ? List.of() : all.items(), rel.getRowType());
-    return rel;
+  Source bind(List<TableRef> list) {
+    Source bound = source(list, scope);
+    Source all = bound == null ? new Source(Relations.oneRow(analysis), List.of()) : bound;
+    scope.setItems(all.items(), all.rel().getRowType());
+    return all;
   }
 
   /** Binds a list after items that are there already (UPDATE … FROM). */

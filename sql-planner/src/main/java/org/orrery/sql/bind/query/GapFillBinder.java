@@ -99,8 +99,7 @@ final class GapFillBinder {
   }
 
   /** The gap filling of a grouped query, or null when it has none. */
-  static @Nullable GapFillBinder find(
-      Scope scope, RelNode input, @Nullable RexNode where, GroupBinder groups) {
+  static @Nullable GapFillBinder find(Scope scope, List<RexNode> conditions, GroupBinder groups) {
     int found = -1;
     for (int i = 0; i < groups.keys().size(); i++) {
       RexNode key = groups.keys().get(i);
@@ -119,7 +118,7 @@ final class GapFillBinder {
     if (found < 0) {
       return null;
     }
-    var range = new GapFillRange(scope, (RexCall) groups.keys().get(found), input, where);
+    var range = new GapFillRange(scope, (RexCall) groups.keys().get(found), conditions);
     return new GapFillBinder(scope, groups, found, range);
   }
 

@@ -1,19 +1,9 @@
 package org.orrery.sql.bind.query;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.CorrelationId;
-import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -30,7 +20,6 @@ import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Folding;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Scope;
-import org.orrery.sql.bind.expression.OuterReferences;
 import org.orrery.sql.function.CastDef.Context;
 import org.orrery.sql.parser.ast.OperatorName;
 
@@ -44,33 +33,15 @@ final class GapFillRange {
   private final OperatorResolver operators;
   private final RexNode time;
   private final SqlType type;
-  private final List<RexNode> conditions = new ArrayList<>();
+  private final List<RexNode> conditions;
 
-  /** What subqueries of the conditions call the rows. */
-  private final Set<CorrelationId> rows;
-
-  /** The range for a call over the rows of {@code input}, which {@code where} filtered. */
-  GapFillRange(Scope scope, RexCall call, RelNode input, @Nullable RexNode where) {
+  /** The range for a call over rows that satisfy {@code conditions}. */
+  GapFillRange(Scope scope, RexCall call, List<RexNode> conditions) {
     this.analysis = scope.analysis;
     this.operators = new OperatorResolver(analysis);
     this.time = call.getOperands().get(1);
     this.type = PgRelType.typeOf(time.getType());
-    this.rows = input instanceof LogicalFilter filter ? filter.getVariablesSet() : Set.of();
-    if (where != null) {
-      conditions.addAll(RelOptUtil.conjunctions(where));
-    }
-    collect(input instanceof LogicalFilter filter && where != null ? filter.getInput() : input, 0);
-  }
-
-  /** Conditions of inner joins, over the whole row. */
-  private void collect(RelNode rel, int offset) {
-    if (rel instanceof LogicalJoin join && join.getJoinType() == JoinRelType.INNER) {
-      for (RexNode condition : RelOptUtil.conjunctions(join.getCondition())) {
-        conditions.add(RexUtil.shift(condition, offset));
-      }
-      collect(join.getLeft(), offset);
-      collect(join.getRight(), offset + join.getLeft().getRowType().getFieldCount());
-    }
+    this.conditions = conditions;
   }
 
   RexNode start(RexNode argument) {
@@ -143,7 +114,7 @@ final class GapFillRange {
     }
     boolean setsStart = kind == SqlKind.GREATER_THAN || kind == SqlKind.GREATER_THAN_OR_EQUAL;
     boolean setsFinish = kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL;
-    if (!(isStart ? setsStart : setsFinish) || !isFree(other) || readsRows(other)) {
+    if (!(isStart ? setsStart : setsFinish) || !isFree(other)) {
       return null;
     }
     Bound.Value value =
@@ -153,11 +124,6 @@ final class GapFillRange {
     }
     boolean isNext = kind == SqlKind.GREATER_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL;
     return isNext ? next(value) : value.rex();
-  }
-
-  private boolean readsRows(RexNode expression) {
-    return !rows.isEmpty()
-        && !Collections.disjoint(OuterReferences.of(List.of(expression)).rows(), rows);
   }
 
   /** The instant or number after a bound. */

@@ -2,6 +2,7 @@ package org.orrery.sql.bind.query;
 
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
@@ -41,6 +42,7 @@ import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.UnionTypes;
 import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.bind.expression.ExpressionBinder;
+import org.orrery.sql.bind.expression.OuterReferences;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.OperatorName;
 import org.orrery.sql.parser.ast.TableRef;
@@ -63,7 +65,30 @@ final class JoinBinder {
     FromBinder.checkNames(analysis, left.items(), right.source().items());
     List<Item> items = both(left, right.source());
     RelNode rel = join(left.rel(), right, JoinRelType.INNER, analysis.bool(true), Set.of());
-    return new Source(rel, items);
+    return new Source(rel, items, held(left, right, JoinRelType.INNER, List.of()));
+  }
+
+  /** The conditions that hold for all rows of a join, of its sides and of its {@code own}. */
+  private static List<RexNode> held(Source left, Right right, JoinRelType type, List<RexNode> own) {
+    var held = new ArrayList<RexNode>(type == JoinRelType.INNER ? own : List.of());
+    if (!type.generatesNullsOnLeft()) {
+      held.addAll(left.conditions());
+    }
+    if (!type.generatesNullsOnRight()) {
+      int width = left.rel().getRowType().getFieldCount();
+      right.source().conditions().forEach(each -> held.add(RexUtil.shift(each, width)));
+    }
+    return held;
+  }
+
+  /** The conjuncts of a condition, except those whose subqueries read its {@code rows}. */
+  static List<RexNode> conjuncts(RexNode condition, Set<CorrelationId> rows) {
+    return RelOptUtil.conjunctions(condition).stream()
+        .filter(
+            each ->
+                rows.isEmpty()
+                    || Collections.disjoint(OuterReferences.of(List.of(each)).rows(), rows))
+        .toList();
   }
 
   /** The right side of a join with the left row's variables it uses. */
@@ -207,7 +232,10 @@ final class JoinBinder {
       correlations = inside.takeCorrelations();
     }
     RelNode rel = join(left.rel(), right, type, condition, correlations);
-    return new Source(rel, aliased(join, items, null));
+    return new Source(
+        rel,
+        aliased(join, items, null),
+        held(left, right, type, conjuncts(condition, correlations)));
   }
 
   private Right right(Source left, TableRef.Join join, JoinRelType type, Scope outer) {
@@ -339,7 +367,8 @@ final class JoinBinder {
     var columns = new ArrayList<Column>(merged);
     rest(leftColumns, names, columns);
     rest(rightColumns, names, columns);
-    return new Source(rel, aliased(join, items, new Merged(merged, columns)));
+    return new Source(
+        rel, aliased(join, items, new Merged(merged, columns)), held(left, right, type, List.of()));
   }
 
   /** A column of USING with its collation, or with those of its fields. */

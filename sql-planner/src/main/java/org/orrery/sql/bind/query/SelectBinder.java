@@ -24,6 +24,7 @@ import org.orrery.sql.bind.analysis.AggregateCalls;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.Namespace.Source;
 import org.orrery.sql.bind.analysis.OperatorResolver;
 import org.orrery.sql.bind.analysis.Placeholder;
 import org.orrery.sql.bind.analysis.Relations;
@@ -95,17 +96,20 @@ final class SelectBinder {
     if (!lockingClauses.isEmpty()) {
       scope.setLocking(locking);
     }
-    RelNode rel = new FromBinder(scope).bind(select.from());
-    RelNode fromRows = rel;
+    Source from = new FromBinder(scope).bind(select.from());
+    RelNode rel = from.rel();
     windowBinder.define(select.windows());
     targets = new ArrayList<>(TargetList.bind(ofTargets(), select.targets()));
     visible = targets.size();
     Set<CorrelationId> correlations = new HashSet<>(scope.takeCorrelations());
-    RexNode where = null;
+    var conditions = new ArrayList<>(from.conditions());
     Expression whereExpression = select.where();
     if (whereExpression != null) {
-      where = ExpressionBinder.plain(scope, Clause.WHERE).condition(whereExpression, "WHERE");
-      rel = Relations.filter(rel, where, scope.takeCorrelations());
+      RexNode where =
+          ExpressionBinder.plain(scope, Clause.WHERE).condition(whereExpression, "WHERE");
+      Set<CorrelationId> rows = scope.takeCorrelations();
+      conditions.addAll(JoinBinder.conjuncts(where, rows));
+      rel = Relations.filter(rel, where, rows);
     }
     Expression havingExpression = select.having();
     RexNode having =
@@ -124,12 +128,12 @@ final class SelectBinder {
     }
     List<RowIdColumns> rowIds =
         select.equals(analysis.cursorQuery) && grouping == null && isOfSingleRows()
-            ? CursorRowIds.of(analysis, scope.items(), fromRows, locks, targets)
+            ? CursorRowIds.of(analysis, scope.items(), from.rel(), locks, targets)
             : List.of();
     correlations.addAll(scope.takeCorrelations());
     checkRecursion();
     if (grouping != null || having != null || !aggregates.isEmpty()) {
-      rel = new Grouped(grouping, having, where, correlations).bind(rel);
+      rel = new Grouped(grouping, having, conditions, correlations).bind(rel);
       correlations = hostCorrelations;
     } else {
       plainBuckets();
@@ -332,17 +336,17 @@ final class SelectBinder {
 
     private final GroupingBinder.@Nullable Grouping grouping;
     private final @Nullable RexNode having;
-    private final @Nullable RexNode where;
+    private final List<RexNode> conditions;
     private final Set<CorrelationId> correlations;
 
     Grouped(
         GroupingBinder.@Nullable Grouping grouping,
         @Nullable RexNode having,
-        @Nullable RexNode where,
+        List<RexNode> conditions,
         Set<CorrelationId> correlations) {
       this.grouping = grouping;
       this.having = having;
-      this.where = where;
+      this.conditions = conditions;
       this.correlations = correlations;
     }
 
@@ -370,7 +374,7 @@ final class SelectBinder {
       if (having != null) {
         having.accept(checker);
       }
-      GapFillBinder gapFill = GapFillBinder.find(scope, input, where, groups);
+      GapFillBinder gapFill = GapFillBinder.find(scope, conditions, groups);
       RelNode rel = groups.build(input, correlations);
       if (having != null) {
         var rewriter = new GroupRewriter(analysis, groups, correlations, null);
