@@ -90,6 +90,21 @@ SELECT count(*) FROM notes;
 --> 3
 CREATE MATERIALIZED VIEW daily WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', time) AS day, count(*) FROM notes GROUP BY 1;
 --> ERROR | 0A000 | cannot create continuous aggregate on hypertable with row security
-DROP TABLE m, notes;
+-- An aggregate keeps only the rows that policies show to its owner, whoever refreshes it.
+CREATE TABLE labels (writer name, label text);
+INSERT INTO labels VALUES ('privileges_reader', 'seen'), ('somebody', 'hidden');
+--> 2 rows
+ALTER TABLE labels ENABLE ROW LEVEL SECURITY;
+CREATE POLICY own ON labels USING (writer = current_user);
+GRANT SELECT ON labels TO privileges_reader;
+CREATE MATERIALIZED VIEW labelled WITH (timescaledb.continuous) AS SELECT time_bucket('1 day', time) AS day, label FROM m, labels GROUP BY 1, 2 WITH NO DATA;
+ALTER MATERIALIZED VIEW labelled OWNER TO privileges_reader;
+CALL refresh_continuous_aggregate('labelled', NULL, NULL);
+SELECT DISTINCT label FROM labelled;
+--> (label text)
+--> seen
+SET client_min_messages = warning;
+DROP MATERIALIZED VIEW labelled;
+DROP TABLE m, notes, labels;
 DROP OWNED BY privileges_reader;
 DROP ROLE privileges_reader;

@@ -12,6 +12,8 @@ import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.ViewEntry;
 import org.orrery.sql.function.kernel.Timestamps;
+import org.orrery.sql.parser.PgParser;
+import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.privilege.RowReader;
@@ -116,9 +118,14 @@ public final class AggregateRefresh {
             instanceof ViewEntry direct) {
       // The query is planned as it is stored, so the owner needs no right to use its schemas.
       PlannedStatement query =
-          session.planStored(ViewText.parse(direct.sql()), new RowReader(owner.oid(), false));
+          session.planStored(ViewText.parse(direct.sql()), List.of(), reader(aggregate));
       session.authorize(query);
     }
+  }
+
+  /** An aggregate keeps what its owner may see: row policies hold as for a materialized view. */
+  private static RowReader reader(ContinuousAggregate aggregate) {
+    return new RowReader(aggregate.view().ownerOid(), false);
   }
 
   private void nextTransaction() {
@@ -318,17 +325,16 @@ public final class AggregateRefresh {
   private Plans plans(ContinuousAggregate aggregate, Window range) {
     SqlType time = aggregate.time();
     String bucket = aggregate.bucket().name();
+    String insert =
+        AggregateSql.insert(
+            aggregate.qualifiedQuery(session), aggregate.table(), aggregate.hiddenBucket(), range);
     return new Plans(
         statements.plan(
             AggregateSql.delete(session.catalog(), aggregate.table(), bucket, range), time, time),
-        statements.plan(
-            AggregateSql.insert(
-                aggregate.qualifiedQuery(session),
-                aggregate.table(),
-                aggregate.hiddenBucket(),
-                range),
-            time,
-            time));
+        session.planStored(
+            (PreparableStatement) PgParser.parse(insert).getFirst().statement(),
+            List.of(time, time),
+            reader(aggregate)));
   }
 
   private void compute(ContinuousAggregate aggregate, Window range) {

@@ -463,8 +463,9 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
-  public PlannedStatement planStored(SelectStatement query, RowReader reader) {
-    return locked(() -> planner().plan(query, List.of(), planning().as(reader).ofCatalog()));
+  public PlannedStatement planStored(
+      PreparableStatement query, List<@Nullable SqlType> types, RowReader reader) {
+    return locked(() -> planner().plan(query, types, planning().as(reader).ofCatalog()));
   }
 
   @Override

@@ -105,8 +105,9 @@ public interface PlanningAccess extends SessionInfo {
    */
   PlannedStatement planView(SelectStatement query);
 
-  /** Plans a query that the catalog keeps. */
-  PlannedStatement planStored(SelectStatement query, RowReader reader);
+  /** Plans a query that the catalog keeps, or a statement that the server makes of one. */
+  PlannedStatement planStored(
+      PreparableStatement query, List<@Nullable SqlType> types, RowReader reader);
 
   /** Plans the query of a cursor, whose rows WHERE CURRENT OF finds again. */
   PlannedStatement planCursor(PreparableStatement query, List<@Nullable SqlType> parameterTypes);

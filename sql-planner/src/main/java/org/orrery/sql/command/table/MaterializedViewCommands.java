@@ -166,7 +166,7 @@ public final class MaterializedViewCommands {
   /** The query of a view, for which its owner, who the session is now, needs the privileges. */
   private PlannedStatement planForOwner(TableEntry table, MaterializedViewEntry view) {
     var reader = new RowReader(table.ownerOid(), session.planning().reader().isRefusing());
-    return session.authorize(session.planStored(ViewText.parse(view.sql()), reader));
+    return session.authorize(session.planStored(ViewText.parse(view.sql()), List.of(), reader));
   }
 
   private void checkConcurrent(TableEntry table, MaterializedViewEntry view) {
