@@ -27,3 +27,21 @@ create or replace view v as select p from one() p;
 select p, pg_typeof(p) from v;
 --> (p int4, pg_typeof regtype)
 --> 1 | positive
+
+-- The columns of a set keep their domains.
+create domain counted as int not null check (value > 0);
+create table stock (gone int, n counted, tag text);
+alter table stock drop gone;
+insert into stock values (1, 'a');
+--> 1 row
+create function stocks() returns setof stock language sql as 'table stock';
+create function counts(anyelement) returns table (given anyelement, m counted) language sql as 'select $1, 2';
+select pg_typeof(n), pg_typeof(tag), pg_typeof(given), pg_typeof(m), array[m] || 0 from stocks(), counts(1.5);
+--> (pg_typeof regtype, pg_typeof regtype, pg_typeof regtype, pg_typeof regtype, ?column? _int4)
+--> counted | text | numeric | counted | {2,0}
+create table copied as select n, m from stocks() left join counts(1) on false;
+--> 1 row
+select attname, atttypid::regtype::text from pg_attribute where attrelid = 'copied'::regclass and attnum > 0 order by attnum;
+--> (attname name, atttypid text)
+--> n | counted
+--> m | counted

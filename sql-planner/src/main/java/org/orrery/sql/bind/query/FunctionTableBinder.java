@@ -1,5 +1,6 @@
 package org.orrery.sql.bind.query;
 
+import org.orrery.sql.catalog.RoutineEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -282,7 +283,7 @@ final class FunctionTableBinder {
           attribute != null && (isUnchecked || isExpression) && attribute.hasDomain()
               ? attribute.declaredOid()
               : 0;
-      columns.add(
+      var column =
           new Column(
               output.name(),
               output.type(),
@@ -291,9 +292,21 @@ final class FunctionTableBinder {
               isUnchecked && domain != 0,
               !defined.isEmpty() && typmod >= 0,
               analysis.collations.declared(
-                  ColumnCollations.ofAttribute(analysis.catalog, call.type(), output.name()))));
+                  ColumnCollations.ofAttribute(analysis.catalog, call.type(), output.name())));
+      // A single row may be NULL, which the domains of its fields may forbid.
+      boolean isTyped = defined.isEmpty() && domain == 0 && call.function().returnsSet();
+      columns.add(isTyped ? column.as(declared(call, columns.size())) : column);
     }
     return columns;
+  }
+
+  /** The type that a column of a call's rows was declared with, if it is known. */
+  private @Nullable SqlType declared(ResolvedCall call, int column) {
+    if (call.type() != BuiltinTypes.RECORD) {
+      return analysis.catalog.type(call.type().attributes().get(column).declaredOid());
+    }
+    RoutineEntry routine = analysis.catalog.routine(call.function().oid());
+    return routine == null ? null : routine.outputs().get(column).type();
   }
 
   private List<SqlType.Attribute> defined(List<TableElement.ColumnDefinition> definitions) {
