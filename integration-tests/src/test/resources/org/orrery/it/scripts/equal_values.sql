@@ -61,3 +61,13 @@ SELECT count(*) FROM (SELECT r FROM ways INTERSECT SELECT '[1,2)'::numrange) AS 
 SELECT count(DISTINCT a), count(DISTINCT r) FROM ways;
 --> (count int8, count int8)
 --> 3 | 3
+
+-- Of equal values, min and max give the last.
+select min(n), max(n), min(i), max(i) from (values (1.0, interval '1 day'), (1.00, '24 hours')) v(n, i);
+--> (min numeric, max numeric, min interval, max interval)
+--> 1.00 | 1.00 | 24:00:00 | 24:00:00
+select max(n) over (rows 1 preceding) from (values (1.0), (1.00), (1.000)) v(n);
+--> (max numeric)
+--> 1.0
+--> 1.00
+--> 1.000

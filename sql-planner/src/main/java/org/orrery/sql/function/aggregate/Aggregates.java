@@ -1,5 +1,6 @@
 package org.orrery.sql.function.aggregate;
 
+import org.orrery.sql.function.aggregate.ExtremeAccumulator.RowOrder;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -82,13 +83,13 @@ public final class Aggregates {
         new ExtremeAccumulator.OfRows(
             isMax,
             PhysicalKind.BYTES,
-            (a, rowA, b, rowB) -> FoldedText.compare((BytesVector) a, rowA, (BytesVector) b, rowB));
+            RowOrder.preferringLast(isMax, (a, rowA, b, rowB) -> FoldedText.compare((BytesVector) a, rowA, (BytesVector) b, rowB)));
   }
 
   /** Makes the order of a type's values, for one thread. */
   @FunctionalInterface
   public interface Ordering {
-    ExtremeAccumulator.RowOrder of(SqlType type);
+    RowOrder of(SqlType type);
   }
 
   /** {@code min} or {@code max} by an order of their own. */
@@ -235,20 +236,20 @@ public final class Aggregates {
             new ExtremeAccumulator.OfRows(
                 isMax,
                 PhysicalKind.NUMERIC,
-                (a, rowA, b, rowB) ->
+RowOrder.preferringLast(isMax, (a, rowA, b, rowB) ->
                     ((NumericVector) a)
                         .getNumeric(rowA)
-                        .compareTo(((NumericVector) b).getNumeric(rowB))),
+                        .compareTo(((NumericVector) b).getNumeric(rowB)))),
         name + "(numeric)");
     to.aggregate(
         (_, _, _) ->
             new ExtremeAccumulator.OfRows(
                 isMax,
                 PhysicalKind.INTERVAL,
-                (a, rowA, b, rowB) ->
+RowOrder.preferringLast(isMax, (a, rowA, b, rowB) ->
                     ((IntervalVector) a)
                         .getInterval(rowA)
-                        .compareTo(((IntervalVector) b).getInterval(rowB))),
+                        .compareTo(((IntervalVector) b).getInterval(rowB)))),
         name + "(interval)");
   }
 }

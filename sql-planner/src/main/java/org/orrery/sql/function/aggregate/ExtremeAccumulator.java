@@ -260,6 +260,14 @@ public final class ExtremeAccumulator {
   @FunctionalInterface
   public interface RowOrder {
     int compare(Vector a, int rowA, Vector b, int rowB);
+
+    /** Lets the last of equal values win, as in PostgreSQL; 1.0 and 1.00 show the difference. */
+    static RowOrder preferringLast(boolean isMax, RowOrder order) {
+      return (a, rowA, b, rowB) -> {
+        int comparison = order.compare(a, rowA, b, rowB);
+        return comparison != 0 ? comparison : isMax ? 1 : -1;
+      };
+    }
   }
 
   /** {@code min} or {@code max} of other types; holds one object per group. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.function.collation;
 
+import org.orrery.sql.function.aggregate.ExtremeAccumulator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -296,10 +297,7 @@ public final class CollatedFunctions {
             isMax,
             type -> {
               var keys = new SortKeys(collation, type);
-              return (a, rowA, b, rowB) -> {
-                int order = compare(keys, a, rowA, b, rowB);
-                return order != 0 ? order : isMax ? 1 : -1;
-              };
+              return ExtremeAccumulator.RowOrder.preferringLast(isMax, (a, rowA, b, rowB) -> compare(keys, a, rowA, b, rowB));
             }));
   }
 
