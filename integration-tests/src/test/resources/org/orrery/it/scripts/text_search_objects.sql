@@ -88,3 +88,12 @@ DROP TEXT SEARCH DICTIONARY stops CASCADE;
 --> NOTICE | 00000 | drop cascades to 4 other objects | drop cascades to text search configuration store¶drop cascades to column words of table item¶drop cascades to index by_title¶drop cascades to view found
 DROP TEXT SEARCH CONFIGURATION IF EXISTS store;
 --> NOTICE | 00000 | text search configuration "store" does not exist, skipping
+
+create text search parser named_parser (start = prsd_start, gettoken = prsd_nexttoken, end = prsd_end, lextypes = prsd_lextype);
+select * from ts_parse('Named_Parser', 'a1');
+--> (tokid int4, token text)
+--> 3 | a1
+select * from ts_token_type('"DEFAULT"');
+--> ERROR | 42704 | text search parser "DEFAULT" does not exist
+select * from ts_token_type('nowhere.default');
+--> ERROR | 3F000 | schema "nowhere" does not exist

@@ -1,5 +1,8 @@
 package org.orrery.sql.catalog;
 
+import org.orrery.base.error.SqlState;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.setting.IdentifierList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +14,7 @@ import org.orrery.sql.function.search.SearchObjects;
 import org.orrery.sql.function.search.Token;
 
 /** Puts the configurations and dictionaries of a catalog to work. */
-public record CatalogSearch(Catalog catalog) implements SearchObjects {
+public record CatalogSearch(Catalog catalog, SearchPath path) implements SearchObjects {
 
   @Override
   public @Nullable Configuration configuration(int oid) {
@@ -39,5 +42,14 @@ public record CatalogSearch(Catalog catalog) implements SearchObjects {
   @Override
   public boolean hasParser(int oid) {
     return TextObjects.PARSERS.find(catalog, oid) != null;
+  }
+
+  @Override
+  public void requireParser(String name) {
+    List<String> parts = IdentifierList.splitQualified(name);
+    if (parts == null || parts.isEmpty()) {
+      throw OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
+    }
+    var _ = TextObjects.PARSERS.require(catalog, path, parts);
   }
 }

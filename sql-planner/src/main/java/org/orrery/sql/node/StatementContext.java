@@ -138,7 +138,7 @@ final class StatementContext implements EvaluationContext {
       return type.cast(access.catalog());
     }
     if (type == SearchObjects.class) {
-      return type.cast(new CatalogSearch(access.catalog()));
+      return type.cast(new CatalogSearch(access.catalog(), access.searchPath()));
     }
     if (type == SearchPath.class) {
       return type.cast(access.searchPath());

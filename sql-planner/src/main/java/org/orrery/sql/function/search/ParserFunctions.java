@@ -67,7 +67,7 @@ final class ParserFunctions {
             SqlState.INTERNAL_ERROR, "cache lookup failed for text search parser %d", oid);
       }
     } else {
-      StandardSearch.requireParser(Kernels.text(parser));
+      context.session(SearchObjects.class).requireParser(Kernels.text(parser));
     }
   }
 

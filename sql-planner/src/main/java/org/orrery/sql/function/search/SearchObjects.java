@@ -19,6 +19,9 @@ public interface SearchObjects {
   /** Whether a parser has an OID. */
   boolean hasParser(int oid);
 
+  /** Refuses with {@code 42704} a name, as SQL writes it, that no parser has. */
+  void requireParser(String name);
+
   /** The configuration that an argument names, built in or not. */
   static Configuration configuration(EvaluationContext context, long oid) {
     StandardSearch standard = StandardSearch.ofConfiguration(oid);

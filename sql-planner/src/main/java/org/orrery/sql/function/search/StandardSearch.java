@@ -59,14 +59,6 @@ public record StandardSearch(int oid, @Nullable Language language, Configuration
     return new Configuration(mappings);
   }
 
-  /** Refuses with {@code 42704} the name of any parser but {@code default}. */
-  public static void requireParser(String name) {
-    if (!name.replace("\"", "").matches("(?i)(pg_catalog\\.)?default")) {
-      throw OrreryException.of(
-          SqlState.UNDEFINED_OBJECT, "text search parser \"%s\" does not exist", name);
-    }
-  }
-
   /** The one whose configuration has an OID, or null. */
   static @Nullable StandardSearch ofConfiguration(long oid) {
     return ALL.stream().filter(each -> each.oid == oid).findFirst().orElse(null);
