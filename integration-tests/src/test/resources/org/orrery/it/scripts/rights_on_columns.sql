@@ -163,3 +163,21 @@ RESET ROLE;
 DROP TABLE t, c, p, q;
 REVOKE ALL ON SCHEMA rights_on_columns FROM roc_user;
 DROP ROLE roc_user;
+
+-- System columns, and the columns of indexes and composite types.
+create table asked (a int primary key);
+create type asked_pair as (x int, y int);
+select has_column_privilege('pg_monitor', 'asked', 'xmin', 'select'), has_column_privilege('asked', (-6)::int2, 'select'), has_column_privilege('asked', 0::int2, 'select');
+--> (has_column_privilege bool, has_column_privilege bool, has_column_privilege bool)
+--> f | t | NULL
+select has_column_privilege('asked_pkey', 'a', 'select'), has_column_privilege('asked_pair', 2::int2, 'select');
+--> (has_column_privilege bool, has_column_privilege bool)
+--> t | t
+select has_column_privilege('asked_pkey', 'b', 'select');
+--> ERROR | 42703 | column "b" of relation "asked_pkey" does not exist
+select has_table_privilege('"No"', 'select');
+--> ERROR | 42P01 | relation "No" does not exist
+select has_table_privilege(' NO ', 'select');
+--> ERROR | 42P01 | relation "no" does not exist
+grant execute on routine missing(int) to public;
+--> ERROR | 42883 | function missing(integer) does not exist

@@ -4,6 +4,15 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.pgcatalog.text.IndexColumns;
+import org.orrery.sql.catalog.TypeEntry;
+import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.IndexEntry;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +30,9 @@ import org.orrery.sql.role.SecuredObject;
 
 /** {@code has_column_privilege}: role by name or OID or none, table and column by either. */
 final class ColumnPrivileges {
+
+  private static final Map<String, Integer> SYSTEM_COLUMNS =
+      Map.of("ctid", -1, "xmin", -2, "cmin", -3, "xmax", -4, "cmax", -5, "tableoid", -6);
 
   private ColumnPrivileges() {}
 
@@ -45,31 +57,46 @@ final class ColumnPrivileges {
             ? Lookups.relation(context, textAt(arguments, first, row))
             : (int) longAt(arguments, first, row);
     Catalog catalog = SessionInfo.of(context).catalog();
-    Relation relation = catalog.relation(oid);
+    SecuredObject table = PrivilegeTarget.relation(catalog, oid);
     Privileges.Wanted wanted =
         Privileges.wanted(textAt(arguments, first + 2, row), Grantable.COLUMN, Set.of());
-    ColumnEntry column = relation == null ? null : column(relation, arguments[first + 1], row);
-    if (relation == null || column == null) {
+    if (table == null) {
       return null;
     }
-    SecuredObject table = SecuredObject.of(catalog, relation);
-    return Privileges.may(permissions, table, wanted)
-        || Privileges.mayOnColumn(permissions, table, column.number(), wanted);
-  }
-
-  private static @Nullable ColumnEntry column(Relation relation, Vector argument, int row) {
-    Vector[] arguments = {argument};
-    boolean isName = Privileges.isName(argument);
-    for (ColumnEntry column : relation.columns()) {
-      if (isName
-          ? column.name().equals(textAt(arguments, 0, row))
-          : column.number() == intAt(arguments, 0, row)) {
-        return column;
+    Map<String, Integer> columns = columns(catalog, oid);
+    int column;
+    if (Privileges.isName(arguments[first + 1])) {
+      String name = textAt(arguments, first + 1, row);
+      Integer number = columns.get(name);
+      if (number == null) {
+        throw ColumnErrors.undefined(name, table.name());
+      }
+      column = number;
+    } else {
+      column = intAt(arguments, first + 1, row);
+      if (!columns.containsValue(column)) {
+        return null;
       }
     }
-    if (isName) {
-      throw ColumnErrors.undefined(textAt(arguments, 0, row), relation.name());
+    return Privileges.may(permissions, table, wanted)
+        || Privileges.mayOnColumn(permissions, table, column, wanted);
+  }
+
+  /** The numbers of columns by name, as {@code pg_attribute} has them. */
+  private static Map<String, Integer> columns(Catalog catalog, int oid) {
+    var numbers = new HashMap<String, Integer>();
+    Relation relation = catalog.relation(oid);
+    IndexEntry index = catalog.index(oid);
+    if (relation != null) {
+      if (relation instanceof TableEntry || relation instanceof SequenceEntry) {
+        numbers.putAll(SYSTEM_COLUMNS);
+      }
+      relation.columns().forEach(each -> numbers.put(each.name(), each.number()));
+    } else if (index != null) {
+      IndexColumns.names(catalog, index).forEach(name -> numbers.put(name, numbers.size() + 1));
+    } else if (Objects.requireNonNull(RowTypes.composite(catalog, oid)).definition() instanceof TypeEntry.Composite type) {
+      type.fields().forEach(each -> numbers.put(each.name(), each.number()));
     }
-    return null;
+    return numbers;
   }
 }

@@ -2,6 +2,8 @@ package org.orrery.sql.pgcatalog.function;
 
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import java.util.Objects;
+import org.orrery.base.setting.IdentifierList;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -53,7 +55,8 @@ final class Lookups {
   static int relation(EvaluationContext context, String name) {
     long oid = context.format().names().oidOf(BuiltinTypes.REGCLASS, name);
     if (oid == 0) {
-      throw OrreryException.of(SqlState.UNDEFINED_TABLE, "relation \"%s\" does not exist", name);
+      String shown = String.join(".", Objects.requireNonNull(IdentifierList.splitQualified(name)));
+      throw OrreryException.of(SqlState.UNDEFINED_TABLE, "relation \"%s\" does not exist", shown);
     }
     return (int) oid;
   }

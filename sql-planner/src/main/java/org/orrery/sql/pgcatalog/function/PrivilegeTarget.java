@@ -159,7 +159,8 @@ enum PrivilegeTarget {
     return SecuredObject.builtIn(kind, classOid, oid, name);
   }
 
-  private static @Nullable SecuredObject relation(Catalog catalog, int oid) {
+  /** What has a row in {@code pg_class}: also an index or a composite type. */
+  static @Nullable SecuredObject relation(Catalog catalog, int oid) {
     Relation relation = catalog.relation(oid);
     if (relation != null) {
       return SecuredObject.of(catalog, relation);
