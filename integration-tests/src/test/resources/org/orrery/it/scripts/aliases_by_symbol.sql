@@ -51,3 +51,8 @@ select told(1) from generate_series(1, 3);
 --> 1
 --> 1
 --> 1
+
+select prosrc from pg_proc where oid in ('abs(int)'::regprocedure, 'version()'::regprocedure) order by 1;
+--> (prosrc text)
+--> int4abs
+--> pgsql_version

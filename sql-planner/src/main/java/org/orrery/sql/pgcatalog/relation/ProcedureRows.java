@@ -1,5 +1,6 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import org.orrery.sql.catalog.BuiltInBodies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,7 +89,7 @@ final class ProcedureRows {
         .set("procost", fact.cost())
         .set("prorows", fact.rows())
         .set("proparallel", fact.parallel())
-        .set("prosrc", name);
+        .set("prosrc", BuiltInBodies.symbol(oid, name));
   }
 
   /** Modes and names, which are NULL when all are plain inputs without names. */
