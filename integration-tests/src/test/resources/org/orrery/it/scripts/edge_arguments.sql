@@ -69,3 +69,14 @@ SELECT ARRAY(SELECT CASE WHEN n = 1 THEN ARRAY[n] ELSE ARRAY[n, n] END FROM gene
 --> ERROR | 2202E | cannot accumulate arrays of different dimensionality
 SELECT ARRAY(SELECT NULL::int[]);
 --> ERROR | 22004 | cannot accumulate null arrays
+
+select to_timestamp(1e15);
+--> ERROR | 22008 | timestamp out of range: "1e+15"
+select make_time(1, 1, 61.123456789);
+--> ERROR | 22008 | time field value out of range: 1:01:61.1235
+select make_time(25, 1, 5);
+--> ERROR | 22008 | time field value out of range: 25:01:05
+select percentile_cont(1e10) within group (order by 1);
+--> ERROR | 22003 | percentile value 1e+10 is not between 0 and 1
+select extract('PST' from timetz '12:00+00');
+--> ERROR | 22023 | unit "pst" not recognized for type time with time zone

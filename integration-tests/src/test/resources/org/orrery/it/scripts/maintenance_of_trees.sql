@@ -72,3 +72,9 @@ VACUUM (ANALYZE 3) h;
 ANALYZE (FULL) h;
 --> ERROR | 42601 | unrecognized ANALYZE option "full"
 --> position: 10
+
+create table by_no_index (a int);
+cluster by_no_index using by_no_index;
+--> ERROR | 42809 | "by_no_index" is not an index
+drop routine missing(int);
+--> ERROR | 42883 | function missing(integer) does not exist

@@ -55,3 +55,16 @@ DROP TYPE other_names.kind;
 DROP TYPE other_names.kind CASCADE;
 --> NOTICE | 00000 | drop cascades to 2 other objects | drop cascades to function other_names.f(other_names.kind,integer[])¶drop cascades to function other_names.p(other_names.kind)
 DROP SCHEMA other_names;
+
+select ''::regtype;
+--> ERROR | 42601 | invalid type name ""
+--> position: 8
+select 1::numeric(1.5);
+--> ERROR | 22P02 | invalid input syntax for type integer: "1.5"
+--> position: 11
+select 1::int4(2);
+--> ERROR | 42601 | type modifier is not allowed for type "int4"
+--> position: 11
+select '{}'::pg_catalog.text(2)[];
+--> ERROR | 42601 | type modifier is not allowed for type "pg_catalog.text[]"
+--> position: 14

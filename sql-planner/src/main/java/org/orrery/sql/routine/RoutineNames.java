@@ -96,7 +96,7 @@ public final class RoutineNames {
                   + " named \""
                   + name.display()
                   + "\""
-              : shownKind
+              : (kind == ObjectKind.ROUTINE ? "function" : shownKind)
                   + " "
                   + (kind == ObjectKind.AGGREGATE && types.isEmpty()
                       ? name.display() + "(*)"

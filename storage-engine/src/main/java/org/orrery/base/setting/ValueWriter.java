@@ -41,9 +41,9 @@ public final class ValueWriter {
   }
 
   /** C's {@code %g}: six significant digits, no trailing zeros, an exponent when far from one. */
-  static String significant(double value) {
-    if (value == 0) {
-      return "0";
+  public static String significant(double value) {
+    if (value == 0 || !Double.isFinite(value)) {
+      return value == 0 ? "0" : Double.toString(value);
     }
     BigDecimal rounded =
         new BigDecimal(value).round(new MathContext(SIGNIFICANT_DIGITS, RoundingMode.HALF_EVEN));

@@ -172,8 +172,8 @@ public final class TypeResolver {
       default ->
           throw OrreryException.of(
                   SqlState.SYNTAX_ERROR,
-                  "type modifier is not allowed for type \"%s\"",
-                  TypeNames.format(type, -1))
+                  "type modifier is not allowed for type \"%s%s\"",
+                  String.join(".", name.names()), name.arrayBounds().isEmpty() ? "" : "[]")
               .at(name.position());
     };
   }
@@ -197,6 +197,7 @@ public final class TypeResolver {
       String text =
           switch (modifier) {
             case Expression.StringLiteral literal -> literal.value();
+            case Expression.NumericLiteral literal -> literal.text();
             case Expression.ColumnRef word when word.names().size() == 1 -> word.names().getFirst();
             default -> null;
           };

@@ -275,7 +275,9 @@ public final class StorageCommands {
 
   private IndexEntry index(TableEntry table, String name) {
     IndexEntry index = session.catalog().index(table.schemaOid(), name);
-    if (index == null) {
+    if (index == null && session.catalog().relation(table.schemaOid(), name) != null) {
+      throw OrreryException.of(SqlState.WRONG_OBJECT_TYPE, "\"%s\" is not an index", name);
+    } else if (index == null) {
       throw undefined("index \"%s\" for table \"%s\" does not exist".formatted(name, table.name()));
     } else if (index.tableOid() != table.oid()) {
       throw OrreryException.of(

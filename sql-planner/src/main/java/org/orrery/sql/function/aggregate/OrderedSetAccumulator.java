@@ -1,5 +1,6 @@
 package org.orrery.sql.function.aggregate;
 
+import org.orrery.base.setting.ValueWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -137,7 +138,7 @@ final class OrderedSetAccumulator implements RowAccumulator {
       throw OrreryException.of(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
           "percentile value %s is not between 0 and 1",
-          shown(fraction));
+          ValueWriter.significant(fraction));
     }
     if (result == Result.DISCRETE) {
       return list.get((int) Math.max(0, Math.ceil(fraction * list.size()) - 1));
@@ -147,13 +148,6 @@ final class OrderedSetAccumulator implements RowAccumulator {
     int second = (int) Math.ceil(place);
     Object low = list.get(first);
     return first == second ? low : between(low, list.get(second), place - first);
-  }
-
-  /** As C's {@code %g} writes it. */
-  private static String shown(double value) {
-    return value == Math.rint(value) && Math.abs(value) < 1e6
-        ? Long.toString((long) value)
-        : String.format(Locale.ROOT, "%.6g", value).replaceFirst("\\.?0+$", "");
   }
 
   private static Object between(Object low, Object high, double proportion) {

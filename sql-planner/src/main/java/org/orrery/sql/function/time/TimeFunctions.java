@@ -7,6 +7,7 @@ import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
+import org.orrery.base.setting.ValueWriter;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -284,14 +285,13 @@ public final class TimeFunctions {
             && hour * Timestamps.HOUR + minute * Timestamps.MINUTE + Math.rint(second * 1e6)
                 <= Timestamps.DAY;
     if (!isValid) {
+      String seconds = ValueWriter.significant(second);
       throw OrreryException.of(
           SqlState.DATETIME_FIELD_OVERFLOW,
-          "time field value out of range: %d:%02d:%s",
+          "time field value out of range: %d:%02d:%s%s",
           hour,
           minute,
-          second == Math.rint(second)
-              ? String.format(Locale.ROOT, "%02d", (long) second)
-              : Double.toString(second));
+          seconds.length() < 2 ? "0" : "", seconds);
     }
     return hour * Timestamps.HOUR + minute * Timestamps.MINUTE + (long) Math.rint(second * 1e6);
   }
@@ -353,7 +353,7 @@ public final class TimeFunctions {
     double micros = since2000 + SECONDS_BEFORE_2000 * 1e6;
     if (!(micros >= Timestamps.MIN && micros < 0x1p63)) {
       throw OrreryException.of(
-          SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range: \"%s\"", seconds);
+          SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range: \"%s\"", ValueWriter.significant(seconds));
     }
     return Timestamps.plus((long) since2000, SECONDS_BEFORE_2000 * Timestamps.SECOND);
   }

@@ -160,10 +160,11 @@ public final class TimetzFunctions {
         "timetz_mi_interval(timetz,interval)");
   }
 
-  private static Numeric extract(String unit, Value value) {
+  private static Numeric extract(String written, Value value) {
     long seconds = value.micros() / Timestamps.SECOND;
     int east = -value.west();
-    return switch (unit.toLowerCase(Locale.ROOT)) {
+    String unit = written.toLowerCase(Locale.ROOT);
+    return switch (unit) {
       case "hour", "hours", "h", "hr", "hrs" -> Numeric.of(seconds / 3600);
       case "minute", "minutes", "m", "min", "mins" -> Numeric.of(seconds / 60 % 60);
       case "second", "seconds", "s", "sec", "secs" -> decimal(value.micros() % 60_000_000, 6);
