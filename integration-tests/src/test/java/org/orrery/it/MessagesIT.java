@@ -84,6 +84,20 @@ class MessagesIT {
     }
   }
 
+  @Test
+  void selectIntoInfersItsParameters() throws IOException, SQLException {
+    try (var ours =
+        RawConnection.start(requireNonNull(subject).port(), requireNonNull(subject).database())) {
+      ours.message('P', "\0SELECT $1 + 1 AS n INTO TEMP inferred\0\0");
+      // One parameter in text, of one byte.
+      ours.message('B', new byte[] {0, 0, 0, 0, 0, 1, 0, 0, 0, 1, '4', 0, 0});
+      ours.message('E', new byte[5]);
+      ours.message('S', new byte[0]);
+      assertThat(ours.readUntilReady().stream().map(MessagesIT::shown))
+          .anyMatch(each -> each.contains("SELECT 1"));
+    }
+  }
+
   private static List<String> answersAroundAChangeOfType(RawConnection connection)
       throws IOException {
     var answers = new ArrayList<String>();

@@ -385,7 +385,9 @@ final class Statements {
   /** Types of the parameters in queries and calls that are part of a utility statement. */
   private List<SqlType> utilityParameters(Statement statement, List<@Nullable SqlType> types) {
     return switch (statement) {
-      case PreparableStatement query when !query.isSelectInto() ->
+      case SelectStatement select when select.isSelectInto() ->
+          utilityParameters(select.withoutInto(), types);
+      case PreparableStatement query ->
           session.access().plan(query, types).parameterTypes();
       case UtilityStatement.Explain explain -> utilityParameters(explain.statement(), types);
       case UtilityStatement.DeclareCursor declare -> utilityParameters(declare.query(), types);
