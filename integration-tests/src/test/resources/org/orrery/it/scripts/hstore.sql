@@ -128,3 +128,8 @@ SELECT 1 OPERATOR(public.+) 1;
 --> ERROR | 42883 | operator does not exist: integer public.+ integer
 --> position: 10
 --> hint: No operator matches the given name and argument types. You might need to add explicit type casts.
+
+-- Without quotes, a key may hold commas and a value arrows.
+select 'a,b=>c=>d, e=>,f'::public.hstore::text;
+--> (text text)
+--> "e"=>",f", "a,b"=>"c=>d"

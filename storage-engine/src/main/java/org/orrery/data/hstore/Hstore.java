@@ -170,14 +170,14 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
       var result = new Hstore();
       skipBlanks();
       while (at < text.length()) {
-        String key = word();
+        String key = word(true);
         skipBlanks();
         if (!text.startsWith("=>", at)) {
           throw unexpected();
         }
         at += 2;
         skipBlanks();
-        String value = word();
+        String value = word(false);
         boolean isNull = !wasQuoted && value.equalsIgnoreCase("null");
         if (!result.pairs.containsKey(key)) {
           result.pairs.put(key, isNull ? null : value);
@@ -198,11 +198,11 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
       }
     }
 
-    private String word() {
+    private String word(boolean isKey) {
       var word = new StringBuilder();
       wasQuoted = at < text.length() && text.charAt(at) == '"';
       at += wasQuoted ? 1 : 0;
-      while (at < text.length() && !isEnd(text.charAt(at))) {
+      while (at < text.length() && !isEnd(text.charAt(at), isKey, word.isEmpty())) {
         if (text.charAt(at) == '\\' && ++at == text.length()) {
           throw unexpected();
         }
@@ -215,10 +215,11 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
       return word.toString();
     }
 
-    private boolean isEnd(char c) {
+    /** Without quotes, a key may hold commas, and a value arrows and a leading comma. */
+    private boolean isEnd(char c, boolean isKey, boolean isFirst) {
       return wasQuoted
           ? c == '"'
-          : c == ',' || Character.isWhitespace(c) || text.startsWith("=>", at);
+          : Character.isWhitespace(c) || (isKey ? text.startsWith("=>", at) : c == ',' && !isFirst);
     }
 
     private OrreryException unexpected() {
@@ -227,8 +228,8 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) implements Compara
           : OrreryException.of(
               SqlState.SYNTAX_ERROR,
               "Syntax error near \"%s\" at position %d",
-              text.substring(at, at + 1),
-              at);
+              Character.toString(text.codePointAt(at)),
+              text.substring(0, at).getBytes(StandardCharsets.UTF_8).length);
     }
   }
 
