@@ -37,3 +37,13 @@ SELECT * FROM found;
 --> (one _int4, either _int4, listed _int4, of_array _int4, of_nothing _int4, as_text _int4, padded _int4, beside_partial _int4, in_partial _int4, of_domain _int4, joined _int4)
 --> {1,2,9,201,401} | {202,402,501} | {1,2,3,9,201,203,401,403} | {} | {} | {1} | {1} | {7,307} | {7} | {77} | {1,1,2,2,9,9,201,201,401,401}
 COMMIT;
+
+-- Methods without a class for citext take the class of text.
+create table by_other_methods (a citext);
+insert into by_other_methods values ('Ab'), ('aB'), ('c');
+--> 3 rows
+create index on by_other_methods using brin (a);
+create index on by_other_methods using spgist (a);
+select count(*), min(a)::text, max(a)::text from by_other_methods where a = 'AB';
+--> (count int8, min text, max text)
+--> 2 | aB | aB

@@ -118,7 +118,7 @@ public final class OperatorClasses {
     for (OperatorClass each : of(method)) {
       boolean isNamed = name == null ? each.isDefault : each.name.equals(name);
       if (isNamed
-          && (takes(each.type, type) || (name != null && isRelabeled(type, each.type)))
+          && (takes(each.type, type) || isRelabeled(type, each.type, name != null))
           && (found == null || each.type == type.oid())) {
         found = each;
       }
@@ -126,11 +126,11 @@ public final class OperatorClasses {
     return found == null ? 0 : found.oid;
   }
 
-  /** Whether a class that an index names takes a string of another type as it is. */
-  private static boolean isRelabeled(SqlType type, int wanted) {
+  /** Whether a class takes a string of another type as it is; most do so only when named. */
+  private static boolean isRelabeled(SqlType type, int wanted, boolean isNamed) {
     return wanted == BuiltinTypes.TEXT.oid()
         ? type == BuiltinTypes.CITEXT
-        : wanted == BuiltinTypes.BPCHAR.oid()
+        : isNamed && wanted == BuiltinTypes.BPCHAR.oid()
             && (type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR);
   }
 
