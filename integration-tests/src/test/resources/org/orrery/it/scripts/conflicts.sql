@@ -643,3 +643,26 @@ INSERT INTO xm VALUES (7,10),(8,12) ON CONFLICT (id) DO UPDATE SET v = excluded.
 --> 7 | f | 10
 --> 8 | t | 12
 DROP TABLE xm;
+
+-- Parameters and variables confirm a partial index.
+create table tickets (k int, state varchar(9), gone bool, n int8);
+create unique index on tickets (k) where state in ('new', 'open') and not gone;
+prepare raise_ticket(varchar, bool) as insert into tickets values (1, 'new', false, 0) on conflict (k) where state = $1 and gone = $2 do update set n = tickets.n + 1 returning n;
+execute raise_ticket('new', false);
+--> (n int8)
+--> 0
+execute raise_ticket('open', false);
+--> (n int8)
+--> 1
+execute raise_ticket('closed', false);
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+execute raise_ticket('new', true);
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+execute raise_ticket(null, false);
+--> ERROR | 42P10 | there is no unique or exclusion constraint matching the ON CONFLICT specification
+create unique index on tickets (n) where n > 0;
+do $$ declare least_n int := 5; begin insert into tickets values (2, 'new', false, 1) on conflict (n) where n >= least_n do update set k = 3; end $$;
+insert into tickets values (3, 'new', false, 7) on conflict (k) where state = 'new' and gone = false do nothing;
+select * from tickets;
+--> (k int4, state varchar, gone bool, n int8)
+--> 3 | new | f | 1

@@ -1,12 +1,12 @@
 package org.orrery.sql.catalog;
 
-import org.orrery.base.error.SqlState;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.setting.IdentifierList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.IdentifierList;
 import org.orrery.sql.function.search.Configuration;
 import org.orrery.sql.function.search.Configuration.Step;
 import org.orrery.sql.function.search.SearchDictionary;

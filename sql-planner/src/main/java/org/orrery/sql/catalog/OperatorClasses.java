@@ -130,7 +130,8 @@ public final class OperatorClasses {
   private static boolean isRelabeled(SqlType type, int wanted, boolean isNamed) {
     return wanted == BuiltinTypes.TEXT.oid()
         ? type == BuiltinTypes.CITEXT
-        : isNamed && wanted == BuiltinTypes.BPCHAR.oid()
+        : isNamed
+            && wanted == BuiltinTypes.BPCHAR.oid()
             && (type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR);
   }
 

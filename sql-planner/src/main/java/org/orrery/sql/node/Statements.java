@@ -387,8 +387,7 @@ final class Statements {
     return switch (statement) {
       case SelectStatement select when select.isSelectInto() ->
           utilityParameters(select.withoutInto(), types);
-      case PreparableStatement query ->
-          session.access().plan(query, types).parameterTypes();
+      case PreparableStatement query -> session.access().plan(query, types).parameterTypes();
       case UtilityStatement.Explain explain -> utilityParameters(explain.statement(), types);
       case UtilityStatement.DeclareCursor declare -> utilityParameters(declare.query(), types);
       case DdlStatement.CreateTableAs create -> utilityParameters(create.query(), types);

@@ -60,7 +60,9 @@ final class RegCodec implements TypeCodec {
     long value = name.equals("-") ? 0 : number(name);
     if (value < 0) {
       if (name.isBlank()) {
-        throw target == Target.TYPE ? OrreryException.of(SqlState.SYNTAX_ERROR, "invalid type name \"%s\"", name) : OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
+        throw target == Target.TYPE
+            ? OrreryException.of(SqlState.SYNTAX_ERROR, "invalid type name \"%s\"", name)
+            : OrreryException.of(SqlState.INVALID_NAME, "invalid name syntax");
       }
       value = settings.names().oidOf(BuiltinTypes.byOid(oid), name);
       if (value == 0) {

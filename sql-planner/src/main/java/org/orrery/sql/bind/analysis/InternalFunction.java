@@ -19,6 +19,8 @@ public enum InternalFunction {
   ORDER_LABEL(5),
   /** {@code pg_column_size} of a value that is not a column's. */
   COMPUTED_SIZE(6),
+  /** Fails unless the parameters of ON CONFLICT lead to the index that was bound. */
+  CONFIRMS_INDEX(7),
   XMLCONCAT(20),
   XMLELEMENT(21),
   XMLFOREST(22),

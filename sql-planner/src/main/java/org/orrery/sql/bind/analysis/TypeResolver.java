@@ -13,7 +13,6 @@ import org.orrery.data.form.Typmods;
 import org.orrery.data.time.IntervalTypmods;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.data.type.TypeNames;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.CatalogValue;
 import org.orrery.sql.catalog.ColumnEntry;
@@ -173,7 +172,8 @@ public final class TypeResolver {
           throw OrreryException.of(
                   SqlState.SYNTAX_ERROR,
                   "type modifier is not allowed for type \"%s%s\"",
-                  String.join(".", name.names()), name.arrayBounds().isEmpty() ? "" : "[]")
+                  String.join(".", name.names()),
+                  name.arrayBounds().isEmpty() ? "" : "[]")
               .at(name.position());
     };
   }

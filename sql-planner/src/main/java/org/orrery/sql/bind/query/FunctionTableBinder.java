@@ -1,6 +1,5 @@
 package org.orrery.sql.bind.query;
 
-import org.orrery.sql.catalog.RoutineEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -32,6 +31,7 @@ import org.orrery.sql.bind.analysis.TypeResolver;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.expression.XmlBinder;
 import org.orrery.sql.catalog.ColumnCollations;
+import org.orrery.sql.catalog.RoutineEntry;
 import org.orrery.sql.exec.eval.Selections;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;

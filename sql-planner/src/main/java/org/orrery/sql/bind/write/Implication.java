@@ -2,9 +2,13 @@ package org.orrery.sql.bind.write;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.sql.algebra.PgForm;
@@ -14,13 +18,14 @@ import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.Folding;
 import org.orrery.sql.bind.analysis.OperatorResolver;
+import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.parser.ast.OperatorName;
 
 /**
  * Proves that rows which meet a condition are in a partial index. It uses the parts of both
- * conditions, comparisons with constants, and values that cannot be NULL. Without a proof the
- * answer is no.
+ * conditions, comparisons with constants or parameters, and values that cannot be NULL. Without a
+ * proof the answer is no.
  */
 final class Implication {
 
@@ -30,45 +35,72 @@ final class Implication {
     this.analysis = analysis;
   }
 
-  /** A comparison of a value with a constant. */
+  /** A comparison of a value with a constant or a parameter. */
   private record Comparison(RexNode value, SqlKind kind, RexNode constant) {}
 
-  /** Whether {@code conclusion} is true wherever {@code premise} is. */
-  boolean holds(RexNode premise, RexNode conclusion) {
+  /**
+   * When {@code conclusion} is true wherever {@code premise} is: a condition on the statement's
+   * parameters, or a constant if they do not matter.
+   */
+  RexNode when(RexNode premise, RexNode conclusion) {
     return follows(parts(premise, SqlKind.AND), conclusion);
   }
 
-  private boolean follows(List<RexNode> given, RexNode conclusion) {
+  private RexNode follows(List<RexNode> given, RexNode conclusion) {
     if (given.contains(conclusion)) {
-      return true;
+      return analysis.bool(true);
     }
     if (conclusion.isA(SqlKind.AND)) {
-      return parts(conclusion, SqlKind.AND).stream().allMatch(part -> follows(given, part));
+      return joined(true, parts(conclusion, SqlKind.AND), part -> follows(given, part));
     }
     List<RexNode> choices = parts(conclusion, SqlKind.OR);
-    if (choices.size() > 1 && choices.stream().anyMatch(part -> follows(given, part))) {
-      return true;
+    RexNode byChoice =
+        joined(false, choices.size() > 1 ? choices : List.of(), part -> follows(given, part));
+    if (is(byChoice, true)) {
+      return byChoice;
     }
-    for (RexNode each : given) {
-      List<RexNode> cases = parts(each, SqlKind.OR);
-      if (cases.size() == 1 ? implies(each, conclusion) : inAllCases(given, cases, conclusion)) {
-        return true;
-      }
-    }
-    return false;
+    RexNode byPart = joined(false, given, each -> followsFrom(each, given, conclusion));
+    return joined(false, List.of(byChoice, byPart), each -> each);
   }
 
-  private boolean inAllCases(List<RexNode> given, List<RexNode> cases, RexNode conclusion) {
-    for (RexNode each : cases) {
-      var known = new ArrayList<>(given);
-      // What was a choice is none in this case, so that this ends.
-      known.removeIf(part -> parts(part, SqlKind.OR).size() > 1);
-      known.addAll(parts(each, SqlKind.AND));
-      if (!follows(known, conclusion)) {
-        return false;
+  private RexNode followsFrom(RexNode part, List<RexNode> given, RexNode conclusion) {
+    List<RexNode> cases = parts(part, SqlKind.OR);
+    if (cases.size() == 1) {
+      return implies(cases.getFirst(), conclusion);
+    }
+    return joined(
+        true,
+        cases,
+        each -> {
+          var known = new ArrayList<>(given);
+          // What was a choice is none in this case, so that this ends.
+          known.removeIf(other -> parts(other, SqlKind.OR).size() > 1);
+          known.addAll(parts(each, SqlKind.AND));
+          return follows(known, conclusion);
+        });
+  }
+
+  /** When all or any of the parts have a proof. Stops at the first part that decides. */
+  private RexNode joined(boolean isAll, List<RexNode> parts, UnaryOperator<RexNode> proof) {
+    var open = new ArrayList<RexNode>();
+    for (RexNode part : parts) {
+      RexNode condition = proof.apply(part);
+      if (is(condition, !isAll)) {
+        return condition;
+      } else if (!is(condition, isAll)) {
+        open.add(condition);
       }
     }
-    return true;
+    return switch (open.size()) {
+      case 0 -> analysis.bool(isAll);
+      case 1 -> open.getFirst();
+      default -> analysis.logic(isAll ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR, open);
+    };
+  }
+
+  /** Whether a condition is the constant true, or the constant false. */
+  boolean is(RexNode condition, boolean truth) {
+    return condition.equals(analysis.bool(truth));
   }
 
   /** The operands of AND or OR; {@code x IN (1, 2)} is a choice too. */
@@ -118,17 +150,19 @@ final class Implication {
     return analysis.coercion.value(test).rex();
   }
 
-  private boolean implies(RexNode premise, RexNode conclusion) {
+  private RexNode implies(RexNode premise, RexNode conclusion) {
     if (conclusion.isA(SqlKind.IS_NOT_NULL)) {
-      return needs(premise, ((RexCall) conclusion).getOperands().getFirst());
+      return analysis.bool(needs(premise, ((RexCall) conclusion).getOperands().getFirst()));
     }
     Comparison known = comparison(premise);
     Comparison wanted = comparison(conclusion);
     if (known == null || wanted == null || !known.value.equals(wanted.value)) {
-      return false;
+      return analysis.bool(false);
     }
     String operator = test(known.kind, wanted.kind);
-    return operator != null && isTrue(known.constant, operator, wanted.constant);
+    return operator == null
+        ? analysis.bool(false)
+        : compared(known.constant, operator, wanted.constant);
   }
 
   /** Whether a condition is only true when a value is not NULL. */
@@ -147,6 +181,11 @@ final class Implication {
   }
 
   private @Nullable Comparison comparison(RexNode condition) {
+    boolean isNegated = condition.isA(SqlKind.NOT);
+    RexNode flag = isNegated ? ((RexCall) condition).getOperands().getFirst() : condition;
+    if (flag instanceof RexInputRef) {
+      return new Comparison(flag, SqlKind.EQUALS, analysis.bool(!isNegated));
+    }
     if (!(condition instanceof RexCall call)
         || !(call.getOperator() instanceof PgOperator operator)
         || !SqlKind.COMPARISON.contains(operator.getKind())
@@ -155,12 +194,10 @@ final class Implication {
     }
     RexNode left = Folding.fold(analysis, call.getOperands().get(0));
     RexNode right = Folding.fold(analysis, call.getOperands().get(1));
-    if (Folding.isConstant(right)) {
+    if (isFixed(right)) {
       return new Comparison(left, operator.getKind(), right);
     }
-    return Folding.isConstant(left)
-        ? new Comparison(right, operator.getKind().reverse(), left)
-        : null;
+    return isFixed(left) ? new Comparison(right, operator.getKind().reverse(), left) : null;
   }
 
   /**
@@ -200,14 +237,26 @@ final class Implication {
     };
   }
 
-  private boolean isTrue(RexNode left, String operator, RexNode right) {
+  /** Whether a value is a constant or a parameter, as it is or converted. */
+  private static boolean isFixed(RexNode value) {
+    return Folding.isConstant(value)
+        || value instanceof RexDynamicParam
+        || (value instanceof RexCall call
+            && call.getOperands().size() == 1
+            && !Volatility.isVolatile(call)
+            && isFixed(call.getOperands().getFirst()));
+  }
+
+  private RexNode compared(RexNode left, String operator, RexNode right) {
     int nowhere = OrreryException.NO_POSITION;
-    Bound test =
+    RexNode test =
         new OperatorResolver(analysis)
-            .call(OperatorName.of(operator), value(left), value(right), nowhere);
-    return test instanceof Bound.Value value
-        && Folding.value(Folding.fold(analysis, value.rex())) instanceof Long truth
-        && truth != 0;
+            .call(OperatorName.of(operator), value(left), value(right), nowhere)
+            .rex();
+    return Folding.isConstant(left) && Folding.isConstant(right)
+        ? analysis.bool(
+            Folding.value(Folding.fold(analysis, test)) instanceof Long truth && truth != 0)
+        : test;
   }
 
   private static Bound.Value value(RexNode rex) {

@@ -91,10 +91,11 @@ final class InsertBinder {
     // The common tables of the statement, without the names that its source must not use.
     scope.hide(List::of);
     var conflicts = new OnConflictBinder(analysis, target, name, scope);
+    var rule = conflict == null ? null : conflicts.bind(conflict);
     return target.modify(
-        input,
+        conflicts.guarded(input),
         PhysicalPlan.Modify.Kind.INSERT,
-        conflict == null ? null : conflicts.bind(conflict),
+        rule,
         conflicts.correlations(),
         insert.returning(),
         target.rowScope(

@@ -2,6 +2,7 @@ package org.orrery.sql.bind.write;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -24,7 +25,9 @@ import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.CatalogExpressions;
 import org.orrery.sql.bind.analysis.Clause;
+import org.orrery.sql.bind.analysis.InternalFunction;
 import org.orrery.sql.bind.analysis.Namespace;
+import org.orrery.sql.bind.analysis.Relations;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.query.RelationBinder;
@@ -39,6 +42,8 @@ import org.orrery.sql.catalog.RowTypes;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.exec.plan.PhysicalPlan.Modify;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.ast.Expression;
@@ -60,12 +65,27 @@ final class OnConflictBinder {
   private static final String BTREE = "btree";
   private static final OperatorClasses CLASSES = new OperatorClasses();
 
+  private static final FunctionDef CONFIRMS =
+      InternalFunction.CONFIRMS_INDEX.of(
+          List.of(BuiltinTypes.BOOL),
+          BuiltinTypes.BOOL,
+          Kernels.test(
+              (_, a, row) -> {
+                if (a[0].isNull(row) || Kernels.longAt(a, 0, row) == 0) {
+                  throw noIndex();
+                }
+                return true;
+              }));
+
   private final Analysis analysis;
   private final WriteTarget target;
   private final String name;
   private final Scope outer;
   private final List<UniqueKey> keys;
   private Set<CorrelationId> correlations = Set.of();
+
+  /** What the parameters must meet for the partial index that decides; null for nothing. */
+  private @Nullable RexNode assumed;
 
   /**
    * A binder for an INSERT into {@code target}, which is called {@code name} in it.
@@ -272,23 +292,55 @@ final class OnConflictBinder {
     Expression where = written.where();
     RexNode given = where == null ? null : condition(names, where);
     Scope rows = RelationBinder.scopeOf(analysis, target.table());
-    var found = new ArrayList<UniqueKey>();
+    var implication = new Implication(analysis);
+    var certain = new ArrayList<IndexEntry>();
+    var possible = new LinkedHashMap<IndexEntry, RexNode>();
     for (IndexEntry index : analysis.catalog.indexes(target.table().oid())) {
       if (index.isUnique()
           && TableTree.isComplete(analysis.catalog, index)
-          && hasElements(index, elements, rows)
-          && coversRows(index, rows, given)) {
-        requireEnforced(index);
-        keys.stream().filter(key -> key.indexOid() == index.oid()).forEach(found::add);
+          && hasElements(index, elements, rows)) {
+        RexNode covers = coversRows(index, rows, given);
+        if (implication.is(covers, true)) {
+          certain.add(index);
+        } else if (!implication.is(covers, false)) {
+          possible.put(index, covers);
+        }
       }
+    }
+    // The plan serves all values of the parameters, so they can only confirm a single index.
+    if (certain.isEmpty() && possible.size() == 1) {
+      certain.add(possible.firstEntry().getKey());
+      assumed = possible.firstEntry().getValue();
+    }
+    var found = new ArrayList<UniqueKey>();
+    for (IndexEntry index : certain) {
+      requireEnforced(index);
+      keys.stream().filter(key -> key.indexOid() == index.oid()).forEach(found::add);
     }
     // A statement that is only stored or shown needs no index yet: dumps make routines first.
     if (found.isEmpty() && analysis.storedNames == null) {
-      throw OrreryException.of(
-          SqlState.INVALID_COLUMN_REFERENCE,
-          "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+      throw noIndex();
     }
     return found;
+  }
+
+  private static OrreryException noIndex() {
+    return OrreryException.of(
+        SqlState.INVALID_COLUMN_REFERENCE,
+        "there is no unique or exclusion constraint matching the ON CONFLICT specification");
+  }
+
+  /** The rows to insert. Reading them fails if the parameters rule out the index that was bound. */
+  RelNode guarded(RelNode rows) {
+    if (assumed == null) {
+      return rows;
+    }
+    RexNode check =
+        analysis.accesses.quietly(
+            () ->
+                analysis.call(
+                    CONFIRMS, BuiltinTypes.BOOL, List.of(Objects.requireNonNull(assumed))));
+    return Relations.filter(rows, check, Set.of());
   }
 
   private Element element(IndexElement element, Scope names, int position) {
@@ -368,16 +420,17 @@ final class OnConflictBinder {
     return made == null ? CLASSES.find(BTREE, name.name(), type) : made.oid();
   }
 
-  /** Whether an index has all rows that a condition leaves; null for all of the table. */
-  private boolean coversRows(IndexEntry index, Scope rows, @Nullable RexNode given) {
+  /** When an index has all rows that a condition leaves; null stands for all rows of the table. */
+  private RexNode coversRows(IndexEntry index, Scope rows, @Nullable RexNode given) {
     String sql = index.predicateSql();
-    return sql == null
-        || (given != null
-            && new Implication(analysis)
-                .holds(
-                    given,
-                    CatalogExpressions.ofCatalog(
-                        analysis, () -> condition(rows, ExpressionSql.parse(sql)))));
+    if (sql == null || given == null) {
+      return analysis.bool(sql == null);
+    }
+    return new Implication(analysis)
+        .when(
+            given,
+            CatalogExpressions.ofCatalog(
+                analysis, () -> condition(rows, ExpressionSql.parse(sql))));
   }
 
   private RexNode condition(Scope rows, Expression condition) {

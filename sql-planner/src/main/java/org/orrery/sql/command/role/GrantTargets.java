@@ -282,7 +282,10 @@ final class GrantTargets {
             kind.display(),
             name.display())
         : OrreryException.of(
-            SqlState.UNDEFINED_FUNCTION, "%s %s does not exist", kind == ObjectKind.ROUTINE ? "function" : kind.display(), signature);
+            SqlState.UNDEFINED_FUNCTION,
+            "%s %s does not exist",
+            kind == ObjectKind.ROUTINE ? "function" : kind.display(),
+            signature);
   }
 
   /** Whether types are a function's inputs as declared, or all parameters of a procedure. */

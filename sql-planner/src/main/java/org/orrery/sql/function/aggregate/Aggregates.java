@@ -1,6 +1,5 @@
 package org.orrery.sql.function.aggregate;
 
-import org.orrery.sql.function.aggregate.ExtremeAccumulator.RowOrder;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -16,6 +15,7 @@ import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.AggregateFunction;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.aggregate.ExtremeAccumulator.RowOrder;
 import org.orrery.sql.function.math.MoneyFunctions;
 import org.orrery.sql.function.time.TimetzFunctions;
 
@@ -83,7 +83,10 @@ public final class Aggregates {
         new ExtremeAccumulator.OfRows(
             isMax,
             PhysicalKind.BYTES,
-            RowOrder.preferringLast(isMax, (a, rowA, b, rowB) -> FoldedText.compare((BytesVector) a, rowA, (BytesVector) b, rowB)));
+            RowOrder.preferringLast(
+                isMax,
+                (a, rowA, b, rowB) ->
+                    FoldedText.compare((BytesVector) a, rowA, (BytesVector) b, rowB)));
   }
 
   /** Makes the order of a type's values, for one thread. */
@@ -236,20 +239,24 @@ public final class Aggregates {
             new ExtremeAccumulator.OfRows(
                 isMax,
                 PhysicalKind.NUMERIC,
-RowOrder.preferringLast(isMax, (a, rowA, b, rowB) ->
-                    ((NumericVector) a)
-                        .getNumeric(rowA)
-                        .compareTo(((NumericVector) b).getNumeric(rowB)))),
+                RowOrder.preferringLast(
+                    isMax,
+                    (a, rowA, b, rowB) ->
+                        ((NumericVector) a)
+                            .getNumeric(rowA)
+                            .compareTo(((NumericVector) b).getNumeric(rowB)))),
         name + "(numeric)");
     to.aggregate(
         (_, _, _) ->
             new ExtremeAccumulator.OfRows(
                 isMax,
                 PhysicalKind.INTERVAL,
-RowOrder.preferringLast(isMax, (a, rowA, b, rowB) ->
-                    ((IntervalVector) a)
-                        .getInterval(rowA)
-                        .compareTo(((IntervalVector) b).getInterval(rowB)))),
+                RowOrder.preferringLast(
+                    isMax,
+                    (a, rowA, b, rowB) ->
+                        ((IntervalVector) a)
+                            .getInterval(rowA)
+                            .compareTo(((IntervalVector) b).getInterval(rowB)))),
         name + "(interval)");
   }
 }

@@ -1,15 +1,14 @@
 package org.orrery.sql.function.aggregate;
 
-import org.orrery.base.setting.ValueWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.ValueWriter;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Interval;
 import org.orrery.data.Vector;

@@ -1,6 +1,5 @@
 package org.orrery.sql.function.collation;
 
-import org.orrery.sql.function.aggregate.ExtremeAccumulator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -18,6 +17,7 @@ import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.aggregate.Aggregates;
+import org.orrery.sql.function.aggregate.ExtremeAccumulator;
 import org.orrery.sql.function.collation.Collation.Letters;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.text.LikeMatcher;
@@ -297,7 +297,8 @@ public final class CollatedFunctions {
             isMax,
             type -> {
               var keys = new SortKeys(collation, type);
-              return ExtremeAccumulator.RowOrder.preferringLast(isMax, (a, rowA, b, rowB) -> compare(keys, a, rowA, b, rowB));
+              return ExtremeAccumulator.RowOrder.preferringLast(
+                  isMax, (a, rowA, b, rowB) -> compare(keys, a, rowA, b, rowB));
             }));
   }
 

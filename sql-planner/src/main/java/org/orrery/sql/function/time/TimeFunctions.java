@@ -7,13 +7,13 @@ import static org.orrery.sql.function.kernel.Kernels.intervalAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import org.orrery.base.setting.ValueWriter;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.ValueWriter;
 import org.orrery.base.zone.TimeZones;
 import org.orrery.base.zone.ZoneOffsets;
 import org.orrery.data.ByteSink;
@@ -291,7 +291,8 @@ public final class TimeFunctions {
           "time field value out of range: %d:%02d:%s%s",
           hour,
           minute,
-          seconds.length() < 2 ? "0" : "", seconds);
+          seconds.length() < 2 ? "0" : "",
+          seconds);
     }
     return hour * Timestamps.HOUR + minute * Timestamps.MINUTE + (long) Math.rint(second * 1e6);
   }
@@ -353,7 +354,9 @@ public final class TimeFunctions {
     double micros = since2000 + SECONDS_BEFORE_2000 * 1e6;
     if (!(micros >= Timestamps.MIN && micros < 0x1p63)) {
       throw OrreryException.of(
-          SqlState.DATETIME_FIELD_OVERFLOW, "timestamp out of range: \"%s\"", ValueWriter.significant(seconds));
+          SqlState.DATETIME_FIELD_OVERFLOW,
+          "timestamp out of range: \"%s\"",
+          ValueWriter.significant(seconds));
     }
     return Timestamps.plus((long) since2000, SECONDS_BEFORE_2000 * Timestamps.SECOND);
   }

@@ -4,26 +4,25 @@ import static org.orrery.sql.function.kernel.Kernels.intAt;
 import static org.orrery.sql.function.kernel.Kernels.longAt;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import org.orrery.sql.catalog.RowTypes;
-import org.orrery.sql.pgcatalog.text.IndexColumns;
-import org.orrery.sql.catalog.TypeEntry;
-import org.orrery.sql.catalog.SequenceEntry;
-import org.orrery.sql.catalog.TableEntry;
-import org.orrery.sql.catalog.IndexEntry;
-import java.util.Objects;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Vector;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.ColumnErrors;
+import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;
+import org.orrery.sql.catalog.RowTypes;
+import org.orrery.sql.catalog.SequenceEntry;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.catalog.TypeEntry;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Contributions;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.privilege.Grantable;
 import org.orrery.sql.role.Permissions;
 import org.orrery.sql.role.SecuredObject;
@@ -94,7 +93,8 @@ final class ColumnPrivileges {
       relation.columns().forEach(each -> numbers.put(each.name(), each.number()));
     } else if (index != null) {
       IndexColumns.names(catalog, index).forEach(name -> numbers.put(name, numbers.size() + 1));
-    } else if (Objects.requireNonNull(RowTypes.composite(catalog, oid)).definition() instanceof TypeEntry.Composite type) {
+    } else if (Objects.requireNonNull(RowTypes.composite(catalog, oid)).definition()
+        instanceof TypeEntry.Composite type) {
       type.fields().forEach(each -> numbers.put(each.name(), each.number()));
     }
     return numbers;

@@ -2,11 +2,11 @@ package org.orrery.sql.pgcatalog.function;
 
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
-import java.util.Objects;
-import org.orrery.base.setting.IdentifierList;
 import java.util.List;
+import java.util.Objects;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;

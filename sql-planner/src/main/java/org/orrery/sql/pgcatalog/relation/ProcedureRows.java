@@ -1,6 +1,5 @@
 package org.orrery.sql.pgcatalog.relation;
 
-import org.orrery.sql.catalog.BuiltInBodies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.AvailableExtension;
+import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Resources;
 import org.orrery.sql.catalog.RoutineEntry;
