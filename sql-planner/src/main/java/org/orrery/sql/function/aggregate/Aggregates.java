@@ -215,16 +215,9 @@ public final class Aggregates {
                     BytesVector.compare((BytesVector) a, rowA, (BytesVector) b, rowB)),
         name + "(text)",
         name + "(inet)");
+    to.aggregate(ofOrder(isMax, _ -> TimetzFunctions::compare), name + "(timetz)");
     to.aggregate(
-        (_, _, _) ->
-            new ExtremeAccumulator.OfRows(isMax, PhysicalKind.BYTES, TimetzFunctions::compare),
-        name + "(timetz)");
-    to.aggregate(
-        (_, types, _) ->
-            new ExtremeAccumulator.OfRows(
-                isMax,
-                PhysicalKind.BYTES,
-                (a, rowA, b, rowB) -> TypeOrder.compare(types.getFirst(), a, rowA, b, rowB)),
+        ofOrder(isMax, type -> (a, rowA, b, rowB) -> TypeOrder.compare(type, a, rowA, b, rowB)),
         name + "(anyarray)");
     to.aggregate(
         (_, _, _) ->
