@@ -1,5 +1,6 @@
 package org.orrery.sql.command.table;
 
+import org.orrery.sql.table.TableRound;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -363,15 +364,7 @@ public final class StorageCommands {
       if (isBlock) {
         throw session.notAlone("CLUSTER");
       }
-      for (StorageSettingsEntry each :
-          List.copyOf(session.catalog().all(StorageSettingsEntry.class))) {
-        IndexEntry index = session.catalog().index(each.clusterIndex());
-        if (index != null
-            && !session.catalog().isChunk(each.oid())
-            && session.permissions().owns(SecuredObject.of(session.catalog(), index))) {
-          order(index);
-        }
-      }
+      clusterAll();
       return "CLUSTER";
     }
     Relation relation = Names.relation(session, cluster.table(), LockMode.ACCESS_EXCLUSIVE);
@@ -399,26 +392,51 @@ public final class StorageCommands {
     return "CLUSTER";
   }
 
+  private void clusterAll() {
+    var round = new TableRound(session);
+    for (StorageSettingsEntry each :
+        List.copyOf(session.catalog().all(StorageSettingsEntry.class))) {
+      if (!session.catalog().isChunk(each.oid())
+          && session.catalog().relation(each.oid()) instanceof TableEntry table
+          && clusteredIndex(table.oid()) != null) {
+        round.approach(table, LockMode.ACCESS_EXCLUSIVE);
+        session.lock(table, LockMode.ACCESS_EXCLUSIVE);
+        IndexEntry index = clusteredIndex(table.oid());
+        if (index != null) {
+          order(index);
+        }
+      }
+    }
+  }
+
+  /** The index that a table was clustered on; null unless the table is there and the role's. */
+  private @Nullable IndexEntry clusteredIndex(int tableOid) {
+    return session.catalog().relation(tableOid) instanceof TableEntry table
+            && session.permissions().owns(SecuredObject.of(session.catalog(), table))
+        ? session.catalog().index(settings(table).clusterIndex())
+        : null;
+  }
+
   /**
-   * Orders a table by an index, or its partitions by their parts of it. Chunks have their own
-   * order.
+   * Orders a locked table by an index, or its partitions by their parts of it. Chunks have their
+   * own order.
    */
   private void order(IndexEntry index) {
     TableEntry table = TableTree.table(session.catalog(), index.tableOid());
-    if (!TableTree.isPartitioned(session.catalog(), table)) {
-      session.lock(table, LockMode.ACCESS_EXCLUSIVE);
-      TableEntry locked = TableTree.table(session.catalog(), table.oid());
-      PendingWork.requireNone(session, locked, "CLUSTER");
-      keep(locked, settings(locked).withCluster(index.oid()));
-      if (locked.hypertable() == null
-          && index.method().equals(IndexEntry.BTREE)
-          && TableRows.exist(session, locked)) {
-        session.maintain(locked, () -> new TableRewrite(session).cluster(locked, index));
-        new TableCounts(session).record(locked.oid());
+    if (TableTree.isPartitioned(session.catalog(), table)) {
+      session.lockTree(table, LockMode.ACCESS_EXCLUSIVE);
+      for (InheritanceEntry part : session.catalog().children(index.oid())) {
+        order(Objects.requireNonNull(session.catalog().index(part.oid())));
       }
+      return;
     }
-    for (InheritanceEntry part : session.catalog().children(index.oid())) {
-      order(Objects.requireNonNull(session.catalog().index(part.oid())));
+    PendingWork.requireNone(session, table, "CLUSTER");
+    keep(table, settings(table).withCluster(index.oid()));
+    if (table.hypertable() == null
+        && index.method().equals(IndexEntry.BTREE)
+        && TableRows.exist(session, table)) {
+      session.maintain(table, () -> new TableRewrite(session).cluster(table, index));
+      new TableCounts(session).record(table.oid());
     }
   }
 }
