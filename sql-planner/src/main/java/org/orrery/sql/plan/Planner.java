@@ -27,7 +27,7 @@ public final class Planner {
   public PhysicalPlan plan(RelNode bound, Catalog catalog) {
     var context = new PlanContext(catalog, bound.getCluster().getRexBuilder(), statistics);
     PhysicalPlan plan = new PlanLowering(context).lower(LogicalOptimizer.optimized(bound, context));
-    return new ColumnOrder(context).kept(plan);
+    return new AttributeOrder(context).kept(plan);
   }
 
   /** Rows that a node of a plan may give, roughly. */

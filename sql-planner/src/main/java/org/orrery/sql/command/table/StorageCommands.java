@@ -1,6 +1,5 @@
 package org.orrery.sql.command.table;
 
-import org.orrery.sql.table.TableRound;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +42,7 @@ import org.orrery.sql.session.SessionAccess;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.TableCounts;
 import org.orrery.sql.table.TableRewrite;
+import org.orrery.sql.table.TableRound;
 import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;

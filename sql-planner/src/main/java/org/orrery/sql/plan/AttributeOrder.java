@@ -19,13 +19,13 @@ import org.orrery.sql.rule.PlanContext;
  * to other catalogs. PostgreSQL walks an index of {@code pg_attribute} there, and drivers rely on
  * that order. A hash join that keeps the columns would give them in the order of its other input.
  */
-final class ColumnOrder {
+final class AttributeOrder {
 
   private static final SqlType NUMBER = BuiltinTypes.INT8;
 
   private final PlanContext context;
 
-  ColumnOrder(PlanContext context) {
+  AttributeOrder(PlanContext context) {
     this.context = context;
   }
 
