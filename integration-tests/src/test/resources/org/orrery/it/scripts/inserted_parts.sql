@@ -45,3 +45,15 @@ INSERT INTO parts (p.x) VALUES ('a');
 INSERT INTO parts (id, p.x) VALUES (1);
 --> ERROR | 42601 | INSERT has more target columns than expressions
 --> position: 24
+
+-- A parameter that a query gives for a part takes the part's type.
+create type inferred_pair as (x int, y date);
+create table inferred (p inferred_pair, a int[]);
+prepare give_parts as insert into inferred (p.y, a[2], p.x) select $1, $2, g from generate_series(1, 2) g returning p::text, a;
+select parameter_types::text from pg_prepared_statements where name = 'give_parts';
+--> (parameter_types text)
+--> {date,integer}
+execute give_parts('2026-01-02', 7);
+--> (p text, a _int4)
+--> (1,2026-01-02) | [2:2]={7}
+--> (2,2026-01-02) | [2:2]={7}

@@ -11,6 +11,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Bound;
 import org.orrery.sql.bind.analysis.BoundQuery;
@@ -170,15 +171,19 @@ final class InsertBinder {
         RexNode rex = target.assign(columns.get(i), value);
         var column = target.columns().get(columns.get(i));
         draft.setValue(i, new Bound.Value(rex, column.type(), column.typmod(), value.position()));
+      } else if (value instanceof Bound.Parameter) {
+        // The part reads the parameter itself; the query would make it a text.
+        draft.setValue(i, Bound.Value.of(analysis.constant(BuiltinTypes.TEXT, null)));
       }
     }
     BoundQuery query = draft.finish();
     var expressions = new ArrayList<RexNode>();
     for (int i = 0; i < query.columns().size(); i++) {
       Bound written = given.get(i).value();
-      // A string for a part takes the part's type, not text.
+      // A string or parameter for a part takes the part's type, not text.
       Bound value =
-          written instanceof Bound.Literal && isPart(insert.columns(), i)
+          (written instanceof Bound.Literal || written instanceof Bound.Parameter)
+                  && isPart(insert.columns(), i)
               ? written
               : query.columns().get(i).value();
       expressions.add(
