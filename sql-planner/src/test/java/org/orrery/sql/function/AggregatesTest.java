@@ -36,7 +36,7 @@ class AggregatesTest {
         "max(float8)|NaN 3 -0.5|NaN",
         "max(text)|b B a|b",
         "min(int4)|3 -7 5|-7",
-        "max(numeric)|1.0 1.00 -3|1.0",
+        "max(numeric)|1.0 1.00 -3|1.00",
         "variance(int4)|1 2 4|2.3333333333333333",
         "stddev(int4)|1 2 4|1.5275252316519467",
         "var_pop(int8)|9223372036854775807 -9223372036854775808"
