@@ -62,6 +62,14 @@ SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM m JOIN devices
 --> (day timestamptz, sum float8)
 --> 2026-01-02 00:00:00+00 | 2
 --> 2026-01-03 00:00:00+00 | null
+-- Beside another bound, one that is NULL or beyond the column's type does no harm.
+SELECT time_bucket_gapfill(1, t) AS t, count(*) FROM (VALUES (1)) AS v (t) JOIN (VALUES (1)) AS one ON t < 10000000000 AND t <= 2147483647 LEFT JOIN (VALUES (1)) AS other ON true WHERE t > 0 AND t <= 2 GROUP BY 1 ORDER BY 1;
+--> (t int4, count int8)
+--> 1 | 1
+--> 2 | null
+SELECT time_bucket_gapfill(1, t) AS t, count(*) FROM (VALUES (1)) AS v (t) JOIN (VALUES (1)) AS one ON t >= 1 WHERE t >= NULL::int AND t < 2 GROUP BY 1;
+--> (t int4, count int8)
+--> 1 | null
 -- Conditions on views and common table expressions count, but not those within them.
 CREATE VIEW seen AS SELECT * FROM m WHERE time >= '2026-01-02';
 SELECT time_bucket_gapfill('1 day', time) AS day, sum(value) FROM seen WHERE time >= '2026-01-01' AND time < '2026-01-03' GROUP BY day ORDER BY day;

@@ -1,6 +1,7 @@
 package org.orrery.sql.bind.query;
 
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -33,6 +34,10 @@ final class GapFillRange {
   private final OperatorResolver operators;
   private final RexNode time;
   private final SqlType type;
+
+  /** The type in which bounds are compared: only the tightest must fit the column. */
+  private final SqlType compared;
+
   private final List<RexNode> conditions;
 
   /** The range for a call over rows that satisfy {@code conditions}. */
@@ -41,6 +46,7 @@ final class GapFillRange {
     this.operators = new OperatorResolver(analysis);
     this.time = call.getOperands().get(1);
     this.type = PgRelType.typeOf(time.getType());
+    this.compared = type.isInteger() ? BuiltinTypes.NUMERIC : type;
     this.conditions = conditions;
   }
 
@@ -85,7 +91,11 @@ final class GapFillRange {
               + argument
               + " from WHERE clause");
     }
-    return tightest;
+    return Objects.requireNonNull(converted(tightest, type)).rex();
+  }
+
+  private Bound.@Nullable Value converted(RexNode value, SqlType target) {
+    return analysis.coercion.tryConvert(Bound.Value.of(value), target, -1, Context.ASSIGNMENT);
   }
 
   private static OrreryException withHint(String message) {
@@ -93,7 +103,7 @@ final class GapFillRange {
         .withHint("Specify start and finish as arguments or in the WHERE clause.");
   }
 
-  /** The bound a comparison sets, of the column's type; null for none. */
+  /** The bound a comparison sets, of the compared type; null for none. */
   private @Nullable RexNode bound(RexNode condition, boolean isStart) {
     if (!(condition instanceof RexCall call)
         || !(call.getOperator() instanceof PgOperator)
@@ -117,8 +127,7 @@ final class GapFillRange {
     if (!(isStart ? setsStart : setsFinish) || !isFree(other)) {
       return null;
     }
-    Bound.Value value =
-        analysis.coercion.tryConvert(Bound.Value.of(other), type, -1, Context.ASSIGNMENT);
+    Bound.Value value = converted(other, compared);
     if (value == null) {
       return null;
     }
@@ -134,12 +143,13 @@ final class GapFillRange {
       stepType = BuiltinTypes.INTERVAL;
       step = new Interval(0, 0, 1);
     } else {
-      stepType = type == BuiltinTypes.DATE ? BuiltinTypes.INT4 : type;
+      stepType = BuiltinTypes.INT4;
     }
     Bound one = new Bound.Value(analysis.constant(stepType, step), stepType, -1, value.position());
     return operators.call(OperatorName.of("+"), value, one, value.position()).rex();
   }
 
+  /** Of two bounds; NULL only if both are. */
   private RexNode tighter(RexNode a, RexNode b, boolean isStart) {
     RexNode first =
         operators
@@ -149,8 +159,9 @@ final class GapFillRange {
                 Bound.Value.of(b),
                 OrreryException.NO_POSITION)
             .rex();
+    RexNode isAlone = analysis.rex.makeCall(SqlStdOperatorTable.IS_NULL, b);
     return analysis.rex.makeCall(
-        analysis.relType(type), SqlStdOperatorTable.CASE, List.of(first, a, b));
+        analysis.relType(compared), SqlStdOperatorTable.CASE, List.of(first, a, isAlone, a, b));
   }
 
   /** Whether an expression reads no column and is the same for a whole execution. */
