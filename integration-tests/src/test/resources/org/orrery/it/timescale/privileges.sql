@@ -103,6 +103,13 @@ CALL refresh_continuous_aggregate('labelled', NULL, NULL);
 SELECT DISTINCT label FROM labelled;
 --> (label text)
 --> seen
+-- Policies that are forced on the owner's own tables do not hold.
+ALTER TABLE labels OWNER TO privileges_reader, FORCE ROW LEVEL SECURITY;
+CALL refresh_continuous_aggregate('labelled', NULL, NULL, force => true);
+SELECT DISTINCT label FROM labelled ORDER BY 1;
+--> (label text)
+--> hidden
+--> seen
 SET client_min_messages = warning;
 DROP MATERIALIZED VIEW labelled;
 DROP TABLE m, notes, labels;

@@ -123,9 +123,12 @@ public final class AggregateRefresh {
     }
   }
 
-  /** An aggregate keeps what its owner may see: row policies hold as for a materialized view. */
+  /**
+   * An aggregate keeps what its owner may see. That is all rows of the owner's own tables: it could
+   * lift FORCE anyway, and a job has none of the settings that such policies ask for.
+   */
   private static RowReader reader(ContinuousAggregate aggregate) {
-    return new RowReader(aggregate.view().ownerOid(), false);
+    return new RowReader(aggregate.view().ownerOid(), false, false, true);
   }
 
   private void nextTransaction() {

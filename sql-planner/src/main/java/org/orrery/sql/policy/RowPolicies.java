@@ -42,7 +42,7 @@ public final class RowPolicies {
     }
     Set<Integer> roles = new RoleGraph(catalog).inherited(reader.roleOid());
     boolean isOwner = roles.contains(table.ownerOid());
-    if (isOwner && !security.isForced()) {
+    if (isOwner && (!security.isForced() || reader.isUnforced())) {
       return null;
     }
     if (reader.isRefusing()) {

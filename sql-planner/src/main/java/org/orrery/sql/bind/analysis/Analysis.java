@@ -198,7 +198,7 @@ public final class Analysis {
     RowReader statement = context.reader();
     return accesses.roleOid() == 0 || statement.equals(RowReader.SERVER)
         ? statement
-        : new RowReader(accesses.roleOid(), statement.isRefusing());
+        : statement.inViewOf(accesses.roleOid());
   }
 
   /** Where unqualified names are looked up in the text that is being bound. */
