@@ -27,6 +27,16 @@ SELECT count(*) FROM things a JOIN things b ON a.id % 3 = b.id % 3 AND a.id = AN
 SELECT count(*), sum(a.id * b.id) FROM things a JOIN things b ON (b.tenant IS NOT NULL AND a.id = ANY (b.listed::int[])) OR a.id = b.low;
 --> (count int8, sum int8)
 --> 904 | 28604029
+-- The same where a value's error is of another class.
+SELECT count(*) FROM things a JOIN things b ON a.tenant = b.tenant AND a.id = ANY (ARRAY[b.id, numnode(replace(b.listed, 'junk', '(')::tsquery)]);
+--> (count int8)
+--> 400
+SELECT count(*) FROM things a JOIN things b ON a.tenant = b.tenant AND a.id < extract(day FROM date_trunc(CASE b.listed WHEN 'junk' THEN 'timezone' ELSE 'day' END, timestamp '2020-01-03'));
+--> (count int8)
+--> 134
+SELECT replace(listed, 'junk', '(')::tsquery FROM things LIMIT 1;
+--> (replace tsquery)
+--> '{3,1}'
 -- Branches of different sorts; a pair that several of them find comes out once.
 SELECT count(*), sum(a.id * b.id) FROM things a JOIN things b ON a.tenant = b.tenant AND (a.id = ANY (b.ids) OR a.id = b.id);
 --> (count int8, sum int8)

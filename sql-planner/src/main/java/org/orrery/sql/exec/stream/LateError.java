@@ -22,6 +22,9 @@ public final class LateError {
    */
   private static final Set<String> OF_VALUES = Set.of("21", "22", "23");
 
+  /** The same of other classes: an unknown unit, bad text of a type such as tsquery, a size. */
+  private static final Set<String> CODES_OF_VALUES = Set.of("0A000", "42601", "54000");
+
   private final List<? extends Expr> expressions;
   private @Nullable OrreryException held;
 
@@ -32,7 +35,8 @@ public final class LateError {
 
   /** Whether a value has caused an error, so that other rows may be computed without it. */
   public static boolean isOfValue(OrreryException error) {
-    return OF_VALUES.contains(error.code().substring(0, 2));
+    return OF_VALUES.contains(error.code().substring(0, 2))
+        || CODES_OF_VALUES.contains(error.code());
   }
 
   /** Throws the error that is held back, if there is one. */
