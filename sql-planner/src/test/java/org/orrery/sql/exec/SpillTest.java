@@ -262,6 +262,28 @@ class SpillTest {
   }
 
   @Test
+  void aJoinGoesWithoutTheIndexesThatDoNotFit() {
+    TableSchema table = FakeTables.schema(9, "few", List.of("a"), List.of(INT));
+    lab.fill(table, List.of(INT), List.of("1", "2", "3", "4"), 1024);
+    var branches = new ArrayList<Expr>();
+    for (int i = 0; i < 10; i++) {
+      branches.add(op(in(0, INT), "=", in(1, INT)));
+      branches.add(op(in(0, INT), ">", in(1, INT)));
+    }
+    var join =
+        new PhysicalPlan.NestedLoop(
+            JoinKind.LEFT,
+            Lab.scan(table, List.of(INT), null),
+            table(2, 9_000),
+            -1,
+            new Expr.Or(branches));
+    List<String> expected = lab.sorted(join);
+    lab.memory = Lab.pool(8_000_000).query();
+
+    assertThat(lab.sorted(join)).isNotEmpty().isEqualTo(expected);
+  }
+
+  @Test
   void filesOfAFormerRunAreRemoved() throws IOException {
     var store = new SimFileStore();
     Path directory = Path.of("tmp");

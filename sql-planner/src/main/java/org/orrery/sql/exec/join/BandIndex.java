@@ -20,6 +20,8 @@ import org.orrery.sql.exec.sort.RadixSort;
  */
 final class BandIndex implements ClueIndex {
 
+  static final int ROW_BYTES = Integer.BYTES + 2 * Long.BYTES;
+
   private final Band band;
   private final RowGroups byKey;
   private final long[] starts;

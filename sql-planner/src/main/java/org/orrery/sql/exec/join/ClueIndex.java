@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.join;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -28,18 +29,27 @@ interface ClueIndex {
   /** Whether it holds nothing of an outer row. */
   boolean isFixed();
 
-  /** Arranges rows for a clue. */
-  static ClueIndex of(Clue clue, RightRows rows) {
+  /** Arranges rows for a clue. What does not fit into so many bytes narrows nothing. */
+  static ClueIndex of(Clue clue, RightRows rows, long bytesMax) {
     return switch (clue) {
-      case Band band -> new BandIndex(band, rows);
-      case Clue.Terms terms -> new TermIndex(terms, rows);
-      case Clue.AllOf(List<Clue> all) -> new Several(of(all, rows), true);
-      case Clue.AnyOf(List<Clue> any) -> new Several(of(any, rows), false);
+      case Band band ->
+          (long) BandIndex.ROW_BYTES * rows.keyOfRow().length > bytesMax
+              ? new Several(List.of(), true)
+              : new BandIndex(band, rows);
+      case Clue.Terms terms -> new TermIndex(terms, rows, bytesMax);
+      case Clue.AllOf(List<Clue> all) -> new Several(of(all, rows, bytesMax), true);
+      case Clue.AnyOf(List<Clue> any) -> new Several(of(any, rows, bytesMax), false);
     };
   }
 
-  private static List<ClueIndex> of(List<Clue> clues, RightRows rows) {
-    return clues.stream().map(each -> of(each, rows)).toList();
+  private static List<ClueIndex> of(List<Clue> clues, RightRows rows, long bytesMax) {
+    var indexes = new ArrayList<ClueIndex>();
+    long bytesLeft = bytesMax;
+    for (Clue clue : clues) {
+      indexes.add(of(clue, rows, bytesLeft));
+      bytesLeft -= indexes.getLast().retainedBytes();
+    }
+    return indexes;
   }
 
   /**

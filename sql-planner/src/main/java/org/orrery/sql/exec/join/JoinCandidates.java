@@ -19,6 +19,9 @@ public final class JoinCandidates {
   /** Keys with fewer rows, on average, are tested sooner than searched. */
   private static final int ROWS_A_KEY_MIN = 8;
 
+  /** The indexes leave this part of the free memory to the rest of the query. */
+  private static final int SPARED_DIVISOR = 4;
+
   private final int[] keyOfRow;
   private final RowGroups byKey;
   private final ClueIndex index;
@@ -27,7 +30,8 @@ public final class JoinCandidates {
     int[] keys = rows.keyOfRow();
     this.keyOfRow = keys;
     this.byKey = new RowGroups(rows.keyCount(), keys.length, row -> keys[row], row -> row);
-    this.index = ClueIndex.of(clue, rows);
+    long free = rows.factory().context().memory().freeBytes() - bytesOfKeys();
+    this.index = ClueIndex.of(clue, rows, free - free / SPARED_DIVISOR);
   }
 
   /** For the only table of a hash join; null when it is of no use. */
@@ -57,7 +61,11 @@ public final class JoinCandidates {
 
   /** Bytes of heap held, roughly. */
   public long retainedBytes() {
-    return index.retainedBytes() + byKey.retainedBytes() + 2L * Integer.BYTES * keyOfRow.length;
+    return index.retainedBytes() + bytesOfKeys();
+  }
+
+  private long bytesOfKeys() {
+    return byKey.retainedBytes() + 2L * Integer.BYTES * keyOfRow.length;
   }
 
   /** Whether it holds nothing of an outer row. */

@@ -32,6 +32,9 @@ final class TermIndex implements ClueIndex {
 
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
+  /** What a term of a row takes while the index is made. */
+  private static final int ENTRY_BYTES = 7 * Integer.BYTES;
+
   private final Clue.Terms clue;
 
   /** The hash that each bucket is for, by open addressing; 0 for a free one. */
@@ -42,16 +45,16 @@ final class TermIndex implements ClueIndex {
   /** The keys whose rows are not all in the buckets. */
   private final BitSet failed;
 
-  TermIndex(Clue.Terms clue, RightRows kept) {
+  TermIndex(Clue.Terms clue, RightRows kept, long bytesMax) {
     this.clue = clue;
     boolean isContained = clue.relation() == Relation.LEFT_CONTAINS;
-    var entries = new Entries();
+    var entries = new Entries(bytesMax / ENTRY_BYTES);
     var terms = new Terms(clue.right(), clue.isPadded());
     this.failed =
         kept.read(
             clue.right().value(),
             (row, values, position) -> {
-              int count = terms.read(values, position);
+              int count = entries.areTooMany ? 0 : terms.read(values, position);
               for (int i = 0; i < count; i++) {
                 entries.add(hash(terms.get(i), kept.keyOfRow()[row]), row);
               }
@@ -59,20 +62,29 @@ final class TermIndex implements ClueIndex {
                 entries.add(hash(EMPTY, kept.keyOfRow()[row]), row);
               }
             });
-    this.hashOfBucket = RightRows.ints(Math.toIntExact(2L * entries.count + 1));
+    if (entries.areTooMany) {
+      failed.set(0, kept.keyCount());
+      entries.count = 0;
+    }
+    this.hashOfBucket = RightRows.ints(2 * entries.count + 1);
     for (int i = 0; i < entries.count; i++) {
-      hashOfBucket[bucket(entries.hashes[i])] = entries.hashes[i];
+      if (i % Batch.ROWS_MAX == 0) {
+        kept.factory().context().checkCancelled();
+      }
+      int bucket = bucket(entries.hashes[i]);
+      hashOfBucket[bucket] = entries.hashes[i];
+      entries.hashes[i] = bucket;
     }
     RowGroups all = bucketsOf(entries);
     if (isContained) {
-      entries.keepOneARow(hash -> all.size(bucket(hash)));
+      entries.keepOneARow(all::size);
     }
     this.buckets = isContained ? bucketsOf(entries) : all;
   }
 
   private RowGroups bucketsOf(Entries entries) {
     return new RowGroups(
-        hashOfBucket.length, entries.count, i -> bucket(entries.hashes[i]), i -> entries.rows[i]);
+        hashOfBucket.length, entries.count, i -> entries.hashes[i], i -> entries.rows[i]);
   }
 
   private static int hash(long term, int key) {
@@ -156,16 +168,26 @@ final class TermIndex implements ClueIndex {
     }
   }
 
-  /** Hashes with their rows, which ascend. */
+  /** Hashes, later their buckets in their places, with their rows, which ascend. */
   private static final class Entries {
+    private final long countMax;
     private int[] hashes = new int[64];
     private int[] rows = new int[64];
     private int count;
+    private boolean areTooMany;
+
+    Entries(long countMax) {
+      this.countMax = Math.min(countMax, Integer.MAX_VALUE / 4);
+    }
 
     void add(int hash, int row) {
+      if (count >= countMax) {
+        areTooMany = true;
+        return;
+      }
       if (count == rows.length) {
         HeapGuard.require(4L * Integer.BYTES * count);
-        hashes = Arrays.copyOf(hashes, Math.multiplyExact(2, count));
+        hashes = Arrays.copyOf(hashes, 2 * count);
         rows = Arrays.copyOf(rows, hashes.length);
       }
       hashes[count] = hash;

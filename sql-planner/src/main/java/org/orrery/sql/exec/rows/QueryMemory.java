@@ -41,6 +41,11 @@ public final class QueryMemory {
     return bytes.get();
   }
 
+  /** How many bytes more the execution may hold now. */
+  public long freeBytes() {
+    return Math.min(pool.queryBytesMax() - bytes.get(), pool.bytesMax() - pool.bytes());
+  }
+
   /** Where rows go that do not fit. */
   public SpillFiles files() {
     return files;
