@@ -109,6 +109,21 @@ class SessionsIT {
   }
 
   @Test
+  void anAnalyzeThatWaitsCommitsNothingOfItsPipeline() throws SQLException {
+    try (Connection holder = subject().connect();
+        Connection client = subject().connect();
+        Statement pipeline = client.createStatement()) {
+      execute(holder, "BEGIN", "LOCK held");
+      pipeline.addBatch("SET lock_timeout = '7ms'");
+      pipeline.addBatch("ANALYZE held");
+
+      assertThatThrownBy(pipeline::executeBatch).hasMessageContaining("lock timeout");
+
+      assertThat(RowSet.of(client, "SHOW lock_timeout").rows()).containsExactly(List.of("0"));
+    }
+  }
+
+  @Test
   void anOlderSnapshotNeverTakesARewrittenTableForEmpty() throws SQLException {
     subject()
         .execute(

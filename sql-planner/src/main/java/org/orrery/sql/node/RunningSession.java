@@ -336,7 +336,9 @@ final class RunningSession implements SessionAccess {
 
   @Override
   public boolean isAlone() {
-    return !transaction.outlastsStatement() && !routines.isRunning();
+    return !transaction.outlastsStatement()
+        && !transaction.hasEarlierStatements()
+        && !routines.isRunning();
   }
 
   @Override

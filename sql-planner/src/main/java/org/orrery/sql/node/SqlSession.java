@@ -231,6 +231,7 @@ public final class SqlSession implements BackendSession {
     }
     cancellation.begin(settings.number("statement_timeout"));
     transaction.ensure(statementMicros);
+    transaction.countStatement();
     activity.inTransaction(transaction.startMicros());
     access.newStatement(statementMicros);
   }

@@ -71,7 +71,10 @@ public interface TransactionAccess extends SessionInfo {
    */
   boolean mayCommit();
 
-  /** Whether the statement is the client's own, outside a block and the only one of its query. */
+  /**
+   * Whether the statement is the client's own, outside a block, the only one of its query and the
+   * first of its pipeline.
+   */
   boolean isAlone();
 
   /**

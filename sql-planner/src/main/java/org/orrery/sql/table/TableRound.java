@@ -13,19 +13,14 @@ import org.orrery.storage.api.lock.SessionLocks.Scope;
 public final class TableRound {
 
   private final SessionAccess session;
-  private final boolean mayCommit;
 
-  /**
-   * Made before the command takes a lock: earlier locks tell of a pipeline's earlier statements.
-   */
   public TableRound(SessionAccess session) {
     this.session = session;
-    this.mayCommit = session.isAlone() && session.locks().mark() == 0;
   }
 
   /** Commits what is done if the next table cannot be locked at once. The caller then locks it. */
   public void approach(Relation table, LockMode mode) {
-    if (mayCommit
+    if (session.isAlone()
         && !session.locks().acquire(session.lockTag(table.oid()), mode, Scope.TRANSACTION, false)) {
       session.nextTransaction();
     }

@@ -103,6 +103,7 @@ public final class SessionTransaction {
   private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
   private boolean isReadOnly;
   private boolean isImplicitBlock;
+  private long statementCount;
   private boolean hasRun;
   private boolean hasExported;
   private boolean isLost;
@@ -156,6 +157,16 @@ public final class SessionTransaction {
     return isImplicitBlock || isBlock();
   }
 
+  /** Notes that a statement of the client begins. */
+  public void countStatement() {
+    statementCount++;
+  }
+
+  /** Whether the client has run statements in the transaction before this one, as in a pipeline. */
+  public boolean hasEarlierStatements() {
+    return statementCount > 1;
+  }
+
   public boolean isReadOnly() {
     return isReadOnly;
   }
@@ -186,6 +197,7 @@ public final class SessionTransaction {
       state = State.IMPLICIT;
       startMicros = nowMicros;
       settings.push();
+      statementCount = 0;
       hasRun = false;
       setIsolation(defaultIsolation());
       setReadOnly(settings.isOn("default_transaction_read_only"));
