@@ -362,6 +362,13 @@ public record IndexEntry(
       return copy.build();
     }
 
+    /** A copy that asks for no collation. */
+    public Key withoutCollation() {
+      var copy = new KeyCopy();
+      copy.collation = null;
+      return copy.build();
+    }
+
     /** A copy with another expression or type. */
     public Key withExpression(String sql, @Nullable SqlType newType) {
       var copy = new KeyCopy();

@@ -585,7 +585,9 @@ final class ExcludingRows {
       // Serial numbers never share a lock.
       return Long.hashCode(longs.getLong(position));
     }
-    if (collation.isDeterministic() || element == BuiltinTypes.CITEXT) {
+    if (collation.isDeterministic()
+        || !SortKeys.isCollatable(type)
+        || element == BuiltinTypes.CITEXT) {
       return Long.hashCode(new KeyHash(List.of(type), 0).of(values, position));
     }
     byte[] key =

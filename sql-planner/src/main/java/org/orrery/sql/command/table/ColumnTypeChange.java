@@ -35,6 +35,7 @@ import org.orrery.sql.catalog.SystemClasses;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.ExpressionSql;
 import org.orrery.sql.parser.PgParser;
@@ -383,12 +384,12 @@ final class ColumnTypeChange {
     for (IndexEntry.Key key : index.keys()) {
       IndexExpression typed =
           key.expressionSql() == null ? null : retyped(after, key.expressionSql(), false);
-      keys.add(
-          IndexDefinition.withClassFor(
-              session.catalog(),
-              index,
-              typed == null ? key : key.withExpression(typed.sql(), typed.type()),
-              typed == null ? after.column(key.column()).type() : typed.type()));
+      SqlType type = typed == null ? after.column(key.column()).type() : typed.type();
+      IndexEntry.Key changed = typed == null ? key : key.withExpression(typed.sql(), type);
+      if (!SortKeys.isCollatable(type) && !key.isBySortKey()) {
+        changed = changed.withoutCollation();
+      }
+      keys.add(IndexDefinition.withClassFor(session.catalog(), index, changed, type));
     }
     String predicate = index.predicateSql();
     return index.withKeys(keys, predicate == null ? null : retyped(after, predicate, true).sql());

@@ -18,6 +18,7 @@ import org.orrery.sql.catalog.SchemaEntry;
 import org.orrery.sql.catalog.SearchPath;
 import org.orrery.sql.catalog.SystemSchemas;
 import org.orrery.sql.catalog.TextObjects;
+import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.deparse.Deparser;
 
 /** Indexes as SQL text, spelled as PostgreSQL spells them. */
@@ -210,11 +211,18 @@ public final class IndexText {
     return column(catalog, index, key.column());
   }
 
-  /** A key as the server's own statements compare it: under the collation that it asks for. */
+  /**
+   * A key as the server's own statements compare it: under the collation that it asks for. Earlier
+   * versions left that in place when the key got a type without collations.
+   */
   public static String compared(Catalog catalog, IndexEntry index, IndexEntry.Key key) {
     List<String> collation = key.collationName();
-    return column(catalog, index, key)
-        + (collation == null ? "" : " COLLATE " + Deparser.qualifiedName(collation));
+    ColumnEntry column = table(catalog, index).columnNumbered(key.column());
+    SqlType type = column == null ? key.type() : column.type();
+    String text = column(catalog, index, key);
+    return collation == null || (type != null && !SortKeys.isCollatable(type))
+        ? text
+        : text + " COLLATE " + Deparser.qualifiedName(collation);
   }
 
   /** The name of a column of the index's table. */
