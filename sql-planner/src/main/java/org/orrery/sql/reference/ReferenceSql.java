@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.CatalogValue;
+import org.orrery.sql.catalog.ColumnCollations;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.TableEntry;
@@ -84,6 +86,36 @@ final class ReferenceSql {
     return "::" + CatalogValue.storedName(types.get(index).oid());
   }
 
+  /**
+   * Whether a column's own equality holds wherever that of the keys does, and for more values. Its
+   * index then finds the candidates, which it cannot do for the converted column.
+   */
+  private boolean isLooser(int index) {
+    ColumnEntry column = columns.get(index);
+    return (column.type() == BuiltinTypes.BPCHAR || column.type() == BuiltinTypes.CITEXT)
+        && (types.get(index) == BuiltinTypes.TEXT || types.get(index) == BuiltinTypes.VARCHAR)
+        && ColumnCollations.of(key.catalog(), column.collationOid()).isDeterministic();
+  }
+
+  /**
+   * That a column has the value of its parameter, or one of them, in a form that an index serves.
+   */
+  private String matches(int index) {
+    String parameter = "$" + (index + 1);
+    String exact = equal(column(index), parameter);
+    if (!isLooser(index)) {
+      return exact;
+    }
+    ColumnEntry column = columns.get(index);
+    SqlType own = keyCount == 1 ? column.type() : KeySet.arrayOf(column.type());
+    String converted = parameter + "::" + CatalogValue.storedName(own.oid());
+    return equal("c." + identifier(column), converted) + " AND " + exact;
+  }
+
+  private String equal(String column, String parameter) {
+    return column + (keyCount == 1 ? " = " + parameter : " = ANY (" + parameter + ")");
+  }
+
   private int width() {
     return columns.size();
   }
@@ -96,7 +128,7 @@ final class ReferenceSql {
   /** The condition on rows {@code c} that they reference one of the keys. */
   private String condition() {
     if (keyCount == 1) {
-      return list(width(), " AND ", i -> column(i) + " = $" + (i + 1));
+      return list(width(), " AND ", this::matches);
     }
     String among =
         "(" + list(width(), ", ", this::column) + ") IN (SELECT * FROM " + rows(width()) + ")";
@@ -104,11 +136,7 @@ final class ReferenceSql {
     if (indexed < 0) {
       return among;
     }
-    return width() == 1 ? any(indexed) : any(indexed) + " AND " + among;
-  }
-
-  private String any(int index) {
-    return column(index) + " = ANY ($" + (index + 1) + ")";
+    return width() == 1 ? matches(indexed) : matches(indexed) + " AND " + among;
   }
 
   /** The column that an index of the table begins with; -1 for none. */
@@ -183,7 +211,7 @@ final class ReferenceSql {
         + names
         + ") WHERE "
         + list(width, " AND ", i -> column(i) + " = k.o" + i)
-        + (indexed < 0 ? "" : " AND " + any(indexed));
+        + (indexed < 0 ? "" : " AND " + matches(indexed));
   }
 
   /** How PostgreSQL would have looked up a referenced row, for the context of errors. */
